@@ -16,9 +16,9 @@ final class Asking {
     private final RecentItems recent;
     private final Wants wants;
     private final Outboxes outboxes;
-    private final Intake intake;
+    private final ItemIntake intake;
 
-    Asking(KnownIds known, RecentItems recent, Wants wants, Outboxes outboxes, Intake intake) {
+    Asking(KnownIds known, RecentItems recent, Wants wants, Outboxes outboxes, ItemIntake intake) {
         this.known = known;
         this.recent = recent;
         this.wants = wants;

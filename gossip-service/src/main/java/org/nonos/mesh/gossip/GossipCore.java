@@ -35,7 +35,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
     private final Outboxes outboxes;
     private final Choking choking;
     private final Spread spread;
-    private final Intake intake;
+    private final ItemIntake intake;
     private final Asking asking;
 
     private boolean begun;
@@ -56,7 +56,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
         this.outboxes = new Outboxes(limits, agenda);
         this.choking = new Choking(limits);
         this.spread = new Spread(limits, peers, outboxes, agenda);
-        this.intake = new Intake(limits, costUnits, salt, agenda, trust, known, recent, wants, spread);
+        this.intake = new ItemIntake(limits, costUnits, salt, agenda, trust, known, recent, wants, spread);
         this.asking = new Asking(known, recent, wants, outboxes, intake);
     }
 

@@ -28,7 +28,7 @@ public sealed interface GossipEffect {
         }
 
         /** @param standing of the best who brought it */
-        public record Task(Bytes32 itemId, GossipItem item, Standing standing) {}
+        public record Task(Bytes32 itemId, GossipItem item, SourceClass standing) {}
     }
 
     /**

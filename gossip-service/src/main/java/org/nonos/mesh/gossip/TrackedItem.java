@@ -50,7 +50,7 @@ final class TrackedItem {
     final int costUnits;
 
     /** On whose word it is verified; told when it is queued. */
-    Standing standing = Standing.STRANGER;
+    SourceClass standing = SourceClass.STRANGER;
 
     long releaseMillis;
     int announcements;

@@ -55,14 +55,14 @@ final class TrustView {
     }
 
     /** Whose word an item stands on that this node brings. */
-    Standing standing(NodeId node, long nowMillis) {
+    SourceClass standing(NodeId node, long nowMillis) {
         if (isDisproved(node, nowMillis)) {
-            return Standing.STRANGER;
+            return SourceClass.STRANGER;
         }
         if (isFast(node)) {
-            return Standing.PROVEN;
+            return SourceClass.PROVEN;
         }
-        return isWellTrusted(node) ? Standing.TRUSTED : Standing.STRANGER;
+        return isWellTrusted(node) ? SourceClass.TRUSTED : SourceClass.STRANGER;
     }
 
     boolean isWellTrusted(NodeId node) {

@@ -39,18 +39,18 @@ final class Verification {
     }
 
     /** @param peer on whose word it is verified; empty for this node's own */
-    void add(TrackedItem item, Optional<NodeId> peer, Standing standing) {
+    void add(TrackedItem item, Optional<NodeId> peer, SourceClass standing) {
         item.phase = TrackedItem.Phase.QUEUED;
         item.standing = standing;
         if (item.costUnits == 0) {
             cheap.add(item.lane(), item);
         } else {
-            (standing == Standing.STRANGER ? strangers : trusted).add(peer, item);
+            (standing == SourceClass.STRANGER ? strangers : trusted).add(peer, item);
         }
     }
 
     /** A queued receipt of a stranger that somebody better has brought as well need not wait behind that stranger's. */
-    void raise(TrackedItem item, Optional<NodeId> peer, Standing standing) {
+    void raise(TrackedItem item, Optional<NodeId> peer, SourceClass standing) {
         item.standing = standing;
         trusted.add(peer, item);
     }

@@ -117,7 +117,7 @@ class VerificationFloodTest {
         assertThat(meeting.batches)
                 .anySatisfy(batch -> assertThat(batch.tasks()).hasSizeGreaterThan(1));
         assertThat(meeting.batches).allSatisfy(batch -> {
-            boolean ofStranger = batch.tasks().stream().anyMatch(task -> task.standing() == Standing.STRANGER);
+            boolean ofStranger = batch.tasks().stream().anyMatch(task -> task.standing() == SourceClass.STRANGER);
             assertThat(batch.tasks().stream().map(task -> origin(task.item())).distinct())
                     .hasSizeLessThanOrEqualTo(ofStranger ? 1 : 2);
             assertThat(batch.tasks().stream()

@@ -27,7 +27,7 @@ import org.nonos.mesh.state.Tables.StoredManifest;
 final class FoundContent {
 
     private final Catalogue catalogue;
-    private final Intake intake;
+    private final RecordIntake intake;
     private final TimeOfDay time;
     private final int most;
     private final TreeSet<Bytes32> waiting = new TreeSet<>();
@@ -43,7 +43,7 @@ final class FoundContent {
     /** How many manifests had been learned when none of them was of anything that waits. */
     private long fruitlessManifests = -1;
 
-    FoundContent(Catalogue catalogue, Intake intake, TimeOfDay time, Limits limits) {
+    FoundContent(Catalogue catalogue, RecordIntake intake, TimeOfDay time, Limits limits) {
         this.catalogue = catalogue;
         this.intake = intake;
         this.time = time;
@@ -173,7 +173,7 @@ final class FoundContent {
         }
         catalogue.hold(id, 0, writes);
         out.add(new Persist(writes));
-        out.add(new StateEffect.Notify("content-found", Intake.about(manifest)));
+        out.add(new StateEffect.Notify("content-found", RecordIntake.about(manifest)));
     }
 
     private void tell(Effects<StateEffect> out) {

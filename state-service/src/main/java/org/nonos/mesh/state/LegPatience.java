@@ -8,12 +8,12 @@ import org.nonos.mesh.state.StateEffect.Observe;
 /** How long the legs of a fetch may be silent: the first answer may take its time, later ones less. */
 final class LegPatience {
 
-    private final LegSet legs;
+    private final TransferLegs legs;
     private final Timing timing;
     private final Leg.User user;
 
     /** @param user told of legs that are lost */
-    LegPatience(LegSet legs, Timing timing, Leg.User user) {
+    LegPatience(TransferLegs legs, Timing timing, Leg.User user) {
         this.legs = legs;
         this.timing = timing;
         this.user = user;

@@ -12,7 +12,7 @@ import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.Intake.Result;
+import org.nonos.mesh.state.RecordIntake.Result;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.message.StreamMessage.GetAbout;
 import org.nonos.mesh.state.message.StreamMessage.GetRecords;
@@ -33,7 +33,7 @@ final class MissingRecords {
 
     private final NodeId peer;
     private final Catalogue catalogue;
-    private final Intake intake;
+    private final RecordIntake intake;
     private final ProofAllowance allowance;
     private final int most;
     private final Map<Records, Wanted> wanted = Map.of(Records.MANIFESTS, new Wanted(), Records.RECEIPTS, new Wanted());
@@ -53,7 +53,7 @@ final class MissingRecords {
     }
 
     /** @param most how many records one reconciliation asks for */
-    MissingRecords(NodeId peer, Catalogue catalogue, Intake intake, ProofAllowance allowance, int most) {
+    MissingRecords(NodeId peer, Catalogue catalogue, RecordIntake intake, ProofAllowance allowance, int most) {
         this.peer = peer;
         this.catalogue = catalogue;
         this.intake = intake;

@@ -2,7 +2,7 @@ package org.nonos.mesh.state;
 
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.layer.GossipKind;
-import org.nonos.mesh.state.Intake.Result;
+import org.nonos.mesh.state.RecordIntake.Result;
 import org.nonos.mesh.state.Reply.Why;
 import org.nonos.mesh.state.StateEffect.Gossip;
 import org.nonos.mesh.state.StateEffect.IssuePublished;
@@ -18,11 +18,11 @@ final class OwnReceipts {
 
     private final ReceiptTable receipts;
     private final AnchorChain cycles;
-    private final Intake intake;
+    private final RecordIntake intake;
     private final ReceiptChecker checker;
     private final Outstanding attesting = new Outstanding();
 
-    OwnReceipts(ReceiptTable receipts, AnchorChain cycles, Intake intake, ReceiptChecker checker) {
+    OwnReceipts(ReceiptTable receipts, AnchorChain cycles, RecordIntake intake, ReceiptChecker checker) {
         this.receipts = receipts;
         this.cycles = cycles;
         this.intake = intake;

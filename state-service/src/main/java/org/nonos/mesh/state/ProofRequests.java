@@ -7,7 +7,7 @@ import java.util.Set;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.state.Intake.Result;
+import org.nonos.mesh.state.RecordIntake.Result;
 
 /**
  * The proofs that a fetch lacks: asked of one holder at a time, and those that the fetch can do without of each holder
@@ -17,7 +17,7 @@ final class ProofRequests {
 
     private final Manifest manifest;
     private final ReceiptTable receipts;
-    private final Intake intake;
+    private final RecordIntake intake;
     private final Set<NodeId> proofless = new HashSet<>();
     private boolean waits;
 
@@ -30,7 +30,7 @@ final class ProofRequests {
         FALSE
     }
 
-    ProofRequests(Manifest manifest, ReceiptTable receipts, Intake intake) {
+    ProofRequests(Manifest manifest, ReceiptTable receipts, RecordIntake intake) {
         this.manifest = manifest;
         this.receipts = receipts;
         this.intake = intake;

@@ -21,11 +21,12 @@ final class Publications {
 
     private final Catalogue catalogue;
     private final AnchorChain cycles;
-    private final Intake intake;
+    private final RecordIntake intake;
     private final TimeOfDay time;
     private final StateQuestions questions;
 
-    Publications(Catalogue catalogue, AnchorChain cycles, Intake intake, TimeOfDay time, StateQuestions questions) {
+    Publications(
+            Catalogue catalogue, AnchorChain cycles, RecordIntake intake, TimeOfDay time, StateQuestions questions) {
         this.catalogue = catalogue;
         this.cycles = cycles;
         this.intake = intake;
@@ -59,7 +60,7 @@ final class Publications {
         out.add(new Gossip(GossipKind.HOLDER, publish.holder().encode()));
         out.add(new StateEffect.KeepManifest(manifest));
         out.add(new Counted(Happening.CAPSULE_PUBLISHED, 1));
-        out.add(new Notify("capsule-published", Intake.about(manifest)));
+        out.add(new Notify("capsule-published", RecordIntake.about(manifest)));
         return true;
     }
 

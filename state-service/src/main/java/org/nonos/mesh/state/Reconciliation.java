@@ -69,7 +69,7 @@ final class Reconciliation implements Sessions.SessionUser {
     /** What a reconciliation needs of its node. */
     record Parts(
             Catalogue catalogue,
-            Intake intake,
+            RecordIntake intake,
             Sessions sessions,
             Limits limits,
             Timing timing,

@@ -41,7 +41,7 @@ final class RootExchange implements Reconciliation.Listener {
 
     RootExchange(
             Catalogue catalogue,
-            Intake intake,
+            RecordIntake intake,
             Sessions sessions,
             Limits limits,
             Timing timing,

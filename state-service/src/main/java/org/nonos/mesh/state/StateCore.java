@@ -13,7 +13,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.Intake.Result;
+import org.nonos.mesh.state.RecordIntake.Result;
 import org.nonos.mesh.state.StateEffect.Advertise;
 import org.nonos.mesh.state.StateEffect.Answer;
 import org.nonos.mesh.state.StateEffect.Behaviour;
@@ -42,7 +42,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final OwnReceipts ownReceipts;
     private final Catalogue catalogue;
     private final AnchorChain cycles;
-    private final Intake intake;
+    private final RecordIntake intake;
     private final Sessions sessions = new Sessions();
     private final RootExchange exchange;
     private final FoundContent foundContent;
@@ -72,7 +72,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.time = new TimeOfDay(Clocks.at(nowMillis));
         this.catalogue = new Catalogue(self, limits, AnchorChain.perDay(proofCycles));
         this.cycles = new AnchorChain(proofCycles, nowMillis);
-        this.intake = new Intake(catalogue, cycles, checker, time);
+        this.intake = new RecordIntake(catalogue, cycles, checker, time);
         this.ownReceipts = new OwnReceipts(catalogue.receipts(), cycles, intake, checker);
         this.exchange = new RootExchange(catalogue, intake, sessions, limits, timing, time, cycles, random);
         this.foundContent = new FoundContent(catalogue, intake, time, limits);

@@ -47,7 +47,7 @@ final class Transfer implements Leg.User {
     private final GenerationWindow window;
     private final ArrivingContent content;
     private final ProofRequests proofs;
-    private final LegSet legs;
+    private final TransferLegs legs;
     private final LegLoad load;
     private final LegPatience patience;
     private TransferState state = TransferState.RUNNING;
@@ -61,7 +61,7 @@ final class Transfer implements Leg.User {
     record Parts(
             NodeId self,
             Catalogue catalogue,
-            Intake intake,
+            RecordIntake intake,
             Sessions sessions,
             AnchorChain cycles,
             Limits limits,
@@ -83,7 +83,7 @@ final class Transfer implements Leg.User {
         this.window = new GenerationWindow(layout, parts.limits().maxGenerations(), ahead, parts.random());
         this.content = new ArrivingContent(id, manifest, window);
         this.proofs = new ProofRequests(manifest, parts.catalogue().receipts(), parts.intake());
-        this.legs = new LegSet(manifest, options.legs(), parts, this);
+        this.legs = new TransferLegs(manifest, options.legs(), parts, this);
         this.patience = new LegPatience(legs, parts.timing(), this);
         this.load = new LegLoad(parts.limits().legWindow(), parts.random());
         this.paddingLeft = TransferShape.of(layout, options.profile()).padding();

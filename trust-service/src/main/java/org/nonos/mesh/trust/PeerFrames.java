@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.trust.ring.RingBook;
+import org.nonos.mesh.trust.ring.RingProtocol;
 
 /** What linked peers send: admitted, decoded, and asked for before its signatures are looked at. */
 final class PeerFrames {
@@ -17,14 +17,14 @@ final class PeerFrames {
 
     private final Reconciler reconciler;
     private final RingExchange ringExchange;
-    private final RingBook rings;
+    private final RingProtocol rings;
     private final EvidenceSet evidence;
     private final EvidenceIntake intake;
 
     PeerFrames(
             Reconciler reconciler,
             RingExchange ringExchange,
-            RingBook rings,
+            RingProtocol rings,
             EvidenceSet evidence,
             EvidenceIntake intake) {
         this.reconciler = reconciler;
@@ -76,7 +76,7 @@ final class PeerFrames {
                 malformed(peer, malformed, out);
                 return;
             }
-            if (rings.offered(record, now, out::ring).equals(RingBook.FORGED)) {
+            if (rings.offered(record, now, out::ring).equals(RingProtocol.FORGED)) {
                 out.penalise(peer, "trust-forged", FORGED_WEIGHT);
                 return;
             }

@@ -7,8 +7,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.trust.ring.RingBook;
 import org.nonos.mesh.trust.ring.RingName;
+import org.nonos.mesh.trust.ring.RingProtocol;
 
 /**
  * Makes the rings of linked nodes equal, as far as each accepts them. Gossip brings a new ring within a second, to those
@@ -20,12 +20,12 @@ final class RingExchange {
     /** Said again after so many intervals though nothing has changed: what was refused then may be taken by now. */
     private static final int QUIET_INTERVALS = 6;
 
-    private final RingBook rings;
+    private final RingProtocol rings;
     private final long intervalMillis;
     private final RandomGenerator random;
     private final Map<NodeId, Peer> peers = new TreeMap<>();
 
-    RingExchange(RingBook rings, long intervalMillis, RandomGenerator random) {
+    RingExchange(RingProtocol rings, long intervalMillis, RandomGenerator random) {
         this.rings = rings;
         this.intervalMillis = intervalMillis;
         this.random = random;

@@ -5,19 +5,19 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.trust.ring.RingBook;
+import org.nonos.mesh.trust.ring.RingProtocol;
 
 /** Holds it against a node that its proof key has attested two things in one slot. */
 final class Slashing {
 
     static final String DOUBLE_SIGNALLED = "double-signalled";
 
-    private final RingBook rings;
+    private final RingProtocol rings;
     private final OwnObservations observations;
     private final Witness witness;
     private final SlashedSlots slots = new SlashedSlots();
 
-    Slashing(RingBook rings, OwnObservations observations, Witness witness) {
+    Slashing(RingProtocol rings, OwnObservations observations, Witness witness) {
         this.rings = rings;
         this.observations = observations;
         this.witness = witness;

@@ -3,10 +3,10 @@ package org.nonos.mesh.trust;
 import java.util.List;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.trust.ring.RingBook;
+import org.nonos.mesh.trust.ring.RingProtocol;
 
 /** Puts what the disk held back into the parts. */
-record StoredRows(OwnObservations observations, EvidenceSet evidence, RingBook rings, Slashing slashing) {
+record StoredRows(OwnObservations observations, EvidenceSet evidence, RingProtocol rings, Slashing slashing) {
 
     /** How many could not be read; they are left out. */
     int restore(List<Write> rows, Step out) {
@@ -21,7 +21,7 @@ record StoredRows(OwnObservations observations, EvidenceSet evidence, RingBook r
         return switch (row.table()) {
             case TrustTables.OBSERVED -> observed(row.key(), value).isOk();
             case TrustTables.EVIDENCE -> evidence(value, out).isOk();
-            case RingBook.TABLE -> rings.restore(value);
+            case RingProtocol.TABLE -> rings.restore(value);
             case TrustTables.SLASHED -> slashing.restore(row, value);
             default -> false;
         };

@@ -13,7 +13,7 @@ import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.trust.ring.KeyCheck;
-import org.nonos.mesh.trust.ring.RingBook;
+import org.nonos.mesh.trust.ring.RingProtocol;
 import org.nonos.mesh.trust.ring.RingSettings;
 
 /**
@@ -22,7 +22,7 @@ import org.nonos.mesh.trust.ring.RingSettings;
  *
  * <p>This class only hands each input to the part that it is for: {@link Witness} what this node has seen,
  * {@link EvidenceIntake} what is stated, {@link Scores} what follows, {@link PeerFrames} what peers send,
- * {@link RingBook} proof keys and rings.
+ * {@link RingProtocol} proof keys and rings.
  */
 public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
 
@@ -36,7 +36,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     private final EvidencePublisher publisher;
     private final UptimeProbes probes;
     private final Reconciler reconciler;
-    private final RingBook rings;
+    private final RingProtocol rings;
     private final RingExchange ringExchange;
     private final PeerFrames frames;
     private final Slashing slashing;
@@ -69,7 +69,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         this.intake = new EvidenceIntake(self, calendar, evidence, scores, witness, reconciler::isLinked);
         this.publisher = new EvidencePublisher(limits.maxEvidencePerCycle(), calendar, wallMillis);
         this.probes = new UptimeProbes(settings.uptimeProbeMillis(), settings.lossGraceMillis());
-        this.rings = new RingBook(ringSettings, keyCheck, new ScoredViews(scores, evidence), random);
+        this.rings = new RingProtocol(ringSettings, keyCheck, new ScoredViews(scores, evidence), random);
         this.ringExchange = new RingExchange(rings, settings.reconcileMillis(), random);
         this.frames = new PeerFrames(reconciler, ringExchange, rings, evidence, intake);
         this.slashing = new Slashing(rings, observations, witness);

@@ -9,7 +9,7 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
-/** The durable tables of the layer, besides {@link org.nonos.mesh.trust.ring.RingBook#TABLE}. */
+/** The durable tables of the layer, besides {@link org.nonos.mesh.trust.ring.RingProtocol#TABLE}. */
 public final class TrustTables {
 
     /** Subject and class to what this node has seen. */

@@ -31,8 +31,8 @@ final class DiscoveryRuntime implements EffectHandler<DiscoveryEffect>, AutoClos
     private final Findings findings = new Findings();
     private final Refusals refusals;
     private final DiscoveryMetrics metrics;
-    private final RecordBook book = new RecordBook();
-    private final RecordBook own = new RecordBook();
+    private final RecordSubscriptions book = new RecordSubscriptions();
+    private final RecordSubscriptions own = new RecordSubscriptions();
     private final LayerLoop<DiscoveryInput, DiscoveryEffect> loop;
     private final GatewayAttachment gateway;
 
@@ -109,12 +109,12 @@ final class DiscoveryRuntime implements EffectHandler<DiscoveryEffect>, AutoClos
         return all;
     }
 
-    RecordBook book() {
+    RecordSubscriptions book() {
         return book;
     }
 
     /** This node's own record, for its own layers. */
-    RecordBook own() {
+    RecordSubscriptions own() {
         return own;
     }
 

@@ -39,7 +39,7 @@ final class Circuits {
     final CellArena arena;
     final MemoryAccount memory = MemoryAccount.root();
     final MemoryAccount streamMemory = memory.child();
-    final Map<NodeId, LinkState> links = new HashMap<>();
+    final Map<NodeId, PlaneLink> links = new HashMap<>();
     final Map<Long, Origin> origins = new HashMap<>();
     /** Circuits for which routing has been asked for keys. */
     final Map<Long, Relayed> requests = new HashMap<>();
@@ -47,7 +47,7 @@ final class Circuits {
     final Set<Relayed> relayed = new LinkedHashSet<>();
     final Map<Long, CircuitStream> streams = new HashMap<>();
     /** Links for which there is something. */
-    final List<LinkState> touched = new ArrayList<>();
+    final List<PlaneLink> touched = new ArrayList<>();
 
     final PlaneCounts counts = new PlaneCounts();
     private final CircuitTable<Leg> table;
@@ -109,7 +109,7 @@ final class Circuits {
     }
 
     /** A cell of the link itself, or one that ends a circuit. */
-    void control(LinkState link, byte[] cell) {
+    void control(PlaneLink link, byte[] cell) {
         if (link.queue.control(cell)) {
             touch(link);
         } else {
@@ -117,7 +117,7 @@ final class Circuits {
         }
     }
 
-    void touch(LinkState link) {
+    void touch(PlaneLink link) {
         if (!link.touched) {
             link.touched = true;
             touched.add(link);

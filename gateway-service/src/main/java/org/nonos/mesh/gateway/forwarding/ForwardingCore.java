@@ -107,7 +107,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
     public int pump(CellOutlet outlet) {
         int sent = 0;
         for (int i = 0; i < circuits.touched.size(); i++) {
-            LinkState link = circuits.touched.get(i);
+            PlaneLink link = circuits.touched.get(i);
             link.touched = false;
             while (!link.queue.isEmpty() && outlet.wantsCells(link.peer)) {
                 int count = link.queue.take(batch, circuits.nowMillis);
@@ -140,7 +140,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
 
     private long controlBytes() {
         long sum = 0;
-        for (LinkState link : circuits.links.values()) {
+        for (PlaneLink link : circuits.links.values()) {
             sum += link.queue.controlBytes();
         }
         return sum;
@@ -183,7 +183,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
 
     /** Circuits on the link to a peer. */
     public int circuitsOn(NodeId peer) {
-        LinkState link = circuits.links.get(peer);
+        PlaneLink link = circuits.links.get(peer);
         return link == null ? 0 : link.circuits.size();
     }
 }

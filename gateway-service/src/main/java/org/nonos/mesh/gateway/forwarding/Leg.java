@@ -21,7 +21,7 @@ final class Leg {
         NEXT
     }
 
-    final LinkState link;
+    final PlaneLink link;
     final Circuit circuit;
     final Role role;
     final MemoryAccount account;
@@ -39,7 +39,7 @@ final class Leg {
     private double activity;
     private long activityAtMillis;
 
-    Leg(LinkState link, Circuit circuit, Role role) {
+    Leg(PlaneLink link, Circuit circuit, Role role) {
         this.link = link;
         this.circuit = circuit;
         this.role = role;

@@ -49,7 +49,7 @@ final class LinkSide {
         MemoryAccount account = circuits.memory.child();
         int low = circuits.limits.linkPaddingLowMillis();
         int high = circuits.limits.linkPaddingHighMillis();
-        LinkState link = new LinkState(
+        PlaneLink link = new PlaneLink(
                 peer,
                 circuits.openLink(weOpened, secret),
                 new TokenBucket(perSecond, 30 * perSecond, nowMillis),
@@ -64,7 +64,7 @@ final class LinkSide {
     }
 
     void down(NodeId peer) {
-        LinkState link = circuits.links.remove(peer);
+        PlaneLink link = circuits.links.remove(peer);
         if (link != null) {
             for (Leg leg : link.circuits.close()) {
                 link.queue.drop(leg);
@@ -74,7 +74,7 @@ final class LinkSide {
     }
 
     void writable(NodeId peer) {
-        LinkState link = circuits.links.get(peer);
+        PlaneLink link = circuits.links.get(peer);
         if (link != null && !link.queue.isEmpty()) {
             circuits.touch(link);
         }
@@ -83,7 +83,7 @@ final class LinkSide {
     // Cells
 
     void cell(NodeId peer, byte[] cell) {
-        LinkState link = circuits.links.get(peer);
+        PlaneLink link = circuits.links.get(peer);
         String refusal = link == null ? "cell-without-link" : Cell.headRefusal(cell);
         if (link == null) {
             circuits.refused(refusal);
@@ -101,7 +101,7 @@ final class LinkSide {
         circuits.arena.give(cell);
     }
 
-    private void control(LinkState link, CellCommand command, byte[] cell) {
+    private void control(PlaneLink link, CellCommand command, byte[] cell) {
         switch (command) {
             case CREATE -> create(link, cell);
             case CREATED -> created(link, find(link, cell), cell);
@@ -113,7 +113,7 @@ final class LinkSide {
         }
     }
 
-    private @Nullable Leg find(LinkState link, byte[] cell) {
+    private @Nullable Leg find(PlaneLink link, byte[] cell) {
         LinkSlot<Leg> slot = link.circuits.get(Cell.circuitId(cell));
         if (slot == null) {
             return null;
@@ -123,7 +123,7 @@ final class LinkSide {
     }
 
     /** The buffer goes on, or back to the arena. */
-    private void relay(LinkState link, CellCommand command, byte[] cell) {
+    private void relay(PlaneLink link, CellCommand command, byte[] cell) {
         Leg leg = find(link, cell);
         if (leg == null) {
             // Cells may cross a DESTROY on their way: no offence.
@@ -142,7 +142,7 @@ final class LinkSide {
         }
     }
 
-    private void create(LinkState link, byte[] cell) {
+    private void create(PlaneLink link, byte[] cell) {
         switch (ControlBody.create(cell)) {
             case Decoded.Refused<ControlBody.Create>(String code, String ignored) -> circuits.blame(link.peer, code);
             case Decoded.Ok<ControlBody.Create>(ControlBody.Create create) ->
@@ -150,7 +150,7 @@ final class LinkSide {
         }
     }
 
-    private void created(LinkState link, @Nullable Leg leg, byte[] cell) {
+    private void created(PlaneLink link, @Nullable Leg leg, byte[] cell) {
         if (leg == null) {
             circuits.refused("cell-of-no-circuit");
             return;
@@ -198,7 +198,7 @@ final class LinkSide {
         return cycle - anchorCycle <= FRESH_CYCLES ? anchor : new byte[anchor.length];
     }
 
-    private void cycle(LinkState link, byte[] cell) {
+    private void cycle(PlaneLink link, byte[] cell) {
         switch (ControlBody.linkCycle(cell)) {
             case Decoded.Refused<ControlBody.LinkCycle>(String code, String ignored) -> circuits.blame(link.peer, code);
             case Decoded.Ok<ControlBody.LinkCycle>(ControlBody.LinkCycle step) -> {
@@ -217,7 +217,7 @@ final class LinkSide {
     }
 
     /** Tells this end's anchor of the cycle where that is new, and moves on where both ends have told theirs. */
-    private void advance(LinkState link, long cycle) {
+    private void advance(PlaneLink link, long cycle) {
         if (link.circuits.awaitsSwitch()) {
             return;
         }
@@ -240,7 +240,7 @@ final class LinkSide {
         }
     }
 
-    private void padding(LinkState link, byte[] cell) {
+    private void padding(PlaneLink link, byte[] cell) {
         switch (ControlBody.linkPadding(cell)) {
             case Decoded.Refused<ControlBody.LinkPadding>(String code, String ignored) ->
                 circuits.blame(link.peer, code);
@@ -256,7 +256,7 @@ final class LinkSide {
 
     void tick() {
         long cycle = cycles.cycleAt(circuits.wallMillis);
-        for (LinkState link : circuits.links.values()) {
+        for (PlaneLink link : circuits.links.values()) {
             advance(link, link.cycle.due(cycle, circuits.nowMillis, cycles.lengthMillis()));
             if (link.padding.due(circuits.nowMillis)) {
                 byte[] cell = circuits.blank(CellCommand.PADDING);

@@ -36,7 +36,7 @@ final class OriginSide {
     // What routing asks
 
     void create(ForwardingInput.CreateOrigin create) {
-        LinkState link = circuits.links.get(create.firstHop());
+        PlaneLink link = circuits.links.get(create.firstHop());
         if (link == null || circuits.origins.containsKey(create.handle())) {
             failed(create.handle(), link == null ? CircuitEnd.NOT_LINKED : CircuitEnd.HANDLE_IN_USE);
             return;

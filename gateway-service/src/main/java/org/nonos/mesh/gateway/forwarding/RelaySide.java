@@ -45,7 +45,7 @@ final class RelaySide {
 
     // How they begin
 
-    void create(LinkState link, long circuitId, ControlBody.Create create) {
+    void create(PlaneLink link, long circuitId, ControlBody.Create create) {
         if (!routingAttached || !link.creates.take(1, circuits.nowMillis)) {
             circuits.refused(routingAttached ? "create-rate" : "create-without-routing");
             circuits.control(link, ControlBody.destroyCell(circuitId, DestroyReason.RESOURCE_LIMIT));
@@ -186,7 +186,7 @@ final class RelaySide {
             circuits.protocol(circuit);
             return;
         }
-        LinkState link = circuits.links.get(to);
+        PlaneLink link = circuits.links.get(to);
         if (link == null) {
             circuits.refused("extend-unreachable");
             circuits.sendTo(circuit, new RelayMessage.ExtendFailed(DestroyReason.UNREACHABLE));

@@ -5,17 +5,17 @@ import java.security.SecureRandom;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
+import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
 import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.attach.GatewayGrpcService;
 import org.nonos.mesh.gateway.service.attach.IdentityView;
-import org.nonos.mesh.gateway.service.attach.KeyDesk;
-import org.nonos.mesh.gateway.service.attach.LayerLine.GatewayParts;
+import org.nonos.mesh.gateway.service.attach.KeyService;
 import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
 import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.OpenedStream;
-import org.nonos.mesh.gateway.service.forwarding.RoutingLines;
+import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -137,8 +137,8 @@ public class GatewayAutoConfiguration {
     }
 
     @Bean
-    RoutingLines gatewayRoutingLines(ForwardingLoop gatewayForwarding, GatewayOutside gatewayOutside) {
-        RoutingLines lines = new RoutingLines(gatewayForwarding::submit);
+    RoutingHandler gatewayRoutingLines(ForwardingLoop gatewayForwarding, GatewayOutside gatewayOutside) {
+        RoutingHandler lines = new RoutingHandler(gatewayForwarding::submit);
         gatewayOutside.connect(lines);
         return lines;
     }
@@ -162,7 +162,7 @@ public class GatewayAutoConfiguration {
 
     /** Its name is that of the contributor in the readiness group. */
     @Bean
-    LayersHealth layers(Attachments gatewayAttachments, RoutingLines gatewayRoutingLines) {
+    LayersHealth layers(Attachments gatewayAttachments, RoutingHandler gatewayRoutingLines) {
         return new LayersHealth(gatewayAttachments, gatewayRoutingLines);
     }
 
@@ -170,7 +170,7 @@ public class GatewayAutoConfiguration {
     GatewayStatus gatewayStatus(
             Links gatewayLinks,
             Attachments gatewayAttachments,
-            RoutingLines gatewayRoutingLines,
+            RoutingHandler gatewayRoutingLines,
             ForwardingLoop gatewayForwarding,
             GatewaySockets gatewaySockets,
             Findings gatewayFindings) {
@@ -192,7 +192,7 @@ public class GatewayAutoConfiguration {
             GatewaySockets gatewaySockets,
             EventBus gatewayEvents,
             ForwardingLoop gatewayForwarding,
-            RoutingLines gatewayRoutingLines,
+            RoutingHandler gatewayRoutingLines,
             LocalChannels channels,
             Refusals gatewayRefusals,
             GatewayStatus gatewayStatus) {
@@ -209,7 +209,7 @@ public class GatewayAutoConfiguration {
                 Layer.GATEWAY,
                 new GatewayGrpcService(
                         parts,
-                        new KeyDesk(gatewayIdentity.key()),
+                        new KeyService(gatewayIdentity.key()),
                         gatewayForwarding,
                         gatewayRoutingLines,
                         caller -> new OpenedStream(gatewayForwarding, channels, caller, acquireMillis),

@@ -5,9 +5,9 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import org.nonos.mesh.gateway.service.expose.CoreRunner;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.expose.MeshReach;
 import org.nonos.mesh.gateway.service.expose.OnionServices;
-import org.nonos.mesh.gateway.service.expose.ServiceDesk;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
@@ -29,12 +29,12 @@ class GatewayServicesConfiguration {
 
     /** After the identity: the folder is then locked and checked. */
     @Bean
-    ServiceDesk gatewayServiceDesk(
+    ExposeHandler gatewayServiceDesk(
             IdentityCustody gatewayIdentity,
             OnionServices gatewayOnionServices,
             GatewayProperties properties,
             SecureRandom gatewayRandom) {
-        return ServiceDesk.open(
+        return ExposeHandler.open(
                 gatewayIdentity.folder().path(), gatewayOnionServices, properties.serviceLimits(), gatewayRandom);
     }
 
@@ -105,7 +105,7 @@ class GatewayServicesConfiguration {
     ServicesLifecycle gatewayServicesLifecycle(
             GatewayProperties properties,
             GatewayOutside gatewayOutside,
-            ServiceDesk gatewayServiceDesk,
+            ExposeHandler gatewayServiceDesk,
             SharedCircuits gatewaySharedCircuits,
             OnionServices gatewayOnionServices,
             SocksServer gatewaySocks,
@@ -118,7 +118,7 @@ class GatewayServicesConfiguration {
                         desk -> desk.all().size())
                 .description("Services that this node exposes")
                 .register(registry);
-        Gauge.builder("mesh.gateway.services.connections", gatewayServiceDesk, ServiceDesk::connections)
+        Gauge.builder("mesh.gateway.services.connections", gatewayServiceDesk, ExposeHandler::connections)
                 .description("Streams of far nodes joined with local services")
                 .register(registry);
         Gauge.builder("mesh.gateway.socks.connections", gatewaySocks, SocksServer::connections)

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
-import org.nonos.mesh.gateway.service.forwarding.RoutingLines;
+import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
@@ -19,7 +19,7 @@ final class GatewayStatus {
 
     private final Links links;
     private final Attachments attachments;
-    private final RoutingLines routing;
+    private final RoutingHandler routing;
     private final ForwardingLoop loop;
     private final @Nullable BeaconSockets beacons;
     private final Findings findings;
@@ -27,7 +27,7 @@ final class GatewayStatus {
     GatewayStatus(
             Links links,
             Attachments attachments,
-            RoutingLines routing,
+            RoutingHandler routing,
             ForwardingLoop loop,
             @Nullable BeaconSockets beacons,
             Findings findings) {

@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service;
 import java.util.EnumSet;
 import java.util.Set;
 import org.nonos.mesh.gateway.service.attach.Attachments;
-import org.nonos.mesh.gateway.service.forwarding.RoutingLines;
+import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -15,10 +15,10 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 final class LayersHealth implements HealthIndicator {
 
     private final Attachments attachments;
-    private final RoutingLines routing;
+    private final RoutingHandler routing;
     private volatile boolean complete;
 
-    LayersHealth(Attachments attachments, RoutingLines routing) {
+    LayersHealth(Attachments attachments, RoutingHandler routing) {
         this.attachments = attachments;
         this.routing = routing;
     }

@@ -19,19 +19,19 @@ class AdmissionBooksTest {
 
     @Test
     void penaltiesFadeAndBansEnd() {
-        PenaltyBook book = new PenaltyBook(100, 60_000, 8);
+        PenaltyTable book = new PenaltyTable(100, 60_000, 8);
         NodeId peer = node(1);
         assertThat(book.penalise(peer, 80, 0)).isFalse();
-        assertThat(book.weight(peer, PenaltyBook.HALF_LIFE_MILLIS)).isEqualTo(40);
-        assertThat(book.penalise(peer, 59, PenaltyBook.HALF_LIFE_MILLIS)).isFalse();
-        assertThat(book.penalise(peer, 1, PenaltyBook.HALF_LIFE_MILLIS)).isTrue();
-        assertThat(book.isBanned(peer, PenaltyBook.HALF_LIFE_MILLIS + 59_999)).isTrue();
-        assertThat(book.isBanned(peer, PenaltyBook.HALF_LIFE_MILLIS + 60_000)).isFalse();
+        assertThat(book.weight(peer, PenaltyTable.HALF_LIFE_MILLIS)).isEqualTo(40);
+        assertThat(book.penalise(peer, 59, PenaltyTable.HALF_LIFE_MILLIS)).isFalse();
+        assertThat(book.penalise(peer, 1, PenaltyTable.HALF_LIFE_MILLIS)).isTrue();
+        assertThat(book.isBanned(peer, PenaltyTable.HALF_LIFE_MILLIS + 59_999)).isTrue();
+        assertThat(book.isBanned(peer, PenaltyTable.HALF_LIFE_MILLIS + 60_000)).isFalse();
     }
 
     @Test
     void theBooksForgetTheOldestBeyondTheirBound() {
-        PenaltyBook book = new PenaltyBook(100, 60_000, 3);
+        PenaltyTable book = new PenaltyTable(100, 60_000, 3);
         for (int i = 0; i < 10; i++) {
             book.penalise(node(i), 1, i);
             assertThat(book.size()).isEqualTo(Math.min(i + 1, 3));
@@ -44,7 +44,7 @@ class AdmissionBooksTest {
     void connectionsAreBoundedInAllByAddressAndBySubnet() {
         GatewayLimits limits = new GatewayLimits(
                 4, 2, 3, 100, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-        ConnectionBook book = new ConnectionBook(limits, 0);
+        ConnectionTable book = new ConnectionTable(limits, 0);
         byte[] a = {10, 0, 0, 1};
         byte[] b = {10, 0, 0, 2};
         assertThat(book.admitInbound(a, 0)).isEmpty();

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.expose.OnionServices;
-import org.nonos.mesh.gateway.service.expose.ServiceDesk;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
@@ -128,14 +128,14 @@ class OnionServicesTest {
         }
     }
 
-    private ServiceDesk desk(int number) {
-        return node[number].context.getBean(ServiceDesk.class);
+    private ExposeHandler desk(int number) {
+        return node[number].context.getBean(ExposeHandler.class);
     }
 
     /** Exposes the echo, and waits until it can be reached. */
-    private ServiceDesk.View expose(int at, List<Bytes32> clients) {
+    private ExposeHandler.View expose(int at, List<Bytes32> clients) {
         if (!(desk(at).add(false, 80, echo.getLocalPort(), clients)
-                instanceof Decoded.Ok<ServiceDesk.View>(ServiceDesk.View added))) {
+                instanceof Decoded.Ok<ExposeHandler.View>(ExposeHandler.View added))) {
             throw new AssertionError("not exposed");
         }
         TestGateway.await(
@@ -167,7 +167,7 @@ class OnionServicesTest {
 
     @Test
     void aServiceIsReachedByItsOwnAddressAndKeptByTheMesh() throws IOException {
-        ServiceDesk.View service = expose(4, List.of());
+        ExposeHandler.View service = expose(4, List.of());
         assertThat(service.address()).isNotEqualTo(node[4].id.onionAddress().text());
         for (int i = 0; i < 2; i++) {
             try (Socket socket = socks(0)) {
@@ -195,7 +195,7 @@ class OnionServicesTest {
 
     @Test
     void aStreamToAHiddenServiceOutlivesTheCircuitsOfBothEnds() throws Exception {
-        ServiceDesk.View service = expose(2, List.of());
+        ExposeHandler.View service = expose(2, List.of());
         try (Socket socket = socks(0)) {
             assertThat(connect(socket, service.address(), 80)).isZero();
             Thread breaks = Thread.ofVirtual().start(() -> {
@@ -214,7 +214,7 @@ class OnionServicesTest {
     @Test
     void onlyNamedClientsReachAServiceThatNamesThem() throws IOException {
         // The client's key depends on the address, which is known once the service is there: so it is added twice.
-        ServiceDesk.View first = expose(3, List.of(Bytes32.of(stranger())));
+        ExposeHandler.View first = expose(3, List.of(Bytes32.of(stranger())));
         try (Socket socket = socks(1)) {
             assertThat(connect(socket, first.address(), 80)).as("a stranger").isEqualTo(4);
         }

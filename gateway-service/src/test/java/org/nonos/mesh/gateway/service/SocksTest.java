@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nonos.mesh.gateway.service.expose.ServiceDesk;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.forwarding.MeshStream;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
@@ -77,7 +77,7 @@ class SocksTest {
 
     private void expose(int port, int target) {
         assertThat(node[3].context
-                        .getBean(ServiceDesk.class)
+                        .getBean(ExposeHandler.class)
                         .add(true, port, target, List.of())
                         .isOk())
                 .isTrue();
@@ -292,7 +292,7 @@ class SocksTest {
 
     @Test
     void aRemovedServiceIsGone() throws IOException {
-        ServiceDesk desk = node[3].context.getBean(ServiceDesk.class);
+        ExposeHandler desk = node[3].context.getBean(ExposeHandler.class);
         expose(82, echo.getLocalPort());
         try (Socket socket = socks()) {
             assertThat(connect(socket, far(), 82, "")).isZero();

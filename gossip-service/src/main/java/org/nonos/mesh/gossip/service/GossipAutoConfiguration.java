@@ -7,13 +7,13 @@ import org.nonos.mesh.gossip.ItemVerifiers;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
-import org.nonos.mesh.kit.groth16.KeyLine;
+import org.nonos.mesh.kit.groth16.KeySubscription;
 import org.nonos.mesh.kit.groth16.MemberProofs;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.Watch;
-import org.nonos.mesh.kit.ring.RingLine;
+import org.nonos.mesh.kit.ring.RingSubscription;
 import org.nonos.mesh.local.ceremony.KeysView;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.local.trust.TrustScore;
@@ -61,14 +61,14 @@ public class GossipAutoConfiguration {
             RingTable gossipRings,
             MemberProofs gossipMemberProofs,
             GossipRuntime gossipRuntime) {
-        return RingLine.watch(channels, gossipRings, gossipMemberProofs, gossipRuntime::ringsChanged);
+        return RingSubscription.watch(channels, gossipRings, gossipMemberProofs, gossipRuntime::ringsChanged);
     }
 
     @Bean
     @ConditionalOnBooleanProperty("mesh.proof.groth16.enabled")
     Watch<KeysView> gossipKeyWatch(
             LocalChannels channels, MemberProofs gossipMemberProofs, GossipRuntime gossipRuntime) {
-        return KeyLine.watch(channels, gossipMemberProofs.keys(), gossipRuntime::ringsChanged);
+        return KeySubscription.watch(channels, gossipMemberProofs.keys(), gossipRuntime::ringsChanged);
     }
 
     @Bean(destroyMethod = "close")

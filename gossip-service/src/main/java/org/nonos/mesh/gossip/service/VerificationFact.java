@@ -1,6 +1,6 @@
 package org.nonos.mesh.gossip.service;
 
-import org.nonos.mesh.gossip.Standing;
+import org.nonos.mesh.gossip.SourceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 record VerificationFact(
         Bytes32 receiptId,
         String system,
-        Standing standing,
+        SourceClass standing,
         String verdict,
         long atMillis,
         long batchMicros,

@@ -3,7 +3,7 @@ package org.nonos.mesh.gossip.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.gossip.Standing;
+import org.nonos.mesh.gossip.SourceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 class VerificationLogTest {
@@ -41,7 +41,7 @@ class VerificationLogTest {
     }
 
     private static VerificationFact fact(int number, String verdict) {
-        return new VerificationFact(id(number), "a-system", Standing.PROVEN, verdict, 1, 2, 3);
+        return new VerificationFact(id(number), "a-system", SourceClass.PROVEN, verdict, 1, 2, 3);
     }
 
     private static Bytes32 id(int number) {

@@ -24,7 +24,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
     private final GossipClient gossip;
     private final TrustClient trust;
     private final GatewayAttachment gateway;
-    private final CircuitLine line;
+    private final PlaneClient line;
     private final RoutingMetrics metrics;
     private final Findings findings;
     private final LongSupplier clock;
@@ -35,7 +35,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
             GossipClient gossip,
             TrustClient trust,
             GatewayAttachment gateway,
-            CircuitLine line,
+            PlaneClient line,
             RoutingMetrics metrics,
             Findings findings,
             LongSupplier clock,

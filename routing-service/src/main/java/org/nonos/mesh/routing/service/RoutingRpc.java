@@ -87,7 +87,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
         Path path = lent.path();
         return AcquireResponse.newBuilder()
                 .setHandle(lent.handle())
-                .addAllPath(path.hops().stream().map(CircuitLine::bytes).toList())
+                .addAllPath(path.hops().stream().map(PlaneClient::bytes).toList())
                 .setReducedAnonymity(path.reduced())
                 .setAnonymity(path.anonymity())
                 .setDrainAtMillis(lent.drainAtMillis())
@@ -188,7 +188,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                 .setHandle(circuit.handle())
                 .setState(circuit.state().name().toLowerCase(java.util.Locale.ROOT))
                 .addAllPath(
-                        circuit.path().hops().stream().map(CircuitLine::bytes).toList())
+                        circuit.path().hops().stream().map(PlaneClient::bytes).toList())
                 .setCreatedAtMillis(circuit.createdAtMillis())
                 .setBuildMillis((int) circuit.buildMillis())
                 .setBytesIn(circuit.bytesIn())
@@ -202,8 +202,8 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
 
     private static EdgeView view(TopologyTable.Edge edge) {
         return EdgeView.newBuilder()
-                .setA(CircuitLine.bytes(edge.a()))
-                .setB(CircuitLine.bytes(edge.b()))
+                .setA(PlaneClient.bytes(edge.a()))
+                .setB(PlaneClient.bytes(edge.b()))
                 .setBothSigned(edge.bothSigned())
                 .setRttMicros((int) edge.rttMicros())
                 .setObservedBytesPerSecond(edge.bytesPerSecond())

@@ -75,8 +75,8 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
     private final LongSupplier clock;
     private final Findings findings = new Findings();
     private final GatewayAttachment gateway;
-    private final CircuitLine line;
-    private final OnionKeyKeeper key;
+    private final PlaneClient line;
+    private final OnionKeyService key;
     private final List<Watch<?>> watches;
     private volatile @Nullable LayerLoop<RoutingInput, RoutingEffect> loop;
 
@@ -98,8 +98,8 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
         this.metrics = metrics;
         this.clock = clock;
         this.gateway = new GatewayAttachment(Layer.ROUTING, channels, this);
-        this.line = new CircuitLine(channels, this::fromGateway, clock);
-        this.key = new OnionKeyKeeper(signer, channels, clock, keys -> give(new RoutingInput.OnionKeysReady(keys)));
+        this.line = new PlaneClient(channels, this::fromGateway, clock);
+        this.key = new OnionKeyService(signer, channels, clock, keys -> give(new RoutingInput.OnionKeysReady(keys)));
         this.watches = List.of(records(), ownRecord(), scores(), gossiped());
         RoutingFindings.update(findings, RoutingFacts.NONE);
     }

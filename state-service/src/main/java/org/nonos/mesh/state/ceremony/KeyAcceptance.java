@@ -14,8 +14,8 @@ public final class KeyAcceptance {
     private KeyAcceptance() {}
 
     /** @param askTrusted the peers that the node trusts; asked at most once, and only where the answer turns on them */
-    public static boolean accepts(Standing standing, Plan plan, NodeId self, Supplier<Set<NodeId>> askTrusted) {
-        if (standing.state() != Standing.State.COMPLETE) {
+    public static boolean accepts(CeremonyTally standing, Plan plan, NodeId self, Supplier<Set<NodeId>> askTrusted) {
+        if (standing.state() != CeremonyTally.State.COMPLETE) {
             return false;
         }
         if (standing.contributedToBothPhases(Set.of(self), plan)) {

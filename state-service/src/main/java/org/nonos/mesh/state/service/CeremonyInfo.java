@@ -3,8 +3,8 @@ package org.nonos.mesh.state.service;
 import java.util.Optional;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.ceremony.CeremonyTally;
 import org.nonos.mesh.state.ceremony.Plan;
-import org.nonos.mesh.state.ceremony.Standing;
 
 /**
  * A ceremony as a person sees it.
@@ -19,7 +19,7 @@ record CeremonyInfo(
         Plan plan,
         NodeId starter,
         String circuit,
-        Optional<Standing> standing,
+        Optional<CeremonyTally> standing,
         boolean verifies,
         boolean contributes,
         boolean ownTurn,
@@ -30,7 +30,7 @@ record CeremonyInfo(
     String state() {
         return acceptedKey.isPresent()
                 ? "accepted"
-                : standing.map(now -> switch (now.unverified().isEmpty() ? now.state() : Standing.State.RUNNING) {
+                : standing.map(now -> switch (now.unverified().isEmpty() ? now.state() : CeremonyTally.State.RUNNING) {
                             case RUNNING -> "running";
                             case COMPLETE -> "complete";
                             case FAILED -> "failed";

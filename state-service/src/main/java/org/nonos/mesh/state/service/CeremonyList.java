@@ -14,9 +14,9 @@ import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.ceremony.CeremonyBook;
 import org.nonos.mesh.state.ceremony.CeremonyLabel;
 import org.nonos.mesh.state.ceremony.ContributionChecker;
+import org.nonos.mesh.state.ceremony.ContributionTable;
 import org.nonos.mesh.state.ceremony.NamedCircuit;
 import org.nonos.mesh.state.ceremony.Offer;
 import org.nonos.mesh.state.ceremony.Plan;
@@ -133,7 +133,7 @@ final class CeremonyList {
     }
 
     private KnownCeremony opened(Bytes32 id, Plan plan, CapsuleDescription description) {
-        CeremonyBook book = new CeremonyBook(id, plan, description.publishedCycle());
+        ContributionTable book = new ContributionTable(id, plan, description.publishedCycle());
         NamedCircuit circuit = circuits.get(plan.circuitId());
         if (circuit == null || circuit.circuit().logSize() != plan.logSize()) {
             return new KnownCeremony(book, description.publisher(), "", null);

@@ -23,7 +23,7 @@ import org.nonos.mesh.local.ceremony.StartCeremonyRequest;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.ceremony.Standing;
+import org.nonos.mesh.state.ceremony.CeremonyTally;
 
 /** Ceremonies over the local API. */
 final class CeremonyRpc extends CeremonyGrpc.CeremonyImplBase {
@@ -147,7 +147,7 @@ final class CeremonyRpc extends CeremonyGrpc.CeremonyImplBase {
         return view.build();
     }
 
-    private static void addStanding(CeremonyView.Builder view, CeremonyInfo info, Standing standing) {
+    private static void addStanding(CeremonyView.Builder view, CeremonyInfo info, CeremonyTally standing) {
         standing.chain()
                 .forEach(offer -> view.addContributions(CeremonyContribution.newBuilder()
                         .setTurn(offer.turn())
@@ -155,7 +155,7 @@ final class CeremonyRpc extends CeremonyGrpc.CeremonyImplBase {
                         .setContributor(bytes(offer.contributor().key()))
                         .setCapsuleId(bytes(offer.capsuleId()))
                         .setCycle(offer.publishedCycle())));
-        Optional<Standing.Turn> turn = standing.turn();
+        Optional<CeremonyTally.Turn> turn = standing.turn();
         turn.ifPresent(now -> view.setTurn(CeremonyTurn.newBuilder()
                 .setNumber(now.number())
                 .setPhase(now.phase())

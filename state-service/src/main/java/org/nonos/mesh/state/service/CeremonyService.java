@@ -20,10 +20,10 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.RootsInfo;
 import org.nonos.mesh.state.ceremony.CeremonyLabel;
+import org.nonos.mesh.state.ceremony.CeremonyTally;
 import org.nonos.mesh.state.ceremony.NamedCircuit;
 import org.nonos.mesh.state.ceremony.Plan;
 import org.nonos.mesh.state.ceremony.ReceiptKeys;
-import org.nonos.mesh.state.ceremony.Standing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,8 +109,8 @@ final class CeremonyService implements AutoCloseable {
         return shown.stream()
                 .filter(info -> info.acceptedKey().isEmpty())
                 .filter(info -> info.standing()
-                        .map(Standing::state)
-                        .filter(Standing.State.RUNNING::equals)
+                        .map(CeremonyTally::state)
+                        .filter(CeremonyTally.State.RUNNING::equals)
                         .isPresent())
                 .count();
     }
@@ -208,8 +208,9 @@ final class CeremonyService implements AutoCloseable {
         Bytes32 id = ceremony.book().id();
         Optional<Bytes32> key = store.keyOf(id);
         boolean verifies = ceremony.checker() != null && store.isJoined(id);
-        Optional<Standing> standing = verifies ? Optional.of(ceremony.book().standing(cycle)) : Optional.empty();
-        boolean ownTurn = standing.flatMap(Standing::turn)
+        Optional<CeremonyTally> standing =
+                verifies ? Optional.of(ceremony.book().standing(cycle)) : Optional.empty();
+        boolean ownTurn = standing.flatMap(CeremonyTally::turn)
                 .filter(turn -> turn.participant().equals(self))
                 .isPresent();
         String next = key.isPresent()

@@ -12,12 +12,12 @@ import org.nonos.mesh.proof.ceremony.Progress;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.state.ceremony.CeremonyBook;
 import org.nonos.mesh.state.ceremony.CeremonyLabel;
+import org.nonos.mesh.state.ceremony.CeremonyTally;
 import org.nonos.mesh.state.ceremony.ContributionChecker;
+import org.nonos.mesh.state.ceremony.ContributionTable;
 import org.nonos.mesh.state.ceremony.KeyAcceptance;
 import org.nonos.mesh.state.ceremony.Offer;
-import org.nonos.mesh.state.ceremony.Standing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +58,7 @@ final class CeremonySteps {
             return;
         }
         try {
-            Standing standing = ceremony.book().standing(cycle);
+            CeremonyTally standing = ceremony.book().standing(cycle);
             if (!verify(ceremony.book(), checker, standing)) {
                 goOn(ceremony.book(), checker, standing, self);
             }
@@ -67,7 +67,7 @@ final class CeremonySteps {
         }
     }
 
-    private void goOn(CeremonyBook book, ContributionChecker checker, Standing standing, NodeId self) {
+    private void goOn(ContributionTable book, ContributionChecker checker, CeremonyTally standing, NodeId self) {
         boolean ownTurn =
                 standing.turn().filter(turn -> turn.participant().equals(self)).isPresent();
         if (KeyAcceptance.accepts(standing, book.plan(), self, mesh::trusted)) {
@@ -78,7 +78,7 @@ final class CeremonySteps {
     }
 
     /** Verifies one contribution that is here, and asks for the others; whether the ceremony has to wait for any. */
-    private boolean verify(CeremonyBook book, ContributionChecker checker, Standing standing) {
+    private boolean verify(ContributionTable book, ContributionChecker checker, CeremonyTally standing) {
         boolean waits = false;
         for (Offer wanted : standing.unverified()) {
             List<Offer> branch = book.branchTo(wanted);
@@ -92,7 +92,7 @@ final class CeremonySteps {
         return waits;
     }
 
-    private void judge(CeremonyBook book, Offer wanted, Decoded<Boolean> verdict) {
+    private void judge(ContributionTable book, Offer wanted, Decoded<Boolean> verdict) {
         if (verdict instanceof Decoded.Refused<Boolean>(String code, String detail)) {
             LOG.info("a contribution of {} does not hold: {} ({})", wanted.contributor(), code, detail);
         }
@@ -100,7 +100,7 @@ final class CeremonySteps {
         book.verdict(wanted.capsuleId(), verdict.isOk());
     }
 
-    private void contribute(Bytes32 id, ContributionChecker checker, Standing standing, NodeId self) {
+    private void contribute(Bytes32 id, ContributionChecker checker, CeremonyTally standing, NodeId self) {
         int turn = standing.turn().orElseThrow().number();
         FreshFactors factors = new FreshFactors(new SecureRandom(), entropy.getOrDefault(id, new byte[0]));
         Decoded<byte[]> made = checker.contribute(standing.chain(), turn, self, factors, progress(id, "contributing"));
@@ -110,7 +110,7 @@ final class CeremonySteps {
         });
     }
 
-    private void makeKey(CeremonyBook book, ContributionChecker checker, Standing standing) {
+    private void makeKey(ContributionTable book, ContributionChecker checker, CeremonyTally standing) {
         checker.key(standing.chain(), progress(book.id(), "making the key"))
                 .asOptional()
                 .ifPresent(key -> keep(book.id(), key));

@@ -3,9 +3,9 @@ package org.nonos.mesh.state.service;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.state.ceremony.CeremonyBook;
+import org.nonos.mesh.state.ceremony.CeremonyTally;
 import org.nonos.mesh.state.ceremony.ContributionChecker;
-import org.nonos.mesh.state.ceremony.Standing;
+import org.nonos.mesh.state.ceremony.ContributionTable;
 
 /**
  * A ceremony whose plan this node has read. Belongs to the ceremony thread.
@@ -13,13 +13,13 @@ import org.nonos.mesh.state.ceremony.Standing;
  * @param checker null where this node does not know the circuit
  */
 record KnownCeremony(
-        CeremonyBook book,
+        ContributionTable book,
         NodeId starter,
         String circuit,
         @Nullable ContributionChecker checker) {
 
     /** What happens next, in a sentence for people. */
-    String next(Optional<Standing> standing, NodeId self, boolean contributes) {
+    String next(Optional<CeremonyTally> standing, NodeId self, boolean contributes) {
         if (checker == null) {
             return "This node does not know the circuit, and cannot verify the ceremony.";
         }
@@ -28,7 +28,7 @@ record KnownCeremony(
                     ? "This node is named as a participant: join the ceremony, or its turns are skipped."
                     : "Join it to have this node verify it.";
         }
-        Standing now = standing.get();
+        CeremonyTally now = standing.get();
         if (!now.unverified().isEmpty()) {
             return "This node fetches and verifies the contribution to turn "
                     + (now.unverified().getFirst().turn() + 1) + ".";
@@ -42,7 +42,7 @@ record KnownCeremony(
         };
     }
 
-    private String nextTurn(Standing.Turn turn, NodeId self, boolean contributes) {
+    private String nextTurn(CeremonyTally.Turn turn, NodeId self, boolean contributes) {
         String where = "turn " + (turn.number() + 1) + " of " + book.plan().turns() + ", phase " + turn.phase()
                 + ", until cycle " + turn.lastCycle();
         if (!turn.participant().equals(self)) {

@@ -9,7 +9,7 @@ import org.nonos.mesh.kit.groth16.MemberProofs;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.Watch;
-import org.nonos.mesh.kit.ring.RingLine;
+import org.nonos.mesh.kit.ring.RingSubscription;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.proof.triptych.RingTable;
@@ -40,7 +40,7 @@ public class StateAutoConfiguration {
     @Bean
     Watch<RingsView> stateRingWatch(
             LocalChannels channels, RingTable stateRings, MemberProofs stateMemberProofs, StateRuntime stateRuntime) {
-        return RingLine.watch(channels, stateRings, stateMemberProofs, stateRuntime::ringsChanged);
+        return RingSubscription.watch(channels, stateRings, stateMemberProofs, stateRuntime::ringsChanged);
     }
 
     @Bean(destroyMethod = "close")

@@ -24,7 +24,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
     private final FarStreams farStreams;
     private final ServedStreams servedStreams;
     private final ContentWorker content;
-    private final ContentKeeper keeper;
+    private final ContentRecovery keeper;
     private final ReceiptProver prover;
     private final CycleAdvertiser advertiser;
     private final GossipClient gossip;
@@ -39,7 +39,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
             FarStreams farStreams,
             ServedStreams servedStreams,
             ContentWorker content,
-            ContentKeeper keeper,
+            ContentRecovery keeper,
             ReceiptProver prover,
             CycleAdvertiser advertiser,
             GossipClient gossip,

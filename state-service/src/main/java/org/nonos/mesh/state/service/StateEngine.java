@@ -36,7 +36,7 @@ final class StateEngine implements AutoCloseable {
     private final FarStreams farStreams;
     private final ServedStreams servedStreams;
     private final ContentWorker content;
-    private final ContentKeeper keeper;
+    private final ContentRecovery keeper;
     private final Publisher publisher;
     private final ReceiptHandler receiptHandler;
     private final ReceiptProver prover;
@@ -96,7 +96,7 @@ final class StateEngine implements AutoCloseable {
                 parts.metrics(),
                 parts.findings(),
                 parts.properties().diskThreads());
-        keeper = new ContentKeeper(parts.storage(), this::tell);
+        keeper = new ContentRecovery(parts.storage(), this::tell);
         servedStreams = new ServedStreams(
                 shards,
                 loop::tell,

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.ceremony.Standing.State;
+import org.nonos.mesh.state.ceremony.CeremonyTally.State;
 
 /** Turns 0 to 2 are of phase 1, turns 3 to 5 of phase 2, each in the order Ada, Ben, Cleo. */
 class KeyAcceptanceTest {
@@ -23,11 +23,11 @@ class KeyAcceptanceTest {
         return Bytes32.of(ByteBuffer.allocate(32).putInt(28, number).array());
     }
 
-    private static Standing standing(State state, int... turns) {
+    private static CeremonyTally standing(State state, int... turns) {
         List<Offer> chain = java.util.Arrays.stream(turns)
                 .mapToObj(turn -> new Offer(number(10 + turn), turn, number(9), PLAN.participant(turn), 1, 1))
                 .toList();
-        return new Standing(state, chain, List.of(), Optional.empty());
+        return new CeremonyTally(state, chain, List.of(), Optional.empty());
     }
 
     private static boolean accepts(NodeId self, Set<NodeId> trusted, int... turns) {
@@ -36,7 +36,7 @@ class KeyAcceptanceTest {
 
     @Test
     void whoContributedToBothPhasesNeedsNobody() {
-        Standing standing = standing(State.COMPLETE, 0, 3);
+        CeremonyTally standing = standing(State.COMPLETE, 0, 3);
 
         assertThat(KeyAcceptance.accepts(standing, PLAN, ADA, () -> {
                     throw new IllegalStateException("nobody is to be asked");

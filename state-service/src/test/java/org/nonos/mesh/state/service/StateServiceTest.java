@@ -116,7 +116,7 @@ class StateServiceTest {
         await(() -> second.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount() == 1);
         first.stop();
         delete("state.db");
-        delete(ContentKeeper.MANIFEST);
+        delete(ContentRecovery.MANIFEST);
         first.start();
         await(() -> tellsOfLostRecords());
         assertThat(first.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount())
@@ -130,7 +130,7 @@ class StateServiceTest {
         await(() -> !tellsOfLostRecords());
 
         Path kept = contentOfFirst(id);
-        await(() -> Files.exists(kept.resolveSibling(kept.getFileName() + ContentKeeper.MANIFEST)));
+        await(() -> Files.exists(kept.resolveSibling(kept.getFileName() + ContentRecovery.MANIFEST)));
         first.stop();
         delete("state.db");
         first.start();

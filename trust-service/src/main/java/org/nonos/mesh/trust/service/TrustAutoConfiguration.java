@@ -7,7 +7,7 @@ import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
 import org.nonos.mesh.kit.gateway.RemoteSigner;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
-import org.nonos.mesh.kit.groth16.KeyLine;
+import org.nonos.mesh.kit.groth16.KeySubscription;
 import org.nonos.mesh.kit.groth16.MemberProofs;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -46,7 +46,7 @@ public class TrustAutoConfiguration {
     @Bean
     @ConditionalOnBooleanProperty("mesh.proof.groth16.enabled")
     Watch<KeysView> trustKeyWatch(LocalChannels channels, MemberProofs trustMemberProofs) {
-        return KeyLine.watch(channels, trustMemberProofs.keys());
+        return KeySubscription.watch(channels, trustMemberProofs.keys());
     }
 
     @Bean(destroyMethod = "close")
@@ -76,7 +76,7 @@ public class TrustAutoConfiguration {
 
     private static Optional<TrustRuntime.Proofs> proofs(RealmTag realm, MemberProofs members) {
         return Bls12381.problem().isEmpty()
-                ? Optional.of(new TrustRuntime.Proofs(KeyCheck.of(realm), new SlashingDesk(realm, members)))
+                ? Optional.of(new TrustRuntime.Proofs(KeyCheck.of(realm), new SlashingHandler(realm, members)))
                 : Optional.empty();
     }
 

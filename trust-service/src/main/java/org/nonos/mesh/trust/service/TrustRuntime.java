@@ -43,8 +43,8 @@ import org.nonos.mesh.trust.TrustState;
 import org.nonos.mesh.trust.TrustTables;
 import org.nonos.mesh.trust.Verdict;
 import org.nonos.mesh.trust.ring.KeyCheck;
-import org.nonos.mesh.trust.ring.RingBook;
 import org.nonos.mesh.trust.ring.RingFigures;
+import org.nonos.mesh.trust.ring.RingProtocol;
 import org.nonos.mesh.trust.ring.RingSettings;
 
 /** Runs the trust core: feeds it what the gateway, gossip and this node's layers say, and carries out its effects. */
@@ -63,14 +63,14 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
     private final Watch<GossipItem> gossiped;
     private final ScoreWatchers watchers = new ScoreWatchers();
     private final ViewWatchers<RingsView> ringWatchers = new ViewWatchers<>("rings");
-    private final ProofKeyLine proofKeys;
-    private final EvidenceRootLine root;
-    private final Optional<SlashingDesk> slashing;
+    private final ProofKeySubscription proofKeys;
+    private final EvidenceRootClient root;
+    private final Optional<SlashingHandler> slashing;
     private final ProofCycles cycles;
     private final ScheduledExecutorService worker;
 
     /** What needs the curve library. */
-    record Proofs(KeyCheck keys, SlashingDesk slashing) {}
+    record Proofs(KeyCheck keys, SlashingHandler slashing) {}
 
     TrustRuntime(
             TrustProperties properties,
@@ -111,18 +111,19 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         this.gossiped = gossip.subscribe(
                 Set.of(GossipKind.EVIDENCE, GossipKind.RING, GossipKind.SLASHING),
                 (kind, item) -> gossiped(kind, item.getPayload().toByteArray()));
-        this.proofKeys = new ProofKeyLine(channels, this::tell);
+        this.proofKeys = new ProofKeySubscription(channels, this::tell);
         this.slashing = proofs.map(Proofs::slashing);
         findings.when(proofs.isEmpty(), TrustFindings.RINGS_UNAVAILABLE);
         this.worker = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("mesh-trust-worker").daemon(true).factory());
-        this.root = new EvidenceRootLine(channels, worker, findings);
+        this.root = new EvidenceRootClient(channels, worker, findings);
         findings.raise(TrustFindings.DETACHED);
     }
 
     private static List<Write> stored(Store store) {
         List<Write> rows = new ArrayList<>();
-        for (String table : List.of(TrustTables.OBSERVED, TrustTables.EVIDENCE, RingBook.TABLE, TrustTables.SLASHED)) {
+        for (String table :
+                List.of(TrustTables.OBSERVED, TrustTables.EVIDENCE, RingProtocol.TABLE, TrustTables.SLASHED)) {
             store.scan(table, (key, value) -> rows.add(Write.put(table, key, value)));
         }
         return rows;
@@ -251,7 +252,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         return ringWatchers;
     }
 
-    ProofKeyLine proofKeys() {
+    ProofKeySubscription proofKeys() {
         return proofKeys;
     }
 

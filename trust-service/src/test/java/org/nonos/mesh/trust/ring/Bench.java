@@ -39,11 +39,11 @@ final class Bench implements Views {
     final Set<NodeId> known = new HashSet<>();
     int changes;
     long nowMillis = START;
-    RingBook book;
+    RingProtocol book;
 
     Bench(int number, long seed) {
         self = key(number);
-        book = new RingBook(SETTINGS, (node, key) -> key.binding()[0] == 1, this, new Random(seed));
+        book = new RingProtocol(SETTINGS, (node, key) -> key.binding()[0] == 1, this, new Random(seed));
         carryOut(out -> book.identified(self.nodeId(), out));
     }
 
@@ -64,7 +64,7 @@ final class Bench implements Views {
 
     /** As after kill -9. */
     void restart() {
-        book = new RingBook(SETTINGS, (node, key) -> true, this, new Random(1));
+        book = new RingProtocol(SETTINGS, (node, key) -> true, this, new Random(1));
         disk.values().forEach(book::restore);
         carryOut(out -> book.identified(self.nodeId(), out));
     }

@@ -10,9 +10,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
-import org.nonos.mesh.kit.groth16.KeyLine;
+import org.nonos.mesh.kit.groth16.KeySubscription;
 import org.nonos.mesh.kit.groth16.MemberProofs;
-import org.nonos.mesh.kit.ring.RingLine;
+import org.nonos.mesh.kit.ring.RingSubscription;
 import org.nonos.mesh.local.ceremony.KeysView;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.trust.RingMember;
@@ -77,7 +77,7 @@ class MemberSlashingTest {
     /** A node's trust layer: what verifies records, and what judges by them. */
     private static final class Judge {
         private final MemberProofs members = on();
-        private final SlashingDesk desk = new SlashingDesk(REALM, members);
+        private final SlashingHandler handler = new SlashingHandler(REALM, members);
         private final TrustCore core;
 
         Judge(int number) {
@@ -104,7 +104,7 @@ class MemberSlashingTest {
 
         /** As its state layer tells it. */
         void acceptKey() {
-            new KeyLine(members.keys())
+            new KeySubscription(members.keys())
                     .accept(KeysView.newBuilder()
                             .addKeys(ByteString.copyFrom(VerifyingKeyCodec.encode(KEY)))
                             .build());
@@ -113,7 +113,7 @@ class MemberSlashingTest {
         /** Reads the record at the time, and judges by it if it convicts. */
         Decoded<TrustInput.Slashed> hears(byte[] record, long nowMillis) {
             Decoded<TrustInput.Slashed> read =
-                    desk.read(record, SETTINGS.cycles().cycleAt(nowMillis));
+                    handler.read(record, SETTINGS.cycles().cycleAt(nowMillis));
             read.asOptional().ifPresent(slashed -> core.step(slashed, nowMillis));
             return read;
         }
@@ -133,7 +133,7 @@ class MemberSlashingTest {
         List<Judge> judges = List.of(new Judge(11), new Judge(12));
         for (Judge judge : judges) {
             judge.acceptKey();
-            judge.desk.rings(rings());
+            judge.handler.rings(rings());
             assertThat(judge.score(CULPRIT).verdict()).isEqualTo(Verdict.TRUSTED);
 
             assertThat(judge.hears(record, NOW + 3_000).isOk()).isTrue();
@@ -157,7 +157,7 @@ class MemberSlashingTest {
         judge.acceptKey();
         assertThat(judge.hears(record, NOW).refusalCode()).isEqualTo("ring-unknown");
         assertThat(judge.score(CULPRIT).verdict()).isEqualTo(Verdict.TRUSTED);
-        judge.desk.rings(rings());
+        judge.handler.rings(rings());
         assertThat(judge.hears(record, NOW).isOk()).isTrue();
         assertThat(judge.score(CULPRIT).verdict()).isEqualTo(Verdict.DISTRUSTED);
     }
@@ -166,7 +166,7 @@ class MemberSlashingTest {
     void honestReceiptsAndForgedRecordsConvictNobody() {
         Judge judge = new Judge(14);
         judge.acceptKey();
-        judge.desk.rings(rings());
+        judge.handler.rings(rings());
         int[] next = {0};
         List<Receipt> honest = receipts(CULPRIT, (_, _, _, _) -> OptionalInt.of(next[0]++));
         List<Receipt> others = receipts(BYSTANDER, (_, _, _, _) -> OptionalInt.of(1));
@@ -190,7 +190,7 @@ class MemberSlashingTest {
     private static List<Receipt> receipts(IdentityKey node, SlotBook slots) {
         MemberProofs members = on();
         members.keys().put(KEY, circuit(members));
-        new RingLine(new RingTable(), members).accept(rings());
+        new RingSubscription(new RingTable(), members).accept(rings());
         ReceiptIssuer issuer = new ReceiptIssuer(
                 node.nodeId().toArray(),
                 REALM,
@@ -221,7 +221,7 @@ class MemberSlashingTest {
     }
 
     private static TrustInput.Slashed verified(Judge judge, byte[] record) {
-        return judge.desk.read(record, CYCLE).asOptional().orElseThrow();
+        return judge.handler.read(record, CYCLE).asOptional().orElseThrow();
     }
 
     private static Bytes32 slot(Judge judge, byte[] record) {

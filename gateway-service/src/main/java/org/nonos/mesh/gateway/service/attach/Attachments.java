@@ -6,7 +6,7 @@ import io.grpc.Status;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.nonos.mesh.gateway.service.line.DownLine;
+import org.nonos.mesh.gateway.service.line.LayerSubscription;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -24,7 +24,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 /** The attached layers, at most one line each: a new one takes the place of the old. */
 public final class Attachments implements LinkListener {
 
-    private final Map<Layer, DownLine<LayerDown>> attached = new ConcurrentHashMap<>();
+    private final Map<Layer, LayerSubscription<LayerDown>> attached = new ConcurrentHashMap<>();
     private final Consumer<String> refusals;
 
     public Attachments(Consumer<String> refusals) {
@@ -32,20 +32,20 @@ public final class Attachments implements LinkListener {
     }
 
     /** The welcome and the standing links come first; no change of a link falls between them and what follows. */
-    void attach(Layer layer, DownLine<LayerDown> attachment, IdentityResponse identity, Links links) {
+    void attach(Layer layer, LayerSubscription<LayerDown> attachment, IdentityResponse identity, Links links) {
         links.snapshot(standing -> {
             attachment.must(LayerDown.newBuilder()
                     .setWelcome(Welcome.newBuilder().setIdentity(identity))
                     .build());
             standing.forEach(link -> attachment.must(up(link)));
-            DownLine<LayerDown> old = attached.put(layer, attachment);
+            LayerSubscription<LayerDown> old = attached.put(layer, attachment);
             if (old != null) {
                 old.close(Status.ABORTED.withDescription("another " + layer.id() + " layer has attached"));
             }
         });
     }
 
-    void detach(Layer layer, DownLine<LayerDown> attachment) {
+    void detach(Layer layer, LayerSubscription<LayerDown> attachment) {
         attached.remove(layer, attachment);
         attachment.gone();
     }
@@ -118,7 +118,7 @@ public final class Attachments implements LinkListener {
     }
 
     private void offer(Layer layer, LayerDown message) {
-        DownLine<LayerDown> attachment = attached.get(layer);
+        LayerSubscription<LayerDown> attachment = attached.get(layer);
         if (attachment == null) {
             refusals.accept("layer-absent");
         } else if (!attachment.offer(message)) {

@@ -7,9 +7,9 @@ import io.grpc.stub.StreamObserver;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
-import org.nonos.mesh.gateway.service.attach.LayerLine.GatewayParts;
+import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
-import org.nonos.mesh.gateway.service.forwarding.RoutingLines;
+import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.local.gateway.CircuitDown;
 import org.nonos.mesh.local.gateway.CircuitUp;
@@ -33,17 +33,17 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 public final class GatewayGrpcService extends GatewayGrpc.GatewayImplBase {
 
     private final GatewayParts parts;
-    private final KeyDesk keys;
+    private final KeyService keys;
     private final ForwardingLoop loop;
-    private final RoutingLines routing;
+    private final RoutingHandler routing;
     private final Function<ServerCallStreamObserver<StreamData>, StreamObserver<StreamData>> streams;
     private final Supplier<LayerStatus> status;
 
     public GatewayGrpcService(
             GatewayParts parts,
-            KeyDesk keys,
+            KeyService keys,
             ForwardingLoop loop,
-            RoutingLines routing,
+            RoutingHandler routing,
             Function<ServerCallStreamObserver<StreamData>, StreamObserver<StreamData>> streams,
             Supplier<LayerStatus> status) {
         this.parts = parts;
@@ -56,7 +56,7 @@ public final class GatewayGrpcService extends GatewayGrpc.GatewayImplBase {
 
     @Override
     public StreamObserver<LayerUp> attach(StreamObserver<LayerDown> down) {
-        return new LayerLine(parts, call(down));
+        return new AttachmentHandler(parts, call(down));
     }
 
     @Override

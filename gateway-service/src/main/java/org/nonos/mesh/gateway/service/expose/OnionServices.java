@@ -107,11 +107,11 @@ public final class OnionServices implements AutoCloseable {
         }
     }
 
-    ServiceDesk.View view(ExposedService service) {
+    ExposeHandler.View view(ExposedService service) {
         Hosted hosted = hosts.get(service.id());
         return hosted == null
-                ? new ServiceDesk.View(service, "", 0, 0)
-                : new ServiceDesk.View(
+                ? new ExposeHandler.View(service, "", 0, 0)
+                : new ExposeHandler.View(
                         service,
                         hosted.host().address().text(),
                         hosted.host().livePoints(),

@@ -17,7 +17,7 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
     private final Links links;
     private final LocalChannels channels;
     private @Nullable ForwardingLoop loop;
-    private volatile @Nullable RoutingLines routing;
+    private volatile @Nullable RoutingHandler routing;
     private volatile @Nullable StreamServices services;
 
     public GatewayOutside(Links links, LocalChannels channels) {
@@ -30,7 +30,7 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
         loop = plane;
     }
 
-    public void connect(RoutingLines lines) {
+    public void connect(RoutingHandler lines) {
         routing = lines;
     }
 
@@ -40,7 +40,7 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
 
     @Override
     public void toRouting(ForwardingEffect effect) {
-        RoutingLines lines = routing;
+        RoutingHandler lines = routing;
         if (lines != null) {
             lines.send(effect);
         }

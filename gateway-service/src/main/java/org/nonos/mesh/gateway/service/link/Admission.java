@@ -3,21 +3,21 @@ package org.nonos.mesh.gateway.service.link;
 import java.net.InetAddress;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
-import org.nonos.mesh.gateway.admission.ConnectionBook;
-import org.nonos.mesh.gateway.admission.PenaltyBook;
+import org.nonos.mesh.gateway.admission.ConnectionTable;
+import org.nonos.mesh.gateway.admission.PenaltyTable;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** The books of admission behind one lock: event loops and layers ask it, none of them per cell. */
 public final class Admission {
 
     private final LongSupplier clock;
-    private final ConnectionBook connections;
-    private final PenaltyBook penalties;
+    private final ConnectionTable connections;
+    private final PenaltyTable penalties;
 
     public Admission(GatewayLimits limits, LongSupplier clock) {
         this.clock = clock;
-        this.connections = new ConnectionBook(limits, clock.getAsLong());
-        this.penalties = new PenaltyBook(limits.penaltyLimit(), limits.banSeconds() * 1000L, limits.maxRemembered());
+        this.connections = new ConnectionTable(limits, clock.getAsLong());
+        this.penalties = new PenaltyTable(limits.penaltyLimit(), limits.banSeconds() * 1000L, limits.maxRemembered());
     }
 
     synchronized String admitInbound(InetAddress address) {

@@ -22,6 +22,17 @@ public interface LayerCore<I, E> extends Core<I, E> {
     /** Takes one input; what it wants done goes to {@code out}, which is not kept. */
     void step(I input, Clocks clocks, Effects<E> out);
 
+    /**
+     * For how long from now a tick would find nothing to do, unless another input comes first. Whoever ticks a core at a
+     * fixed rate may leave out the ticks of this time; more ticks never harm. Asked after every step, so it takes
+     * constant time.
+     *
+     * @return 0 if the next tick is needed
+     */
+    default long idleMillis(Clocks clocks) {
+        return 0;
+    }
+
     /** As with two clocks that agree. */
     @Override
     default List<E> step(I input, long nowMillis) {

@@ -58,7 +58,7 @@ import org.nonos.mesh.trust.TrustScore;
 import org.nonos.mesh.trust.TrustSettings;
 import org.nonos.mesh.trust.TrustTables;
 import org.nonos.mesh.trust.ring.KeyCheck;
-import org.nonos.mesh.trust.ring.RingBook;
+import org.nonos.mesh.trust.ring.RingProtocol;
 import org.nonos.mesh.trust.ring.RingSettings;
 
 /**
@@ -155,7 +155,8 @@ final class NodeProgram {
                         : settings.verdicts().of(KeyCheck.of(realm)),
                 node.random(),
                 node.disk(Layer.TRUST)
-                        .rows(List.of(TrustTables.OBSERVED, TrustTables.EVIDENCE, RingBook.TABLE, TrustTables.SLASHED)),
+                        .rows(List.of(
+                                TrustTables.OBSERVED, TrustTables.EVIDENCE, RingProtocol.TABLE, TrustTables.SLASHED)),
                 nowMillis);
     }
 

@@ -2,7 +2,7 @@ package org.nonos.mesh.gateway.service.web.service;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.service.expose.ServiceDesk;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Echo;
 import org.nonos.mesh.gateway.service.web.Params;
@@ -17,9 +17,9 @@ import reactor.core.scheduler.Schedulers;
 @ApiEndpoint(summary = "who may find the service from now on; `[]`: everyone")
 final class ChangeClients {
 
-    private final ServiceDesk services;
+    private final ExposeHandler services;
 
-    ChangeClients(ServiceDesk services) {
+    ChangeClients(ExposeHandler services) {
         this.services = services;
     }
 

@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.service;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.service.expose.ServiceDesk;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Echo;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -22,9 +22,9 @@ final class ExposeService {
 
     private static final int STANDARD_PORT = 80;
 
-    private final ServiceDesk services;
+    private final ExposeHandler services;
 
-    ExposeService(ServiceDesk services) {
+    ExposeService(ExposeHandler services) {
         this.services = services;
     }
 

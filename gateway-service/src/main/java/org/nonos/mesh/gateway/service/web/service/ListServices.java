@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.service;
 
 import java.util.List;
-import org.nonos.mesh.gateway.service.expose.ServiceDesk;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -9,10 +9,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 @ApiEndpoint(summary = "the services that this node exposes, and where programs reach those of others")
 final class ListServices {
 
-    private final ServiceDesk services;
+    private final ExposeHandler services;
     private final SocksServer socks;
 
-    ListServices(ServiceDesk services, SocksServer socks) {
+    ListServices(ExposeHandler services, SocksServer socks) {
         this.services = services;
         this.socks = socks;
     }

@@ -1,6 +1,6 @@
 package org.nonos.mesh.gateway.service.web.service;
 
-import org.nonos.mesh.gateway.service.expose.ServiceDesk;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.gateway.service.web.Problem;
@@ -14,9 +14,9 @@ import reactor.core.scheduler.Schedulers;
 @ApiEndpoint(summary = "exposes the service no longer")
 final class RemoveService {
 
-    private final ServiceDesk services;
+    private final ExposeHandler services;
 
-    RemoveService(ServiceDesk services) {
+    RemoveService(ExposeHandler services) {
         this.services = services;
     }
 

@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.service;
 
 import java.util.List;
-import org.nonos.mesh.gateway.service.expose.ServiceDesk;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -18,7 +18,7 @@ record ServiceJson(
         int introductionPoints,
         int keepers) {
 
-    static ServiceJson of(ServiceDesk.View view) {
+    static ServiceJson of(ExposeHandler.View view) {
         return new ServiceJson(
                 view.service().id(),
                 view.address(),
@@ -31,7 +31,7 @@ record ServiceJson(
                 view.keepers());
     }
 
-    private static String state(ServiceDesk.View view) {
+    private static String state(ExposeHandler.View view) {
         if (view.service().atNode()) {
             return "public";
         }
@@ -39,10 +39,10 @@ record ServiceJson(
     }
 
     /** What came of a change, or why there was none. */
-    static ServiceJson after(Decoded<ServiceDesk.View> change) {
+    static ServiceJson after(Decoded<ExposeHandler.View> change) {
         return switch (change) {
-            case Decoded.Ok<ServiceDesk.View>(ServiceDesk.View view) -> of(view);
-            case Decoded.Refused<ServiceDesk.View>(String code, String sentence) ->
+            case Decoded.Ok<ExposeHandler.View>(ExposeHandler.View view) -> of(view);
+            case Decoded.Refused<ExposeHandler.View>(String code, String sentence) ->
                 throw code.equals("no-such-service")
                         ? Problem.notFound(code, sentence)
                         : Problem.badRequest(code, sentence);

@@ -1,7 +1,7 @@
 package org.nonos.mesh.trust.service;
 
 import org.nonos.mesh.kit.groth16.MemberProofs;
-import org.nonos.mesh.kit.ring.RingLine;
+import org.nonos.mesh.kit.ring.RingSubscription;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.chaumpedersen.ChaumPedersen;
@@ -16,16 +16,16 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.TrustInput;
 
 /** Verifies slashing records over the rings that this node accepts, so that the core need not. Threads may share it. */
-final class SlashingDesk {
+final class SlashingHandler {
 
     private final RingTable rings = new RingTable();
-    private final RingLine line;
+    private final RingSubscription line;
     private final ReceiptVerifier receipts;
     private final SlashingVerifier verifier;
 
     /** Throws {@link org.nonos.mesh.proof.bls.BlsUnavailableException} where the curve library does not load. */
-    SlashingDesk(RealmTag realm, MemberProofs members) {
-        this.line = new RingLine(rings, members);
+    SlashingHandler(RealmTag realm, MemberProofs members) {
+        this.line = new RingSubscription(rings, members);
         this.receipts = new ReceiptVerifier(
                 realm,
                 members.beside(new ChaumPedersen(), new Triptych(rings, TriptychLimits.DEFAULTS)),

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps a table of the keys that the state layer accepted. While that is away the table stays as it was. */
-public final class KeyLine {
+public final class KeySubscription {
 
-    private static final Logger LOG = LoggerFactory.getLogger(KeyLine.class);
+    private static final Logger LOG = LoggerFactory.getLogger(KeySubscription.class);
 
     private final KeyTable table;
 
-    public KeyLine(KeyTable table) {
+    public KeySubscription(KeyTable table) {
         this.table = table;
     }
 
@@ -34,7 +34,7 @@ public final class KeyLine {
 
     /** @param changed run after each time that the table was brought up to date */
     public static Watch<KeysView> watch(LocalChannels channels, KeyTable table, Runnable changed) {
-        KeyLine line = new KeyLine(table);
+        KeySubscription line = new KeySubscription(table);
         return new Watch<>(
                 observer ->
                         CeremonyGrpc.newStub(channels.to(Layer.STATE)).watchKeys(Empty.getDefaultInstance(), observer),

@@ -13,7 +13,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * @param unverified contributions that would count if their content holds, the most wanted first
  * @param turn whose turn it is; empty when the last is over
  */
-public record Standing(State state, List<Offer> chain, List<Offer> unverified, Optional<Turn> turn) {
+public record CeremonyTally(State state, List<Offer> chain, List<Offer> unverified, Optional<Turn> turn) {
 
     /** Where a ceremony is. */
     public enum State {
@@ -32,7 +32,7 @@ public record Standing(State state, List<Offer> chain, List<Offer> unverified, O
      */
     public record Turn(int number, int phase, NodeId participant, long lastCycle) {}
 
-    public Standing {
+    public CeremonyTally {
         chain = List.copyOf(chain);
         unverified = List.copyOf(unverified);
     }

@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 
 /** Uses of the identity key that other layers may ask for. Link certificates are the gateway's own affair. */
-public final class KeyDesk {
+public final class KeyService {
 
     private static final int MAX_MESSAGE_BYTES = 256 * 1024;
 
@@ -24,7 +24,7 @@ public final class KeyDesk {
 
     private final IdentityKey key;
 
-    public KeyDesk(IdentityKey key) {
+    public KeyService(IdentityKey key) {
         this.key = key;
     }
 

@@ -20,12 +20,12 @@ import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.protocol.identity.NodeId;
 
-class RingLineTest {
+class RingSubscriptionTest {
 
     private static final RealmTag REALM = new RealmTag(77);
 
     private final RingTable table = new RingTable();
-    private final RingLine line = new RingLine(table, MemberProofs.off());
+    private final RingSubscription line = new RingSubscription(table, MemberProofs.off());
 
     @Test
     void theTableFollowsWhatTrustTells() {
@@ -65,7 +65,7 @@ class RingLineTest {
     @Test
     void whereGroth16IsOnEachRingHasATreeOfItsMembersLeaves() {
         MemberProofs members = MemberProofs.of(new Groth16Properties(true, 2, 1));
-        RingLine on = new RingLine(table, members);
+        RingSubscription on = new RingSubscription(table, members);
 
         on.accept(view(ring(true, 1, 2), ring(false, 1, 2, 3)));
 
@@ -109,8 +109,9 @@ class RingLineTest {
     }
 
     private static Ring made(int... members) {
-        List<PublicBytes> keys =
-                Arrays.stream(members).mapToObj(RingLineTest::commitment).toList();
+        List<PublicBytes> keys = Arrays.stream(members)
+                .mapToObj(RingSubscriptionTest::commitment)
+                .toList();
         return Ring.of(REALM, keys).asOptional().orElseThrow();
     }
 

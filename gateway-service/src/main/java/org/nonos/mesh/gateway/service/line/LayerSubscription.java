@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
  * beyond it are dropped, as on a slow network. Links' comings and goings are never dropped; if even those do not fit, the line
  * is cut, and the layer learns all anew when it attaches again.
  */
-public final class DownLine<M extends MessageLite> {
+public final class LayerSubscription<M extends MessageLite> {
 
     private static final long MAX_BYTES = 32L * 1024 * 1024;
 
@@ -20,7 +20,7 @@ public final class DownLine<M extends MessageLite> {
     private long waitingBytes;
     private boolean closed;
 
-    public DownLine(ServerCallStreamObserver<M> down, int maxMessages) {
+    public LayerSubscription(ServerCallStreamObserver<M> down, int maxMessages) {
         this.down = down;
         this.maxMessages = maxMessages;
     }

@@ -14,14 +14,14 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.TrustInput;
 
 /** Hands the proof keys that discovery hears of, and this node's own, to the trust core. */
-final class ProofKeyLine {
+final class ProofKeySubscription {
 
     private final LocalChannels channels;
     private final Consumer<TrustInput> core;
     private final Watch<RecordChange> others;
     private final Watch<RecordChange> own;
 
-    ProofKeyLine(LocalChannels channels, Consumer<TrustInput> core) {
+    ProofKeySubscription(LocalChannels channels, Consumer<TrustInput> core) {
         this.channels = channels;
         this.core = core;
         this.others = new Watch<>(observer -> stub().watchRecords(Empty.getDefaultInstance(), observer), this::changed);

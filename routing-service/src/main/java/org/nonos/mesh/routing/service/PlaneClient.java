@@ -32,7 +32,7 @@ import org.nonos.mesh.routing.RoutingInput;
  * ms doubling to 2 s; tells the core when it stands and when it breaks. What is sent while it is down is dropped: the
  * circuits are gone then too.
  */
-final class CircuitLine implements AutoCloseable {
+final class PlaneClient implements AutoCloseable {
 
     private static final long FIRST_RETRY_MILLIS = 100;
     private static final long LAST_RETRY_MILLIS = 2_000;
@@ -47,7 +47,7 @@ final class CircuitLine implements AutoCloseable {
     private long retryMillis = FIRST_RETRY_MILLIS;
     private volatile boolean running = true;
 
-    CircuitLine(LocalChannels channels, Consumer<RoutingInput> core, LongSupplier clock) {
+    PlaneClient(LocalChannels channels, Consumer<RoutingInput> core, LongSupplier clock) {
         this.channels = channels;
         this.core = core;
         this.clock = clock;
@@ -161,7 +161,7 @@ final class CircuitLine implements AutoCloseable {
                         .setHandle(ready.handle())
                         .setDestination(bytes(ready.path().destination()))
                         .addAllPath(ready.path().hops().stream()
-                                .map(CircuitLine::bytes)
+                                .map(PlaneClient::bytes)
                                 .toList())));
     }
 

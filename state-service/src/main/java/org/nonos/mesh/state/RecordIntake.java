@@ -21,7 +21,7 @@ import org.nonos.mesh.state.Tables.StoredManifest;
  * The one door by which records of others come in: each is verified, then stored, then the tree moves. It does not
  * matter which peer brought them. What this node's gossip layer has verified is not verified again.
  */
-final class Intake {
+final class RecordIntake {
 
     private final Catalogue catalogue;
     private final AnchorChain cycles;
@@ -29,7 +29,7 @@ final class Intake {
     private final TimeOfDay time;
     private final DeclinedRecords declined = new DeclinedRecords(DeclinedRecords.MOST);
 
-    Intake(Catalogue catalogue, AnchorChain cycles, ReceiptChecker checker, TimeOfDay time) {
+    RecordIntake(Catalogue catalogue, AnchorChain cycles, ReceiptChecker checker, TimeOfDay time) {
         this.catalogue = catalogue;
         this.cycles = cycles;
         this.checker = checker;

@@ -27,12 +27,12 @@ import org.slf4j.LoggerFactory;
  * Sees to it that content outlives the records: keeps each held capsule's manifest beside its content, tells the core at
  * the start what lies there, and checks what the records have forgotten. All on one thread that rests most of the time.
  */
-final class ContentKeeper implements AutoCloseable {
+final class ContentRecovery implements AutoCloseable {
 
     /** The manifest of the capsule whose file has this name without it. */
     static final String MANIFEST = ".manifest";
 
-    private static final Logger LOG = LoggerFactory.getLogger(ContentKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ContentRecovery.class);
     private static final int FILES_AT_ONCE = 128;
 
     /** After checking a part the thread rests so many times as long as that took. */
@@ -45,7 +45,7 @@ final class ContentKeeper implements AutoCloseable {
             Thread.ofPlatform().name("mesh-state-keeper").daemon(true).factory());
 
     /** Before the core runs: it looks at what the records know. */
-    ContentKeeper(StateStorage storage, Consumer<StateInput> inbox) {
+    ContentRecovery(StateStorage storage, Consumer<StateInput> inbox) {
         this.storage = storage;
         this.inbox = inbox;
         this.recordsLost = storage.recordsLost();

@@ -22,7 +22,7 @@ import org.nonos.mesh.state.StateEffect.OpenLegs;
  * The legs of one fetch: keeps as many as are wanted, each at a holder that has done well so far, and opens others for
  * those that end. Pauses between attempts that bring nothing double.
  */
-final class LegSet {
+final class TransferLegs {
 
     private static final long LONGEST_PAUSE_MILLIS = 30_000;
     /** A node that dies takes every leg through it in one moment: those that take their place are drawn together. */
@@ -48,7 +48,7 @@ final class LegSet {
     private long attemptAtMillis = Long.MIN_VALUE;
     private String trouble = "";
 
-    LegSet(Manifest manifest, int wanted, Transfer.Parts parts, Leg.User user) {
+    TransferLegs(Manifest manifest, int wanted, Transfer.Parts parts, Leg.User user) {
         this.manifest = manifest;
         this.wanted = wanted;
         this.parts = parts;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
 import org.nonos.mesh.gateway.service.event.EventBus;
-import org.nonos.mesh.gateway.service.line.DownLine;
+import org.nonos.mesh.gateway.service.line.LayerSubscription;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.local.gateway.LayerDown;
@@ -20,12 +20,12 @@ import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
 
 /** What one attached layer asks of the gateway. */
-public final class LayerLine implements StreamObserver<LayerUp> {
+public final class AttachmentHandler implements StreamObserver<LayerUp> {
 
     private final GatewayParts parts;
     private final ServerCallStreamObserver<LayerDown> down;
     private @Nullable Layer layer;
-    private @Nullable DownLine<LayerDown> attachment;
+    private @Nullable LayerSubscription<LayerDown> attachment;
 
     /** What a line works with. */
     public record GatewayParts(
@@ -37,11 +37,11 @@ public final class LayerLine implements StreamObserver<LayerUp> {
             int queueFrames,
             java.util.function.Consumer<String> refusals) {}
 
-    LayerLine(GatewayParts parts, ServerCallStreamObserver<LayerDown> down) {
+    AttachmentHandler(GatewayParts parts, ServerCallStreamObserver<LayerDown> down) {
         this.parts = parts;
         this.down = down;
         down.setOnReadyHandler(() -> {
-            DownLine<LayerDown> line = attachment;
+            LayerSubscription<LayerDown> line = attachment;
             if (line != null) {
                 line.drain();
             }
@@ -71,7 +71,7 @@ public final class LayerLine implements StreamObserver<LayerUp> {
                     .asRuntimeException());
             return;
         }
-        DownLine<LayerDown> line = new DownLine<>(down, parts.queueFrames());
+        LayerSubscription<LayerDown> line = new LayerSubscription<>(down, parts.queueFrames());
         layer = named.get();
         attachment = line;
         parts.attachments().attach(named.get(), line, parts.identity().response(), parts.links());
@@ -149,7 +149,7 @@ public final class LayerLine implements StreamObserver<LayerUp> {
     }
 
     private void hangUp() {
-        DownLine<LayerDown> line = attachment;
+        LayerSubscription<LayerDown> line = attachment;
         Layer from = layer;
         if (line != null && from != null) {
             parts.attachments().detach(from, line);

@@ -31,15 +31,15 @@ import org.slf4j.LoggerFactory;
  * accepted does not become false. Where Groth16 is on, keeps the trees over the rings' leaves too. Where the curve library
  * does not load, the table stays empty.
  */
-public final class RingLine {
+public final class RingSubscription {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RingLine.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RingSubscription.class);
 
     private final RingTable table;
     private final MemberTrees trees;
     private final Map<Bytes32, Ring> known = new LinkedHashMap<>();
 
-    public RingLine(RingTable table, MemberProofs members) {
+    public RingSubscription(RingTable table, MemberProofs members) {
         this.table = table;
         this.trees = new MemberTrees(members);
     }
@@ -51,7 +51,7 @@ public final class RingLine {
     /** @param changed run after each time that the table was brought up to date */
     public static Watch<RingsView> watch(
             LocalChannels channels, RingTable table, MemberProofs members, Runnable changed) {
-        RingLine line = new RingLine(table, members);
+        RingSubscription line = new RingSubscription(table, members);
         return new Watch<>(
                 observer ->
                         TrustGrpc.newStub(channels.to(Layer.TRUST)).watchRings(Empty.getDefaultInstance(), observer),

@@ -12,7 +12,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.trust.RingRecord;
 
-class RingBookTest {
+class RingProtocolTest {
 
     private final Bench node = new Bench(1, 42);
 
@@ -245,7 +245,7 @@ class RingBookTest {
 
     @Test
     void aNodeWhoseKeyIsNotSignedProposesAgain() {
-        RingBook book = new RingBook(Bench.SETTINGS, (who, key) -> true, node, new java.util.Random(3));
+        RingProtocol book = new RingProtocol(Bench.SETTINGS, (who, key) -> true, node, new java.util.Random(3));
         List<RingEffect> effects = new ArrayList<>();
         book.identified(id(1), effects::add);
         book.keyTold(id(1), Bench.proofKey(id(1)), Clocks.at(Bench.START), effects::add);

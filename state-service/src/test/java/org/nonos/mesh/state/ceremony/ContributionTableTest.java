@@ -11,10 +11,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.ceremony.Standing.State;
+import org.nonos.mesh.state.ceremony.CeremonyTally.State;
 
 /** Time is a number of cycles; contents are verdicts. */
-class CeremonyBookTest {
+class ContributionTableTest {
 
     private static final int PER_TURN = 10;
     private static final long START = 100;
@@ -24,7 +24,7 @@ class CeremonyBookTest {
     private static final Bytes32 ID = number(1_000);
     private static final Plan PLAN = new Plan(number(7), 4, PER_TURN, List.of(ADA, BEN, CLEO));
 
-    private final CeremonyBook book = new CeremonyBook(ID, PLAN, START);
+    private final ContributionTable book = new ContributionTable(ID, PLAN, START);
 
     private static Bytes32 number(int number) {
         return Bytes32.of(ByteBuffer.allocate(32).putInt(28, number).array());
@@ -76,7 +76,7 @@ class CeremonyBookTest {
                 .isEqualTo(2);
         assertThat(chain(START + PER_TURN + 6)).containsExactly(bens, cleos);
         valid(offer(12, 3, cleos, START + PER_TURN + 6));
-        Standing now = book.standing(START + PER_TURN + 7);
+        CeremonyTally now = book.standing(START + PER_TURN + 7);
         assertThat(now.contributedToBothPhases(Set.of(ADA), PLAN)).isFalse();
         assertThat(now.contributedToBothPhases(Set.of(CLEO), PLAN)).isFalse();
         assertThat(now.contributedToBothPhases(Set.of(ADA, CLEO), PLAN)).isTrue();
@@ -153,7 +153,7 @@ class CeremonyBookTest {
     @Test
     void theAnswerDoesNotDependOnTheOrderInWhichThingsBecameKnown() {
         long seed = Long.getLong("mesh.test.seed", System.nanoTime());
-        System.out.println("CeremonyBookTest: -Dmesh.test.seed=" + seed);
+        System.out.println("ContributionTableTest: -Dmesh.test.seed=" + seed);
         Random random = new Random(seed);
         List<Offer> offers = new ArrayList<>();
         offers.add(offer(1, 0, ID, START));
@@ -167,7 +167,7 @@ class CeremonyBookTest {
         }
         List<Bytes32> expected = List.of();
         for (int round = 0; round < 20; round++) {
-            CeremonyBook other = new CeremonyBook(ID, PLAN, START);
+            ContributionTable other = new ContributionTable(ID, PLAN, START);
             Collections.shuffle(offers, random);
             offers.forEach(other::offer);
             offers.forEach(
@@ -186,7 +186,7 @@ class CeremonyBookTest {
             book.offer(offer(capsule, 0, ID, START));
         }
         assertThat(book.standing(START).unverified())
-                .hasSize(CeremonyBook.MAX_OFFERS_PER_SEAT)
+                .hasSize(ContributionTable.MAX_OFFERS_PER_SEAT)
                 .first()
                 .extracting(Offer::capsuleId)
                 .isEqualTo(number(11));
@@ -194,8 +194,8 @@ class CeremonyBookTest {
 
     @Test
     void eachParticipantHasAShareOfTheRoomThatNobodyElseFillsUp() {
-        int share = CeremonyBook.MAX_OFFERS / 3;
-        for (int predecessor = 0; predecessor < 2 * CeremonyBook.MAX_OFFERS; predecessor++) {
+        int share = ContributionTable.MAX_OFFERS / 3;
+        for (int predecessor = 0; predecessor < 2 * ContributionTable.MAX_OFFERS; predecessor++) {
             boolean taken = book.offer(offer(10_000 + predecessor, 1, number(50_000 + predecessor), START));
             assertThat(taken).isEqualTo(predecessor < share);
         }

@@ -17,12 +17,12 @@ import org.nonos.mesh.rendezvous.ServiceGreeting;
 import org.nonos.mesh.rendezvous.ServiceRequest;
 
 /** The exposed services of this node: kept, listed, and served. */
-public final class ServiceDesk implements StreamServices {
+public final class ExposeHandler implements StreamServices {
 
     private static final int ID_BYTES = 8;
 
     private final NodeId self;
-    private final ServiceBook book;
+    private final ExposedServiceStore book;
     private final ServiceLimits limits;
     private final LocalTarget targets;
     private final OnionServices hidden;
@@ -37,7 +37,8 @@ public final class ServiceDesk implements StreamServices {
      */
     public record View(ExposedService service, String address, int introductionPoints, int keepers) {}
 
-    private ServiceDesk(OnionServices hidden, ServiceBook book, ServiceLimits limits, RandomGenerator random) {
+    private ExposeHandler(
+            OnionServices hidden, ExposedServiceStore book, ServiceLimits limits, RandomGenerator random) {
         this.self = hidden.self();
         this.book = book;
         this.limits = limits;
@@ -47,10 +48,10 @@ public final class ServiceDesk implements StreamServices {
     }
 
     /** @throws org.nonos.mesh.kit.health.OperatorError when the services kept in the folder cannot be read */
-    public static ServiceDesk open(Path folder, OnionServices hidden, ServiceLimits limits, RandomGenerator random) {
-        ServiceBook book = new ServiceBook(folder);
+    public static ExposeHandler open(Path folder, OnionServices hidden, ServiceLimits limits, RandomGenerator random) {
+        ExposedServiceStore book = new ExposedServiceStore(folder);
         book.all().forEach(hidden::host);
-        return new ServiceDesk(hidden, book, limits, random);
+        return new ExposeHandler(hidden, book, limits, random);
     }
 
     public List<View> all() {

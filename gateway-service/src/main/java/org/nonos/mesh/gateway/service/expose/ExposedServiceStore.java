@@ -24,7 +24,7 @@ import tools.jackson.databind.ObjectMapper;
  * The exposed services, kept in {@code services.json} of the gateway's folder. No key lies in it: a service's keys are
  * derived from the node's own and the service's id.
  */
-final class ServiceBook {
+final class ExposedServiceStore {
 
     static final String FILE = "services.json";
     private static final int MAX_FILE_BYTES = 1 << 20;
@@ -35,7 +35,7 @@ final class ServiceBook {
     private final Map<String, ExposedService> services = new LinkedHashMap<>();
 
     /** @throws OperatorError when there is a file that cannot be read */
-    ServiceBook(Path folder) {
+    ExposedServiceStore(Path folder) {
         this.folder = folder;
         this.file = folder.resolve(FILE);
         if (Files.exists(file)) {

@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * The known records for who asks and who watches. A watcher that reads slowly gets the newest change of each node and
  * not every one in between, so what waits for it is bounded by the number of nodes.
  */
-final class RecordBook {
+final class RecordSubscriptions {
 
     private static final int MAX_WATCHERS = 64;
 
@@ -30,7 +30,7 @@ final class RecordBook {
         }
 
         void drain() {
-            synchronized (RecordBook.this) {
+            synchronized (RecordSubscriptions.this) {
                 var next = waiting.values().iterator();
                 while (next.hasNext() && observer.isReady() && !observer.isCancelled()) {
                     observer.onNext(next.next());

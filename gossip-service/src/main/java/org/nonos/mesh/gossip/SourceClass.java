@@ -1,7 +1,7 @@
 package org.nonos.mesh.gossip;
 
 /** Whose word an item stands on when it is verified, best first. */
-public enum Standing {
+public enum SourceClass {
     /** A layer of this node published it. */
     SELF,
     /** Trusted, and a receipt of its own has passed our verifier. */

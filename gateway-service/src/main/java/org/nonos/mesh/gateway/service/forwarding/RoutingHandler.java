@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
-import org.nonos.mesh.gateway.service.line.DownLine;
+import org.nonos.mesh.gateway.service.line.LayerSubscription;
 import org.nonos.mesh.local.gateway.CircuitClosed;
 import org.nonos.mesh.local.gateway.CircuitDown;
 import org.nonos.mesh.local.gateway.CircuitUp;
@@ -23,22 +23,22 @@ import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** Routing's line to the forwarding plane: one at a time, the latest. */
-public final class RoutingLines {
+public final class RoutingHandler {
 
     private static final int MAX_WAITING = 8_192;
 
     private final Consumer<ForwardingInput> plane;
-    private @Nullable DownLine<CircuitDown> current;
+    private @Nullable LayerSubscription<CircuitDown> current;
 
-    public RoutingLines(Consumer<ForwardingInput> plane) {
+    public RoutingHandler(Consumer<ForwardingInput> plane) {
         this.plane = plane;
     }
 
     public StreamObserver<CircuitUp> attach(ServerCallStreamObserver<CircuitDown> down) {
-        DownLine<CircuitDown> line = new DownLine<>(down, MAX_WAITING);
+        LayerSubscription<CircuitDown> line = new LayerSubscription<>(down, MAX_WAITING);
         down.setOnReadyHandler(line::drain);
         down.setOnCancelHandler(() -> detach(line));
-        DownLine<CircuitDown> old;
+        LayerSubscription<CircuitDown> old;
         synchronized (this) {
             old = current;
             current = line;
@@ -68,11 +68,11 @@ public final class RoutingLines {
         };
     }
 
-    private synchronized boolean isCurrent(DownLine<CircuitDown> line) {
+    private synchronized boolean isCurrent(LayerSubscription<CircuitDown> line) {
         return current == line;
     }
 
-    private void detach(DownLine<CircuitDown> line) {
+    private void detach(LayerSubscription<CircuitDown> line) {
         synchronized (this) {
             if (current == line) {
                 current = null;
@@ -88,7 +88,7 @@ public final class RoutingLines {
 
     /** From the plane; nothing waits when no routing is attached. */
     void send(ForwardingEffect effect) {
-        DownLine<CircuitDown> line;
+        LayerSubscription<CircuitDown> line;
         synchronized (this) {
             line = current;
         }

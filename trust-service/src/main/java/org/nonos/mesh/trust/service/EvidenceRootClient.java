@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Keeps discovery told of the root over all evidence, which this node's beacon names. */
-final class EvidenceRootLine {
+final class EvidenceRootClient {
 
     private static final long CALL_DEADLINE_MILLIS = 2_000;
     private static final long TOLD_AGAIN_MILLIS = 30_000;
@@ -26,7 +26,7 @@ final class EvidenceRootLine {
     private final AtomicBoolean retryWaits = new AtomicBoolean();
     private volatile @Nullable Bytes32 root;
 
-    EvidenceRootLine(LocalChannels channels, ScheduledExecutorService worker, Findings findings) {
+    EvidenceRootClient(LocalChannels channels, ScheduledExecutorService worker, Findings findings) {
         this.channels = channels;
         this.worker = worker;
         this.findings = findings;

@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** A link that stands: its circuits, what waits for it, its cycle and its padding. */
-final class LinkState {
+final class PlaneLink {
 
     final NodeId peer;
     final LinkCircuits<Leg> circuits;
@@ -18,7 +18,7 @@ final class LinkState {
     /** Whether it is among those that shall be asked to take cells. */
     boolean touched;
 
-    LinkState(
+    PlaneLink(
             NodeId peer,
             LinkCircuits<Leg> circuits,
             TokenBucket creates,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.rendezvous.ExposedService;
 
-class ServiceBookTest {
+class ExposedServiceStoreTest {
 
     private static final String ID = "0123456789abcdef";
 
@@ -21,18 +21,18 @@ class ServiceBookTest {
 
     @Test
     void whatCannotBeWrittenHasNotHappened() throws IOException {
-        ServiceBook book = new ServiceBook(folder);
+        ExposedServiceStore book = new ExposedServiceStore(folder);
         book.add(service(8_080));
         // Where a folder stands that holds something, no file can be written.
-        Path inTheWay = Files.createDirectories(folder.resolve(ServiceBook.FILE + ".new/something"));
+        Path inTheWay = Files.createDirectories(folder.resolve(ExposedServiceStore.FILE + ".new/something"));
         assertThatThrownBy(() -> book.add(service(9_090)))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining(ServiceBook.FILE);
+                .hasMessageContaining(ExposedServiceStore.FILE);
         assertThatThrownBy(() -> book.remove(ID)).isInstanceOf(StoreException.class);
         assertThat(book.all()).containsExactly(service(8_080));
         Files.delete(inTheWay);
         assertThat(book.remove(ID)).isTrue();
-        assertThat(new ServiceBook(folder).all()).isEmpty();
+        assertThat(new ExposedServiceStore(folder).all()).isEmpty();
     }
 
     private static ExposedService service(int targetPort) {

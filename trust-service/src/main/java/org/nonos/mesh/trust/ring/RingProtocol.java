@@ -26,7 +26,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * Knows the proof keys of nodes, proposes rings of them, and takes or leaves what others propose, by this node's own
  * view. Deterministic; one thread at a time.
  */
-public final class RingBook {
+public final class RingProtocol {
 
     /** Root to {@link AcceptedRing}. */
     public static final String TABLE = "rings";
@@ -52,7 +52,7 @@ public final class RingBook {
      */
     private long newestEpoch = Long.MAX_VALUE;
 
-    public RingBook(RingSettings settings, KeyCheck check, Views views, RandomGenerator random) {
+    public RingProtocol(RingSettings settings, KeyCheck check, Views views, RandomGenerator random) {
         this.settings = settings;
         this.views = views;
         this.keys = new ProofKeys(check, RingSettings.MAX_KEYS);

@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
  * answers; and tells discovery the public part: each second until it has been heard, then each half minute, because
  * discovery may have been started anew, and because a period ends.
  */
-final class OnionKeyKeeper implements AutoCloseable {
+final class OnionKeyService implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OnionKeyKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OnionKeyService.class);
     private static final String LABEL = "onion-key/";
     private static final long RETRY_SECONDS = 1;
     private static final long AGAIN_SECONDS = 30;
@@ -40,7 +40,7 @@ final class OnionKeyKeeper implements AutoCloseable {
     private @Nullable OnionKeyPeriod period;
     private @Nullable OnionKeys keys;
 
-    OnionKeyKeeper(RemoteSigner signer, LocalChannels channels, LongSupplier clock, Consumer<OnionKeys> ready) {
+    OnionKeyService(RemoteSigner signer, LocalChannels channels, LongSupplier clock, Consumer<OnionKeys> ready) {
         this.signer = signer;
         this.channels = channels;
         this.clock = clock;

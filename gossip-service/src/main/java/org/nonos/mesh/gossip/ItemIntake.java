@@ -18,7 +18,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** An item's way from its arrival to its acceptance or refusal. */
-final class Intake {
+final class ItemIntake {
 
     private static final ItemVerdict OVERDUE = new ItemVerdict.Undecided("verifier-timeout");
 
@@ -37,7 +37,7 @@ final class Intake {
     private final ToIntFunction<GossipItem> costUnits;
     private final Verification verification;
 
-    Intake(
+    ItemIntake(
             GossipLimits limits,
             ToIntFunction<GossipItem> costUnits,
             long salt,
@@ -82,8 +82,8 @@ final class Intake {
             return;
         }
         switch (tracked.phase) {
-            case HELD -> verification.add(tracked, Optional.empty(), Standing.SELF);
-            case QUEUED -> raise(tracked, Optional.empty(), Standing.SELF);
+            case HELD -> verification.add(tracked, Optional.empty(), SourceClass.SELF);
+            case QUEUED -> raise(tracked, Optional.empty(), SourceClass.SELF);
             case WAITING -> accept(tracked, turn);
             case VERIFYING, DROPPED, ACCEPTED -> {}
         }
@@ -139,8 +139,8 @@ final class Intake {
 
     /** Whoever raises an item has brought it, so it answers for it too, and the work is charged to it. */
     private void raiseFor(PeerState peer, TrackedItem item, Turn turn) {
-        Standing standing = trust.standing(peer.id, turn.now());
-        if (standing != Standing.STRANGER
+        SourceClass standing = trust.standing(peer.id, turn.now());
+        if (standing != SourceClass.STRANGER
                 && item.phase == TrackedItem.Phase.QUEUED
                 && item.bringers.contains(peer)
                 && pacing.workWaitMillis(peer.id, item.costUnits, turn.now()) == 0
@@ -149,8 +149,8 @@ final class Intake {
         }
     }
 
-    private boolean raise(TrackedItem item, Optional<NodeId> peer, Standing standing) {
-        if (item.costUnits == 0 || item.standing != Standing.STRANGER) {
+    private boolean raise(TrackedItem item, Optional<NodeId> peer, SourceClass standing) {
+        if (item.costUnits == 0 || item.standing != SourceClass.STRANGER) {
             return false;
         }
         verification.raise(item, peer, standing);

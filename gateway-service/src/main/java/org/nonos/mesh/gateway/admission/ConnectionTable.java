@@ -11,7 +11,7 @@ import org.nonos.mesh.protocol.bound.TokenBucket;
  * Counts connections in all, per address and per subnet, and the rate of inbound handshakes. The maps hold no more than
  * the connections that stand. One thread at a time.
  */
-public final class ConnectionBook {
+public final class ConnectionTable {
 
     private final GatewayLimits limits;
     private final TokenBucket handshakes;
@@ -19,7 +19,7 @@ public final class ConnectionBook {
     private final Map<String, Integer> perSubnet = new HashMap<>();
     private int total;
 
-    public ConnectionBook(GatewayLimits limits, long nowMillis) {
+    public ConnectionTable(GatewayLimits limits, long nowMillis) {
         this.limits = limits;
         this.handshakes = new TokenBucket(limits.handshakesPerSecond(), 2.0 * limits.handshakesPerSecond(), nowMillis);
     }

@@ -8,7 +8,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * Weights that peers have earned by misbehaving, halved every {@value #HALF_LIFE_MILLIS} ms, and the bans that follow.
  * Bounded: the peer penalised longest ago is forgotten first. One thread at a time.
  */
-public final class PenaltyBook {
+public final class PenaltyTable {
 
     public static final long HALF_LIFE_MILLIS = 30_000;
 
@@ -24,7 +24,7 @@ public final class PenaltyBook {
         }
     }
 
-    public PenaltyBook(int limit, long banMillis, int maxPeers) {
+    public PenaltyTable(int limit, long banMillis, int maxPeers) {
         this.limit = limit;
         this.banMillis = banMillis;
         this.entries = new NewestMap<>(maxPeers);

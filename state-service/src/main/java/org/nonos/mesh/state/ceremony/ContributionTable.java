@@ -20,7 +20,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * one whose capsule id is lower there. A contributor who dates one back can only make others contribute again, never make
  * a key that is not sound: for that, nobody on the branch may have forgotten their factors.
  */
-public final class CeremonyBook {
+public final class ContributionTable {
 
     static final int MAX_OFFERS = 1_024;
     static final int MAX_OFFERS_PER_SEAT = 4;
@@ -36,7 +36,7 @@ public final class CeremonyBook {
     private final Map<Bytes32, Boolean> verdicts = new HashMap<>();
 
     /** @param startCycle the cycle in which the plan was published */
-    public CeremonyBook(Bytes32 id, Plan plan, long startCycle) {
+    public ContributionTable(Bytes32 id, Plan plan, long startCycle) {
         this.id = id;
         this.plan = plan;
         this.startCycle = startCycle;
@@ -96,7 +96,7 @@ public final class CeremonyBook {
         }
     }
 
-    public Standing standing(long cycle) {
+    public CeremonyTally standing(long cycle) {
         List<Offer> chain = best(new ArrayList<>());
         List<Offer> unverified = new ArrayList<>();
         unverified(new ArrayList<>(), unverified);
@@ -113,7 +113,7 @@ public final class CeremonyBook {
         return branch;
     }
 
-    private Standing standing(List<Offer> chain, List<Offer> unverified, long cycle) {
+    private CeremonyTally standing(List<Offer> chain, List<Offer> unverified, long cycle) {
         long since = chain.isEmpty() ? startCycle : chain.getLast().publishedCycle();
         long skipped = cycle <= since ? 0 : (cycle - since - 1) / plan.cyclesPerTurn();
         long number = lastTurn(chain) + 1L + skipped;
@@ -121,16 +121,19 @@ public final class CeremonyBook {
         boolean inPhase2 = chain.stream().anyMatch(offer -> plan.phase(offer.turn()) == 2);
         if (number >= plan.turns() || plan.phase((int) number) == 2 && !inPhase1) {
             boolean complete = inPhase1 && inPhase2;
-            return new Standing(
-                    complete ? Standing.State.COMPLETE : Standing.State.FAILED, chain, unverified, Optional.empty());
+            return new CeremonyTally(
+                    complete ? CeremonyTally.State.COMPLETE : CeremonyTally.State.FAILED,
+                    chain,
+                    unverified,
+                    Optional.empty());
         }
         int turn = (int) number;
         long last = since + (skipped + 1) * plan.cyclesPerTurn();
-        return new Standing(
-                Standing.State.RUNNING,
+        return new CeremonyTally(
+                CeremonyTally.State.RUNNING,
                 chain,
                 unverified,
-                Optional.of(new Standing.Turn(turn, plan.phase(turn), plan.participant(turn), last)));
+                Optional.of(new CeremonyTally.Turn(turn, plan.phase(turn), plan.participant(turn), last)));
     }
 
     private static int lastTurn(List<Offer> chain) {
