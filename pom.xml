@@ -24,6 +24,7 @@
 
   <modules>
     <module>libs/protocol</module>
+    <module>libs/simulation</module>
     <module>libs/onion</module>
     <module>libs/rendezvous</module>
     <module>libs/proof</module>
@@ -87,6 +88,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-onion</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-simulation</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

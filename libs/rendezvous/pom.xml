@@ -21,5 +21,10 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-onion</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-simulation</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

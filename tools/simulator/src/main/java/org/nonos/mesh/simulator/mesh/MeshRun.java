@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.simulator.mesh.Scenario.Happening;
 import org.nonos.mesh.state.CapsuleInfo;
 import org.nonos.mesh.state.Reply;

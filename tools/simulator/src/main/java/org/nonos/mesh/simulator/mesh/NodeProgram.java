@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.nonos.mesh.discovery.BeaconTiming;
 import org.nonos.mesh.discovery.DiscoveryCore;
 import org.nonos.mesh.discovery.DiscoveryEffect;
@@ -48,6 +47,8 @@ import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.routing.topology.TrustLevel;
+import org.nonos.mesh.simulation.SimulatedLoop;
+import org.nonos.mesh.simulation.SimulatedProcess;
 import org.nonos.mesh.trust.IndirectTrust;
 import org.nonos.mesh.trust.Observation;
 import org.nonos.mesh.trust.TrustCore;
@@ -74,7 +75,7 @@ final class NodeProgram {
 
     private final SimulatedNode node;
     private final MeshSettings settings;
-    private final SimulatedLoop.Lifetime process;
+    private final SimulatedProcess process;
     private final Prover prover;
     private final ItemVerifiers verifiers;
     private final SimulatedPlane plane;
@@ -84,7 +85,7 @@ final class NodeProgram {
     private final SimulatedLoop<GossipInput, GossipEffect> gossip;
     private final StateSide state;
 
-    NodeProgram(SimulatedNode node, MeshSettings settings, SimulatedLoop.Lifetime process) {
+    NodeProgram(SimulatedNode node, MeshSettings settings, SimulatedProcess process) {
         this.node = node;
         this.settings = settings;
         this.process = process;
@@ -107,7 +108,7 @@ final class NodeProgram {
     }
 
     private <I, E> SimulatedLoop<I, E> loop(Layer layer, LayerCore<I, E> core, Consumer<E> carryOut) {
-        return new SimulatedLoop<>(core, node.disk(layer), process, carryOut, UnaryOperator.identity());
+        return new SimulatedLoop<>(core, node.disk(layer), process, carryOut);
     }
 
     private DiscoveryCore discoveryCore() {
@@ -196,9 +197,8 @@ final class NodeProgram {
         renewOnionKeys();
         state.start();
         discovery.tell(new DiscoveryInput.Advertise(null, null, prover.proofKey(), null, null, null));
-        long quiet = settings.quietTickMillis();
-        trust.tickEvery(new TrustInput.Tick(), TrustSettings.TICK_MILLIS, Math.max(quiet, TrustSettings.TICK_MILLIS));
-        routing.tickEvery(new RoutingInput.Tick(), 250, quiet);
+        trust.repeat(new TrustInput.Tick(), TrustSettings.TICK_MILLIS);
+        routing.repeat(new RoutingInput.Tick(), 250);
         tickPlane();
     }
 

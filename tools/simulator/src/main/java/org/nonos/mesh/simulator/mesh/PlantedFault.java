@@ -1,5 +1,11 @@
 package org.nonos.mesh.simulator.mesh;
 
+import org.nonos.mesh.protocol.core.Durable;
+import org.nonos.mesh.protocol.core.LayerCore;
+import org.nonos.mesh.state.StateEffect;
+import org.nonos.mesh.state.StateInput;
+import org.nonos.mesh.state.Tables;
+
 /** A fault that the simulator must find: what a layer would do that has a mistake in it. */
 enum PlantedFault {
     NONE,
@@ -9,6 +15,20 @@ enum PlantedFault {
     SKIPPED_PEER,
     /** No node tells others of the ring that it proposes. */
     UNTOLD_RING;
+
+    /** The state core of this node, with the fault if it has it. */
+    LayerCore<StateInput, StateEffect> plantedIn(LayerCore<StateInput, StateEffect> core, int node) {
+        if (this != FORGOTTEN_WRITE || !isAt(node)) {
+            return core;
+        }
+        return (input, clocks, out) -> core.step(input, clocks, effect -> {
+            boolean forgotten = effect instanceof Durable durable
+                    && durable.writes().stream().anyMatch(write -> write.table().equals(Tables.MANIFEST));
+            if (!forgotten) {
+                out.add(effect);
+            }
+        });
+    }
 
     boolean isAt(int node) {
         return node == 1;

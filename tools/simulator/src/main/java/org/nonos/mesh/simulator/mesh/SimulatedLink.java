@@ -3,6 +3,8 @@ package org.nonos.mesh.simulator.mesh;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.simulation.SimulatedWire;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /** One direction of a link between two nodes. What is sent arrives in order, and no more once the link is closed. */
 final class SimulatedLink {
@@ -11,16 +13,14 @@ final class SimulatedLink {
     private static final int OVERHEAD_BYTES = 80;
 
     private final SimulatedNetwork network;
-    private final VirtualTime time;
+    private final SimulatedWire wire;
     private final SimulatedNode from;
     private final SimulatedNode to;
     private @Nullable SimulatedLink other;
-    private long lastArrivalMicros;
-    private boolean open = true;
 
     SimulatedLink(SimulatedNetwork network, VirtualTime time, SimulatedNode from, SimulatedNode to) {
         this.network = network;
-        this.time = time;
+        this.wire = new SimulatedWire(time, () -> network.travelMicros(from, to));
         this.from = from;
         this.to = to;
     }
@@ -51,22 +51,16 @@ final class SimulatedLink {
     }
 
     private void send(int bytes, Layer layer, int message, Runnable arrival) {
-        if (!open) {
-            return;
+        if (wire.isOpen()) {
+            from.traffic().sent(layer, message, bytes + OVERHEAD_BYTES);
+            wire.send(bytes + OVERHEAD_BYTES, arrival);
         }
-        from.traffic().sent(layer, message, bytes + OVERHEAD_BYTES);
-        lastArrivalMicros = Math.max(lastArrivalMicros, time.nowMicros() + network.travelMicros(from, to));
-        time.after(lastArrivalMicros - time.nowMicros(), () -> {
-            if (open && to.isAlive()) {
-                arrival.run();
-            }
-        });
     }
 
     /** Ends both directions. */
     void close(String reason) {
-        if (open) {
-            open = false;
+        if (wire.isOpen()) {
+            wire.cut();
             network.forget(this);
             if (from.isAlive()) {
                 from.linkDown(to.id(), reason);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /** What lies between the nodes: who reaches whom, how long it takes, and how often something is sent twice. */
 final class SimulatedNetwork {

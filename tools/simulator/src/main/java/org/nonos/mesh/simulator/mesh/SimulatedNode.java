@@ -7,13 +7,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.simulation.SimulatedHost;
+import org.nonos.mesh.simulation.SimulatedProcess;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /** A person's node: its key, its disks, its clock and its place in the network. Its program may start and end. */
 final class SimulatedNode {
+
+    private static final long SYNC_MICROS = 2_000;
 
     private final int number;
     private final IdentityKey key;
@@ -21,14 +26,14 @@ final class SimulatedNode {
     private final VirtualTime time;
     private final SimulatedNetwork network;
     private final boolean acceptsLinks;
-    private final long clockAheadMillis;
+    private final SimulatedHost host;
     private final Map<Layer, SimulatedDisk> disks = new EnumMap<>(Layer.class);
     private final SimulatedContent content = new SimulatedContent();
     private final Prover.Slots slots = new Prover.Slots();
     private final Map<NodeId, SimulatedLink> links = new HashMap<>();
     private final Traffic traffic = new Traffic();
     private @Nullable NodeProgram program;
-    private long runs;
+    private @Nullable SimulatedProcess process;
     private long startedMillis;
 
     /** What makes one node differ from others. */
@@ -37,7 +42,7 @@ final class SimulatedNode {
     SimulatedNode(Place place, Random random, VirtualTime time, SimulatedNetwork network) {
         this.number = place.number();
         this.acceptsLinks = place.acceptsLinks();
-        this.clockAheadMillis = place.clockAheadMillis();
+        this.host = new SimulatedHost(time, MeshSettings.EPOCH_MILLIS + place.clockAheadMillis());
         this.random = random;
         this.time = time;
         this.network = network;
@@ -45,7 +50,7 @@ final class SimulatedNode {
         random.nextBytes(seed);
         this.key = new IdentityKey(seed);
         for (Layer layer : Layer.values()) {
-            disks.put(layer, new SimulatedDisk());
+            disks.put(layer, new SimulatedDisk(SYNC_MICROS));
         }
     }
 
@@ -119,9 +124,9 @@ final class SimulatedNode {
 
     void start(MeshSettings settings) {
         if (program == null) {
-            long run = ++runs;
+            process = host.start();
             startedMillis = time.nowMillis();
-            program = new NodeProgram(this, settings, new Run(run));
+            program = new NodeProgram(this, settings, process);
             program.start();
         }
     }
@@ -129,42 +134,14 @@ final class SimulatedNode {
     /** As by kill -9: what was not synced is gone. */
     void kill() {
         program = null;
-        runs++;
+        host.kill();
         network.died(this);
         links.clear();
     }
 
-    private final class Run implements SimulatedLoop.Lifetime {
-
-        private final long run;
-
-        Run(long run) {
-            this.run = run;
-        }
-
-        @Override
-        public boolean isAlive() {
-            return runs == run;
-        }
-
-        @Override
-        public Clocks clocks() {
-            return new Clocks(MeshSettings.EPOCH_MILLIS + time.nowMillis() + clockAheadMillis, time.nowMicros());
-        }
-
-        @Override
-        public void after(long delayMicros, Runnable action) {
-            time.after(delayMicros, () -> {
-                if (isAlive()) {
-                    action.run();
-                }
-            });
-        }
-    }
-
     /** Happens unless the program has ended before. */
     void after(long delayMicros, Runnable action) {
-        new Run(runs).after(delayMicros, action);
+        Objects.requireNonNull(process, "the node never ran").after(delayMicros, action);
     }
 
     // From the network, while the program runs

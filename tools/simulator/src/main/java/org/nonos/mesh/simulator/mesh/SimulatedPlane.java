@@ -15,12 +15,13 @@ import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingInput;
+import org.nonos.mesh.simulation.SimulatedProcess;
 
 /** The gateway's forwarding plane in a simulated node: cells go to links, hops to routing, streams to the state layer. */
 final class SimulatedPlane {
 
     private final ForwardingCore core;
-    private final SimulatedLoop.Lifetime process;
+    private final SimulatedProcess process;
     private final Map<NodeId, SimulatedLink> links;
     private final Consumer<RoutingInput> routing;
     private final LongFunction<CircuitStream.Listener> server;
@@ -32,7 +33,7 @@ final class SimulatedPlane {
     /** @param server who answers on a stream that a far node has opened, by its number */
     SimulatedPlane(
             ForwardingCore core,
-            SimulatedLoop.Lifetime process,
+            SimulatedProcess process,
             Map<NodeId, SimulatedLink> links,
             Consumer<RoutingInput> routing,
             LongFunction<CircuitStream.Listener> server) {

@@ -26,6 +26,9 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.LentCircuit;
 import org.nonos.mesh.routing.LentSet;
 import org.nonos.mesh.routing.RoutingInput;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.simulation.SimulatedLoop;
+import org.nonos.mesh.simulation.SimulatedProcess;
 import org.nonos.mesh.state.CapsuleInfo;
 import org.nonos.mesh.state.FetchOptions;
 import org.nonos.mesh.state.Limits;
@@ -45,7 +48,7 @@ import org.nonos.mesh.state.message.StreamMessage;
 final class StateSide {
 
     private final SimulatedNode node;
-    private final SimulatedLoop.Lifetime process;
+    private final SimulatedProcess process;
     private final MeshSettings settings;
     private final Prover prover;
     private final NodeProgram program;
@@ -68,12 +71,7 @@ final class StateSide {
         }
     }
 
-    StateSide(
-            SimulatedNode node,
-            MeshSettings settings,
-            SimulatedLoop.Lifetime process,
-            Prover prover,
-            NodeProgram program) {
+    StateSide(SimulatedNode node, MeshSettings settings, SimulatedProcess process, Prover prover, NodeProgram program) {
         this.node = node;
         this.settings = settings;
         this.process = process;
@@ -94,21 +92,11 @@ final class StateSide {
                 core.restore(row.table(), row.key(), value);
             }
         }
-        this.loop = new SimulatedLoop<>(core, disk, process, this::carryOut, this::written);
-    }
-
-    private List<Write> written(List<Write> writes) {
-        boolean forgets = settings.fault() == PlantedFault.FORGOTTEN_WRITE
-                && settings.fault().isAt(node.number());
-        return forgets
-                ? writes.stream()
-                        .filter(write -> !write.table().equals(Tables.MANIFEST))
-                        .toList()
-                : writes;
+        this.loop = new SimulatedLoop<>(settings.fault().plantedIn(core, node.number()), disk, process, this::carryOut);
     }
 
     void start() {
-        loop.tickEvery(new StateInput.Tick(), 200, settings.quietTickMillis());
+        loop.repeat(new StateInput.Tick(), 200);
         ask(StateInput.AskRoots::new, roots -> program.advertise(roots.anchorCycle(), roots.anchor()));
     }
 
