@@ -2,10 +2,10 @@ package org.nonos.mesh.routing;
 
 import java.util.Optional;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
-import org.nonos.mesh.routing.topology.TrustLevel;
 
 /** Why there is no circuit, in words for the operator. */
 final class CircuitRefusals {

@@ -13,8 +13,8 @@ import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.routing.topology.TrustLevel;
 
 /** What routing hears. */
 public sealed interface RoutingInput {

@@ -109,7 +109,7 @@ class GuardedCircuitsTest {
             mesh.give(
                     0,
                     new RoutingInput.TrustChanged(
-                            id(other), org.nonos.mesh.routing.topology.TrustLevel.TRUSTED, other == 7 ? 1 : 0));
+                            id(other), org.nonos.mesh.protocol.trust.TrustLevel.TRUSTED, other == 7 ? 1 : 0));
         }
         Map<NodeId, Integer> middles = new HashMap<>();
         for (int request = 1; request <= 60; request++) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
-import org.nonos.mesh.routing.topology.TrustLevel;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 class RoutingCoreTest {
 

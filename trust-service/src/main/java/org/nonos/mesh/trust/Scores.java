@@ -11,6 +11,7 @@ import java.util.Set;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /** How far each node is trusted, and what of it the others have been told. */
 final class Scores {
@@ -100,7 +101,7 @@ final class Scores {
     }
 
     boolean isDistrusted(NodeId node) {
-        return told(node).verdict() == Verdict.DISTRUSTED;
+        return told(node).verdict() == TrustLevel.DISTRUSTED;
     }
 
     /** Of all that were observed, and of these besides. */
@@ -110,7 +111,7 @@ final class Scores {
         return nodes.stream().sorted().map(this::of).toList();
     }
 
-    int count(Verdict verdict) {
+    int count(TrustLevel verdict) {
         return (int) announced.values().stream()
                 .filter(score -> score.verdict() == verdict)
                 .count();

@@ -3,6 +3,7 @@ package org.nonos.mesh.trust;
 import java.util.Map;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /**
  * From reputations to a score: {@code Σ share · lower 5 % bound · min(good, cap) / cap} over the classes.
@@ -39,15 +40,15 @@ public final class Scoring {
             sum += contribution(policy, reputation);
         }
         if (condemned) {
-            return new TrustScore(node, Verdict.DISTRUSTED, 0, TrustScore.WORST_TIER);
+            return new TrustScore(node, TrustLevel.DISTRUSTED, 0, TrustScore.WORST_TIER);
         }
         double score = Math.min(1, sum);
         if (ratherBad) {
-            return new TrustScore(node, Verdict.UNSCORED, score, doubt >= DOUBTED_FROM ? 6 : 5);
+            return new TrustScore(node, TrustLevel.UNSCORED, score, doubt >= DOUBTED_FROM ? 6 : 5);
         }
         return score >= trustedFrom
-                ? new TrustScore(node, Verdict.TRUSTED, score, trustedTier(score))
-                : new TrustScore(node, Verdict.UNSCORED, score, TrustScore.UNKNOWN_TIER);
+                ? new TrustScore(node, TrustLevel.TRUSTED, score, trustedTier(score))
+                : new TrustScore(node, TrustLevel.UNSCORED, score, TrustScore.UNKNOWN_TIER);
     }
 
     /** What one class adds to the score. */

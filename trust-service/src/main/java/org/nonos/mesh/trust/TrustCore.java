@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingStatement;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.trust.ring.KeyCheck;
 import org.nonos.mesh.trust.ring.RingProtocol;
@@ -162,8 +163,8 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         NodeId me = self.id();
         return new TrustState(
                 observations.size(),
-                scores.count(Verdict.DISTRUSTED),
-                scores.count(Verdict.TRUSTED),
+                scores.count(TrustLevel.DISTRUSTED),
+                scores.count(TrustLevel.TRUSTED),
                 evidence.issuers(),
                 evidence.size(),
                 evidence.contradictions(),

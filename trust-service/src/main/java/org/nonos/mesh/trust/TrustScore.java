@@ -1,6 +1,7 @@
 package org.nonos.mesh.trust;
 
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /**
  * This node's view of another. Never sent to peers.
@@ -8,7 +9,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * @param score 0 (nothing known, or distrusted) to 1
  * @param tier 0 to 3: trusted, best first; 4: nothing known; 5 and 6: more bad than good; 7: distrusted
  */
-public record TrustScore(NodeId node, Verdict verdict, double score, int tier) {
+public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier) {
 
     public static final int UNKNOWN_TIER = 4;
     public static final int WORST_TIER = 7;
@@ -23,7 +24,7 @@ public record TrustScore(NodeId node, Verdict verdict, double score, int tier) {
     }
 
     public static TrustScore unknown(NodeId node) {
-        return new TrustScore(node, Verdict.UNSCORED, 0, UNKNOWN_TIER);
+        return new TrustScore(node, TrustLevel.UNSCORED, 0, UNKNOWN_TIER);
     }
 
     /** Whether watchers of the other score should hear of this one. */

@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 class ReconciliationTest {
 
@@ -117,7 +118,7 @@ class ReconciliationTest {
         assertThat(mesh.roots()).as("seed %d", seed).hasSize(1);
         assertThat(mesh.nodes()).allSatisfy(node -> {
             assertThat(node.state().contradictions()).isEqualTo(1);
-            assertThat(node.score(liar.nodeId()).verdict()).as("seed %d", seed).isEqualTo(Verdict.DISTRUSTED);
+            assertThat(node.score(liar.nodeId()).verdict()).as("seed %d", seed).isEqualTo(TrustLevel.DISTRUSTED);
             assertThat(node.explain(victim).issuers()).as("it counts nothing").isZero();
         });
     }

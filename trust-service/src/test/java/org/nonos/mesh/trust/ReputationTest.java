@@ -3,10 +3,12 @@ package org.nonos.mesh.trust;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 class ReputationTest {
 
@@ -80,7 +82,7 @@ class ReputationTest {
             double score = score(Map.of(policy.evidenceClass(), farmed)).score();
             assertThat(score).as("%s", policy).isLessThan(policy.share()).isCloseTo(policy.share(), within(1e-5));
         }
-        double shares = java.util.Arrays.stream(ClassPolicy.values())
+        double shares = Arrays.stream(ClassPolicy.values())
                 .mapToDouble(ClassPolicy::share)
                 .sum();
         assertThat(shares).isCloseTo(1, within(1e-12));
@@ -98,16 +100,16 @@ class ReputationTest {
         Reputation caught = Reputation.unknown(0).plus(0, ClassPolicy.PROOF.lossWeight());
 
         assertThat(score(Map.of(EvidenceClass.PROOF, caught)))
-                .isEqualTo(new TrustScore(NODE, Verdict.DISTRUSTED, 0, TrustScore.WORST_TIER));
+                .isEqualTo(new TrustScore(NODE, TrustLevel.DISTRUSTED, 0, TrustScore.WORST_TIER));
         // 1 - 2^-(8·2^-t + 1) falls below 95 % once 8·2^-t is below log2(20) - 1 = 3.32: after 1.27 half-lives.
         double halfLives = Math.log(8 / (Math.log(20) / Math.log(2) - 1)) / Math.log(2);
         long forgiven = (long) (halfLives * WEEK);
         assertThat(score(Map.of(EvidenceClass.PROOF, caught.decayedTo(forgiven - 60_000, WEEK)))
                         .verdict())
-                .isEqualTo(Verdict.DISTRUSTED);
+                .isEqualTo(TrustLevel.DISTRUSTED);
         assertThat(score(Map.of(EvidenceClass.PROOF, caught.decayedTo(forgiven + 60_000, WEEK)))
                         .verdict())
-                .isEqualTo(Verdict.UNSCORED);
+                .isEqualTo(TrustLevel.UNSCORED);
     }
 
     @Test
@@ -117,7 +119,7 @@ class ReputationTest {
         double before = score(Map.of(EvidenceClass.PROOF, good)).score();
         TrustScore after = score(Map.of(EvidenceClass.PROOF, fallen));
 
-        assertThat(after.verdict()).isNotEqualTo(Verdict.DISTRUSTED);
+        assertThat(after.verdict()).isNotEqualTo(TrustLevel.DISTRUSTED);
         assertThat(after.score())
                 .isLessThan(
                         score(Map.of(EvidenceClass.PROOF, Reputation.unknown(0).plus(23, 0)))
@@ -135,17 +137,17 @@ class ReputationTest {
     void brokenCircuitsCastDoubtButNeverCondemn() {
         TrustScore score =
                 score(Map.of(EvidenceClass.RELAY, Reputation.unknown(0).plus(0, 10_000)));
-        assertThat(score).isEqualTo(new TrustScore(NODE, Verdict.UNSCORED, 0, 6));
+        assertThat(score).isEqualTo(new TrustScore(NODE, TrustLevel.UNSCORED, 0, 6));
     }
 
     @Test
     void oneBadItemOfAStrangerCastsDoubtAndTwoCondemn() {
         double weight = ClassPolicy.GOSSIP.lossWeight();
         assertThat(score(Map.of(EvidenceClass.GOSSIP, Reputation.unknown(0).plus(0, weight))))
-                .isEqualTo(new TrustScore(NODE, Verdict.UNSCORED, 0, 6));
+                .isEqualTo(new TrustScore(NODE, TrustLevel.UNSCORED, 0, 6));
         assertThat(score(Map.of(EvidenceClass.GOSSIP, Reputation.unknown(0).plus(0, 2 * weight)))
                         .verdict())
-                .isEqualTo(Verdict.DISTRUSTED);
+                .isEqualTo(TrustLevel.DISTRUSTED);
     }
 
     @Test

@@ -8,6 +8,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.EvidenceStatement;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.trust.ring.RingView;
@@ -161,7 +163,7 @@ class RingMeshTest {
 
         for (SimulatedMesh.Node node : mesh.nodes()) {
             if (!node.id().equals(culprit)) {
-                assertThat(node.score(culprit).verdict()).isEqualTo(Verdict.DISTRUSTED);
+                assertThat(node.score(culprit).verdict()).isEqualTo(TrustLevel.DISTRUSTED);
                 assertThat(node.score(culprit).tier()).isEqualTo(TrustScore.WORST_TIER);
                 assertThat(published(node, culprit))
                         .as("signed evidence of ours, one negative")
@@ -191,13 +193,13 @@ class RingMeshTest {
         SimulatedMesh.Node judge = mesh.node(0);
         judge.give(new TrustInput.Observed(
                 List.of(new Observation(culprit, EvidenceClass.PROOF, 5_000, 0, "verified-receipt")), kept -> true));
-        assertThat(judge.score(culprit).verdict()).isEqualTo(Verdict.TRUSTED);
+        assertThat(judge.score(culprit).verdict()).isEqualTo(TrustLevel.TRUSTED);
 
         judge.give(new TrustInput.Slashed(
                 Hashes.domain("test-slot", new byte[] {2}),
                 Nodes.proofKey(culprit).commitment()));
 
-        assertThat(judge.score(culprit).verdict()).isEqualTo(Verdict.DISTRUSTED);
+        assertThat(judge.score(culprit).verdict()).isEqualTo(TrustLevel.DISTRUSTED);
         assertThat(judge.score(culprit).score()).isZero();
     }
 
@@ -248,8 +250,7 @@ class RingMeshTest {
                 : -1;
     }
 
-    private static List<org.nonos.mesh.protocol.trust.EvidenceStatement> statements(
-            SimulatedMesh.Node node, NodeId subject) {
+    private static List<EvidenceStatement> statements(SimulatedMesh.Node node, NodeId subject) {
         return node.effects.stream()
                 .filter(TrustEffect.Sign.class::isInstance)
                 .map(effect -> ((TrustEffect.Sign) effect).statement())

@@ -19,6 +19,7 @@ import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.trust.RingRoot;
 import org.nonos.mesh.protocol.trust.RingStatement;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.trust.ring.RingName;
 
@@ -154,7 +155,7 @@ class TrustCoreTest {
                         List.of(new Observation(PEER, EvidenceClass.PROOF, 0, 1, "invalid-proof")), KEPT),
                 START);
 
-        assertThat(effects).contains(new TrustEffect.ScoreChanged(new TrustScore(PEER, Verdict.DISTRUSTED, 0, 7)));
+        assertThat(effects).contains(new TrustEffect.ScoreChanged(new TrustScore(PEER, TrustLevel.DISTRUSTED, 0, 7)));
         assertThat(explain(core, PEER, START).reasons())
                 .anySatisfy(reason -> assertThat(reason).contains("invalid-proof", "2023-11-14T22:13:20Z"));
     }
@@ -167,7 +168,7 @@ class TrustCoreTest {
 
         List<TrustEffect> later = core.step(new TrustInput.Tick(), START + 3 * SETTINGS.halfLifeMillis() / 2);
 
-        assertThat(later).contains(new TrustEffect.ScoreChanged(new TrustScore(PEER, Verdict.UNSCORED, 0, 6)));
+        assertThat(later).contains(new TrustEffect.ScoreChanged(new TrustScore(PEER, TrustLevel.UNSCORED, 0, 6)));
     }
 
     @Test
@@ -186,7 +187,7 @@ class TrustCoreTest {
 
         List<TrustEffect> effects = gossip(Nodes.evidence(liar, PEER, 0, 2, 2, 9, 0));
         assertThat(effects).contains(new TrustEffect.Refused(EvidenceIntake.CONTRADICTORY));
-        assertThat(explain(core, liar.nodeId(), START).score().verdict()).isEqualTo(Verdict.DISTRUSTED);
+        assertThat(explain(core, liar.nodeId(), START).score().verdict()).isEqualTo(TrustLevel.DISTRUSTED);
         double betaOnce =
                 explain(core, liar.nodeId(), START).classes().getFirst().beta();
 
@@ -223,7 +224,7 @@ class TrustCoreTest {
         }
 
         assertThat(state(small, START + 400).observed()).isEqualTo(16);
-        assertThat(explain(small, PEER, START + 400).score().verdict()).isEqualTo(Verdict.DISTRUSTED);
+        assertThat(explain(small, PEER, START + 400).score().verdict()).isEqualTo(TrustLevel.DISTRUSTED);
         assertThat(explain(small, Nodes.id(399), START + 400).classes()).hasSize(1);
         assertThat(explain(small, Nodes.id(100), START + 400).classes()).isEmpty();
     }

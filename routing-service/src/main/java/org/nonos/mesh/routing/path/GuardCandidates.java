@@ -5,10 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
-import org.nonos.mesh.routing.topology.TrustLevel;
 
 /** Who may become a guard: nodes that are linked or can be dialled, trusted enough and known for long enough. */
 final class GuardCandidates {

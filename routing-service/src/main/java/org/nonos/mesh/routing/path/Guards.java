@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
-import org.nonos.mesh.routing.topology.TrustLevel;
 
 /**
  * The nodes that are kept as first hops, so that a hostile one among many sees a few users for long instead of all of

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
 import org.nonos.mesh.routing.topology.Subnet;
 import org.nonos.mesh.routing.topology.TopologyTable;
-import org.nonos.mesh.routing.topology.TrustLevel;
 
 /**
  * Draws paths. The first hop is a guard with which a link stands, each next pair of hops is an edge that both ends sign,

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.TopologyTable;
-import org.nonos.mesh.routing.topology.TrustLevel;
 
 /**
  * Decides which relays serve: those of a new circuit, and whether those of a circuit that stands do for a request.

@@ -38,6 +38,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.LentCircuit;
 import org.nonos.mesh.routing.LentSet;
@@ -49,7 +50,6 @@ import org.nonos.mesh.routing.RoutingView;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Roll;
-import org.nonos.mesh.routing.topology.TrustLevel;
 
 /**
  * Runs the routing core. It begins once the gateway has said who this node is; until then calls are answered as with

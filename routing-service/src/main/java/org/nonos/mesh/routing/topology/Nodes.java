@@ -10,6 +10,7 @@ import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /**
  * The other nodes that routing knows, by id. At most {@code limit}: further ones are passed over until others go, except

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /** All that routing knows of one other node. Belongs to {@link Nodes}, which alone changes it. */
 public final class Relay {

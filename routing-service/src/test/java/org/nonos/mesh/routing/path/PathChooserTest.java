@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.TopologyTable;
-import org.nonos.mesh.routing.topology.TrustLevel;
 
 /** Node 0 is ourselves; the others are known by record. */
 class PathChooserTest {

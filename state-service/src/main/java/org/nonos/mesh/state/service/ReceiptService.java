@@ -18,7 +18,7 @@ import org.nonos.mesh.proof.receipt.ReceiptIssuer;
 import org.nonos.mesh.proof.receipt.ReceiptIssuer.Wish;
 import org.nonos.mesh.proof.receipt.ReceiptLimits;
 import org.nonos.mesh.proof.receipt.ReceiptVerifier;
-import org.nonos.mesh.proof.receipt.SlotBook;
+import org.nonos.mesh.proof.receipt.SlotStore;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.proof.triptych.Triptych;
 import org.nonos.mesh.proof.triptych.TriptychLimits;
@@ -46,7 +46,7 @@ final class ReceiptService {
     private final long lifetimeCycles;
     private final RingTable rings;
     private final MemberProofs members;
-    private final SlotBook slots;
+    private final SlotStore slots;
     private final @Nullable String problem;
     private final ReceiptIssuer.@Nullable Systems systems;
     private final @Nullable ReceiptProofs proofs;
@@ -57,7 +57,7 @@ final class ReceiptService {
      * @param members the same, for Groth16
      * @param slots what this node's key has attested where
      */
-    ReceiptService(MeshProperties mesh, long lifetimeCycles, RingTable rings, MemberProofs members, SlotBook slots) {
+    ReceiptService(MeshProperties mesh, long lifetimeCycles, RingTable rings, MemberProofs members, SlotStore slots) {
         this.realm = RealmTag.of(mesh.meshRealm());
         this.lifetimeCycles = lifetimeCycles;
         this.rings = rings;
@@ -125,7 +125,7 @@ final class ReceiptService {
                 case Issue.Made(Receipt receipt) -> receipt;
                 case Issue.SlotsUsedUp _ -> ready.issueNamed(wish);
             };
-        } catch (SlotBook.SlotBookUnavailableException e) {
+        } catch (SlotStore.SlotStoreUnavailableException e) {
             LOG.warn("a receipt is made under this node's name: {}", e.getMessage());
             return ready.issueNamed(wish);
         }

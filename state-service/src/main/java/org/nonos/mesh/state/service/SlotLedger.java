@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.kit.store.StoreException;
-import org.nonos.mesh.proof.receipt.SlotBook;
+import org.nonos.mesh.proof.receipt.SlotStore;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -18,7 +18,7 @@ import org.nonos.mesh.state.Tables;
  * the last {@link #KEPT_CYCLES} cycles; of older ones, and of those before the store was damaged, it gives nothing any
  * more, because it does not know.
  */
-final class SlotLedger implements SlotBook {
+final class SlotLedger implements SlotStore {
 
     static final long KEPT_CYCLES = 64;
 
@@ -86,7 +86,7 @@ final class SlotLedger implements SlotBook {
         try {
             store.commit(writes);
         } catch (StoreException e) {
-            throw new SlotBookUnavailableException("the slot cannot be written down: " + e.getMessage(), e);
+            throw new SlotStoreUnavailableException("the slot cannot be written down: " + e.getMessage(), e);
         }
         used.headMap(cycle - KEPT_CYCLES, true).clear();
     }

@@ -25,7 +25,7 @@ import org.nonos.mesh.proof.circuit.MembershipTree;
 import org.nonos.mesh.proof.groth16.Groth16;
 import org.nonos.mesh.proof.groth16.MemberKey;
 import org.nonos.mesh.proof.receipt.SlashingRecord;
-import org.nonos.mesh.proof.receipt.SlotBook;
+import org.nonos.mesh.proof.receipt.SlotStore;
 import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.proof.triptych.Triptych;
@@ -65,8 +65,8 @@ class ReceiptServiceTest {
         assertThat(receipts.checker().check(receipt.encoded(), CYCLE)).isEqualTo(new Checked.Good(receipt));
         assertThat(issue(receipts((_, _, _, _) -> OptionalInt.empty()), 1).prover())
                 .contains(KEY.nodeId());
-        SlotBook broken = (_, _, _, _) -> {
-            throw new SlotBook.SlotBookUnavailableException("full", new IllegalStateException());
+        SlotStore broken = (_, _, _, _) -> {
+            throw new SlotStore.SlotStoreUnavailableException("full", new IllegalStateException());
         };
         assertThat(issue(receipts(broken), 1).prover()).contains(KEY.nodeId());
     }
@@ -147,7 +147,7 @@ class ReceiptServiceTest {
                 .isEqualTo(new Checked.Bad("ring-unknown", false));
     }
 
-    private ReceiptService receipts(SlotBook slots) {
+    private ReceiptService receipts(SlotStore slots) {
         ReceiptService receipts = new ReceiptService(MESH, 100, rings, MemberProofs.off(), slots);
         receipts.unlock(KEY.deriveSecret("proof-key"), KEY);
         return receipts;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.store.SqliteStore;
 import org.nonos.mesh.kit.store.Store;
-import org.nonos.mesh.proof.receipt.SlotBook;
+import org.nonos.mesh.proof.receipt.SlotStore;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.Tables;
@@ -99,7 +99,7 @@ class SlotLedgerTest {
         SlotLedger ledger = new SlotLedger(store, CYCLES);
         store.close();
         assertThatThrownBy(() -> ledger.take(CYCLE, what(1), 0, SLOTS))
-                .isInstanceOf(SlotBook.SlotBookUnavailableException.class);
+                .isInstanceOf(SlotStore.SlotStoreUnavailableException.class);
     }
 
     private Store open() {

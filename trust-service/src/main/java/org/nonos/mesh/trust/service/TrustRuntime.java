@@ -32,6 +32,7 @@ import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.IndirectTrust;
 import org.nonos.mesh.trust.TrustCore;
@@ -41,7 +42,6 @@ import org.nonos.mesh.trust.TrustScore;
 import org.nonos.mesh.trust.TrustSettings;
 import org.nonos.mesh.trust.TrustState;
 import org.nonos.mesh.trust.TrustTables;
-import org.nonos.mesh.trust.Verdict;
 import org.nonos.mesh.trust.ring.KeyCheck;
 import org.nonos.mesh.trust.ring.RingFigures;
 import org.nonos.mesh.trust.ring.RingProtocol;
@@ -207,7 +207,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
 
     private void scoreChanged(TrustScore score) {
         watchers.changed(score);
-        if (score.verdict() != Verdict.UNSCORED) {
+        if (score.verdict() != TrustLevel.UNSCORED) {
             gateway.event(
                     "trust-changed",
                     Map.of(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -31,7 +32,7 @@ import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.proof.receipt.ReceiptIssuer;
 import org.nonos.mesh.proof.receipt.ReceiptLimits;
 import org.nonos.mesh.proof.receipt.SlashingRecord;
-import org.nonos.mesh.proof.receipt.SlotBook;
+import org.nonos.mesh.proof.receipt.SlotStore;
 import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.proof.triptych.Triptych;
@@ -40,6 +41,7 @@ import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.Explanation;
@@ -51,7 +53,6 @@ import org.nonos.mesh.trust.TrustInput;
 import org.nonos.mesh.trust.TrustLimits;
 import org.nonos.mesh.trust.TrustScore;
 import org.nonos.mesh.trust.TrustSettings;
-import org.nonos.mesh.trust.Verdict;
 import org.nonos.mesh.trust.ring.KeyCheck;
 import org.nonos.mesh.trust.ring.RingSettings;
 
@@ -134,13 +135,13 @@ class MemberSlashingTest {
         for (Judge judge : judges) {
             judge.acceptKey();
             judge.handler.rings(rings());
-            assertThat(judge.score(CULPRIT).verdict()).isEqualTo(Verdict.TRUSTED);
+            assertThat(judge.score(CULPRIT).verdict()).isEqualTo(TrustLevel.TRUSTED);
 
             assertThat(judge.hears(record, NOW + 3_000).isOk()).isTrue();
 
-            assertThat(judge.score(CULPRIT).verdict()).isEqualTo(Verdict.DISTRUSTED);
+            assertThat(judge.score(CULPRIT).verdict()).isEqualTo(TrustLevel.DISTRUSTED);
             assertThat(judge.score(CULPRIT).score()).isZero();
-            assertThat(judge.score(BYSTANDER).verdict()).isEqualTo(Verdict.TRUSTED);
+            assertThat(judge.score(BYSTANDER).verdict()).isEqualTo(TrustLevel.TRUSTED);
         }
         assertThat(slot(judges.get(0), record)).isEqualTo(slot(judges.get(1), record));
         assertThat(judges.getFirst().core.step(verified(judges.getFirst(), record), NOW + 4_000))
@@ -156,10 +157,10 @@ class MemberSlashingTest {
         assertThat(judge.hears(record, NOW).refusalCode()).isEqualTo("key-unknown");
         judge.acceptKey();
         assertThat(judge.hears(record, NOW).refusalCode()).isEqualTo("ring-unknown");
-        assertThat(judge.score(CULPRIT).verdict()).isEqualTo(Verdict.TRUSTED);
+        assertThat(judge.score(CULPRIT).verdict()).isEqualTo(TrustLevel.TRUSTED);
         judge.handler.rings(rings());
         assertThat(judge.hears(record, NOW).isOk()).isTrue();
-        assertThat(judge.score(CULPRIT).verdict()).isEqualTo(Verdict.DISTRUSTED);
+        assertThat(judge.score(CULPRIT).verdict()).isEqualTo(TrustLevel.DISTRUSTED);
     }
 
     @Test
@@ -182,12 +183,12 @@ class MemberSlashingTest {
             forged[at] ^= 1;
             assertThat(judge.hears(forged, NOW).isOk()).as("byte %s", at).isFalse();
         }
-        assertThat(judge.score(CULPRIT).verdict()).isEqualTo(Verdict.TRUSTED);
-        assertThat(judge.score(BYSTANDER).verdict()).isEqualTo(Verdict.TRUSTED);
+        assertThat(judge.score(CULPRIT).verdict()).isEqualTo(TrustLevel.TRUSTED);
+        assertThat(judge.score(BYSTANDER).verdict()).isEqualTo(TrustLevel.TRUSTED);
     }
 
     /** Two, about different things, made as a node makes its receipts. */
-    private static List<Receipt> receipts(IdentityKey node, SlotBook slots) {
+    private static List<Receipt> receipts(IdentityKey node, SlotStore slots) {
         MemberProofs members = on();
         members.keys().put(KEY, circuit(members));
         new RingSubscription(new RingTable(), members).accept(rings());
@@ -202,7 +203,7 @@ class MemberSlashingTest {
         return Stream.of(1, 2)
                 .map(capsule -> new ReceiptIssuer.Wish(
                         ReceiptKind.RELAYED,
-                        Bytes32.of(java.util.Arrays.copyOf(new byte[] {(byte) (int) capsule}, 32)),
+                        Bytes32.of(Arrays.copyOf(new byte[] {(byte) (int) capsule}, 32)),
                         CYCLE,
                         10,
                         Bytes32.ZERO))

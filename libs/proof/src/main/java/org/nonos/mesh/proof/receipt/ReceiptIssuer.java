@@ -35,7 +35,7 @@ public final class ReceiptIssuer {
     private final Systems systems;
     private final ProverKey key;
     private final Signer signer;
-    private final SlotBook slots;
+    private final SlotStore slots;
     private final RandomGenerator random;
     private final ReceiptLimits limits;
     private final MemberKey member;
@@ -55,7 +55,7 @@ public final class ReceiptIssuer {
             RealmTag realm,
             Signer signer,
             Systems systems,
-            SlotBook slots,
+            SlotStore slots,
             RandomGenerator random,
             ReceiptLimits limits) {
         this.key = ProverKey.derive(secret, realm);
@@ -65,6 +65,19 @@ public final class ReceiptIssuer {
         this.slots = slots;
         this.random = random;
         this.limits = limits;
+    }
+
+    /** For programs that were compiled against {@link SlotBook}. Not deprecated itself, since a lambda resolves to it. */
+    @SuppressWarnings("deprecation")
+    public ReceiptIssuer(
+            byte[] secret,
+            RealmTag realm,
+            Signer signer,
+            Systems systems,
+            SlotBook slots,
+            RandomGenerator random,
+            ReceiptLimits limits) {
+        this(secret, realm, signer, systems, (SlotStore) slots, random, limits);
     }
 
     /** This node's public proof key, as discovery advertises it. */
@@ -109,7 +122,7 @@ public final class ReceiptIssuer {
     /**
      * A receipt as one of the ring if this node's key is in it, and else under this node's name.
      *
-     * @throws SlotBook.SlotBookUnavailableException if the slot cannot be written down
+     * @throws SlotStore.SlotStoreUnavailableException if the slot cannot be written down
      * @throws Signer.SigningUnavailableException as {@link #issueNamed}
      */
     public Issue issue(Wish wish, Optional<Ring> ring) {
@@ -138,7 +151,7 @@ public final class ReceiptIssuer {
      * or under two keys.
      *
      * @param keyId a key that this node can prove with
-     * @throws SlotBook.SlotBookUnavailableException if the slot cannot be written down
+     * @throws SlotStore.SlotStoreUnavailableException if the slot cannot be written down
      */
     public Optional<Issue> issueAsMember(Wish wish, Groth16 system, Bytes32 keyId, MembershipTree tree) {
         OptionalLong place = tree.placeOf(member.leaf());

@@ -29,7 +29,7 @@ import org.nonos.mesh.proof.receipt.ReceiptLimits;
 import org.nonos.mesh.proof.receipt.ReceiptVerifier;
 import org.nonos.mesh.proof.receipt.SlashingRecord;
 import org.nonos.mesh.proof.receipt.SlashingVerifier;
-import org.nonos.mesh.proof.receipt.SlotBook;
+import org.nonos.mesh.proof.receipt.SlotStore;
 import org.nonos.mesh.proof.receipt.Verdict;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.proof.triptych.Triptych;
@@ -191,7 +191,7 @@ class MemberReceiptTest {
         return new Wish(ReceiptKind.EXECUTED, Bytes32.of(filled(capsule)), CYCLE, 10, Bytes32.of(filled(9)));
     }
 
-    private static ReceiptIssuer issuer(IdentityKey identity, SlotBook slots) {
+    private static ReceiptIssuer issuer(IdentityKey identity, SlotStore slots) {
         return new ReceiptIssuer(
                 identity.deriveSecret("proof-key"),
                 TestKeys.REALM,
@@ -213,7 +213,7 @@ class MemberReceiptTest {
     }
 
     /** Slots in memory. */
-    private static final class Book implements SlotBook {
+    private static final class Book implements SlotStore {
         private final Map<Integer, Bytes32> used = new HashMap<>();
 
         @Override

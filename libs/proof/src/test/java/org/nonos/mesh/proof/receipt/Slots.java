@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** A slot book that lives as long as the test. */
-final class Slots implements SlotBook {
+final class Slots implements SlotStore {
 
     private final TreeMap<String, Bytes32> taken = new TreeMap<>();
     final List<Integer> given = new ArrayList<>();
@@ -16,7 +16,7 @@ final class Slots implements SlotBook {
     @Override
     public OptionalInt take(long cycle, Bytes32 what, int from, int slots) {
         if (broken) {
-            throw new SlotBookUnavailableException("the disk is full", new IllegalStateException());
+            throw new SlotStoreUnavailableException("the disk is full", new IllegalStateException());
         }
         OptionalInt free = OptionalInt.empty();
         for (int step = slots - 1; step >= 0; step--) {

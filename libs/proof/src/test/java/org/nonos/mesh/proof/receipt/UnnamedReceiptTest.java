@@ -90,7 +90,7 @@ class UnnamedReceiptTest {
     void noProofIsMadeBeforeTheSlotIsWrittenDown() {
         slots.broken = true;
         assertThatThrownBy(() -> alice.issue(wish(1, CYCLE), Optional.of(Ringed.RING)))
-                .isInstanceOf(SlotBook.SlotBookUnavailableException.class);
+                .isInstanceOf(SlotStore.SlotStoreUnavailableException.class);
     }
 
     @Test

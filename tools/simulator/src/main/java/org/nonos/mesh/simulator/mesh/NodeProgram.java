@@ -46,7 +46,6 @@ import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Roll;
-import org.nonos.mesh.routing.topology.TrustLevel;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
 import org.nonos.mesh.trust.IndirectTrust;
@@ -388,8 +387,7 @@ final class NodeProgram {
             }
             case TrustEffect.ScoreChanged(TrustScore score) -> {
                 gossip.tell(new GossipInput.Tier(score.node(), score.tier()));
-                routing.tell(new RoutingInput.TrustChanged(
-                        score.node(), TrustLevel.valueOf(score.verdict().name()), score.score()));
+                routing.tell(new RoutingInput.TrustChanged(score.node(), score.verdict(), score.score()));
             }
             case TrustEffect.AdvertiseRoot(Bytes32 root) ->
                 discovery.tell(new DiscoveryInput.Advertise(null, null, null, null, null, root));

@@ -21,7 +21,7 @@ import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.proof.receipt.ReceiptIssuer;
 import org.nonos.mesh.proof.receipt.ReceiptLimits;
 import org.nonos.mesh.proof.receipt.ReceiptVerifier;
-import org.nonos.mesh.proof.receipt.SlotBook;
+import org.nonos.mesh.proof.receipt.SlotStore;
 import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.proof.triptych.Triptych;
@@ -52,7 +52,7 @@ final class Prover {
     private final ReceiptProofs proofs;
 
     /** @param slots outlives the process */
-    Prover(IdentityKey key, RealmTag realm, SlotBook slots, RandomGenerator random, MeshSettings settings) {
+    Prover(IdentityKey key, RealmTag realm, SlotStore slots, RandomGenerator random, MeshSettings settings) {
         this.made = settings.rings();
         ChaumPedersen named = new ChaumPedersen();
         Triptych unnamed = new Triptych(rings, TriptychLimits.DEFAULTS);
@@ -135,7 +135,7 @@ final class Prover {
     }
 
     /** Which slots a key has used, on a disk that never fails. */
-    static final class Slots implements SlotBook {
+    static final class Slots implements SlotStore {
 
         private final Map<Long, Map<Integer, Bytes32>> used = new HashMap<>();
 

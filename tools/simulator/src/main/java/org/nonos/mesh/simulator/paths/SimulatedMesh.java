@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.routing.path.Weights;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.TopologyTable;
-import org.nonos.mesh.routing.topology.TrustLevel;
 
 /**
  * A mesh of {@code size} nodes with random links, the first {@code hostile} of them hostile. Every node has an address
