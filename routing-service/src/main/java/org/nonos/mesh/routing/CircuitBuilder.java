@@ -139,6 +139,9 @@ final class CircuitBuilder {
 
     /** The first circuit whose next hop did not answer in time; to be called until there is none. */
     Optional<BuildOutcome> late(Clocks clocks, Effects<RoutingEffect> out) {
+        if (byHandle.isEmpty()) {
+            return Optional.empty();
+        }
         return circuits()
                 .filter(circuit ->
                         circuit.asked != null && clocks.steadyMillis() - circuit.asked.sinceMillis() >= hopMillis)

@@ -138,6 +138,22 @@ final class CircuitPool {
         List.copyOf(byHandle.values()).forEach(circuit -> age(circuit, clocks, out));
     }
 
+    /** When {@link #tick} has something to do, on the steady clock. */
+    long dueAtMillis() {
+        long due = Long.MAX_VALUE;
+        for (OriginCircuit circuit : byHandle.values()) {
+            long oldAtMillis = circuit.createdAtMillis + softLifeMillis();
+            long own =
+                    switch (circuit.state) {
+                        case CircuitState.Idle(long sinceMillis) ->
+                            Math.min(oldAtMillis, sinceMillis + limits.idleMillis());
+                        case CircuitState.Lent _, CircuitState.Draining _ -> oldAtMillis;
+                    };
+            due = Math.min(due, own);
+        }
+        return due;
+    }
+
     private void age(OriginCircuit circuit, Clocks clocks, Effects<RoutingEffect> out) {
         long steadyMillis = clocks.steadyMillis();
         if (circuit.ageMillis(steadyMillis) >= limits.circuitLifeMillis()) {

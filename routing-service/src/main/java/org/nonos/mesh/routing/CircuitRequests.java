@@ -23,6 +23,8 @@ final class CircuitRequests {
     /** How long a request prefers waiting to a short path, while nodes are known whose link-states are still to come. */
     private static final long PATIENCE_MILLIS = 3_000;
 
+    private static final long SPARE_RETRY_MILLIS = 2_000;
+
     private final RoutingLimits limits;
     private final CircuitRefusals refusals;
     private final PathSelection paths;
@@ -199,6 +201,19 @@ final class CircuitRequests {
         expire(clocks.steadyMillis(), out);
         serveWaiting(clocks, out);
         buildSpares(clocks, out);
+    }
+
+    /** When {@link #tick} may have something to do, on the steady clock. */
+    long dueAtMillis(long steadyMillis) {
+        if (!waiting.isEmpty() || builder.size() > 0) {
+            return steadyMillis;
+        }
+        for (NodeId destination : spares.destinations()) {
+            if (!hasSpare(destination)) {
+                return Math.min(pool.dueAtMillis(), steadyMillis + SPARE_RETRY_MILLIS);
+            }
+        }
+        return pool.dueAtMillis();
     }
 
     private void expire(long steadyMillis, Effects<RoutingEffect> out) {

@@ -51,6 +51,9 @@ final class LegSets {
 
     /** Answers the sets that are settled. To be called after every step that may have settled one. */
     void settle(Clocks clocks, Effects<RoutingEffect> out) {
+        if (byAsk.isEmpty()) {
+            return;
+        }
         for (LegSet set : List.copyOf(byAsk.values())) {
             if (set.isSettled(circuits::hasNoPath, clocks.steadyMillis())) {
                 byAsk.remove(set.request.ask());

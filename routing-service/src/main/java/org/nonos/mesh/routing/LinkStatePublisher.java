@@ -91,6 +91,14 @@ final class LinkStatePublisher {
         sign(nowMillis, steadyMillis, out);
     }
 
+    /** When {@link #tick} may have something to do, on the steady clock. */
+    long dueAtMillis(long steadyMillis) {
+        if (lastSequence == 0 && nodes.linked().isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        return linksChanged && earliestMillis > steadyMillis ? Math.min(earliestMillis, nextMillis) : nextMillis;
+    }
+
     private void sign(long nowMillis, long steadyMillis, Effects<RoutingEffect> out) {
         linksChanged = false;
         signingSinceMillis = steadyMillis;

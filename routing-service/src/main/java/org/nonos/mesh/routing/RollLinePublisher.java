@@ -19,7 +19,8 @@ final class RollLinePublisher {
 
     private static final long MINUTE_MILLIS = 60_000;
     private static final long REACHED_MILLIS = 86_400_000;
-    private static final long SIGNER_MILLIS = 5_000;
+    /** After a line that was not signed, or that the roll has no place for. */
+    private static final long SIGNER_MILLIS = 30_000;
     /** A later line is news to nobody before. */
     private static final long APART_MINUTES = 10;
 
@@ -29,7 +30,10 @@ final class RollLinePublisher {
     private final NodeId self;
     private final Roll roll;
     private @Nullable Endpoint reachedAt;
+    private List<Endpoint> told = List.of();
+    /** A day after the last link that a peer opened has ended. */
     private long reachedUntilMillis;
+
     private RollLine.@Nullable OnionKeysHash onionKeys;
     private boolean relays = true;
     private long beganAtMillis = Long.MIN_VALUE;
@@ -45,13 +49,20 @@ final class RollLinePublisher {
      *
      * @param endpoints where, those that most have named first
      * @param mayRelay what the operator has decided
+     * @return whether that is news
      */
-    void reached(List<Endpoint> endpoints, boolean mayRelay, long steadyMillis) {
+    boolean reached(List<Endpoint> endpoints, boolean mayRelay, long steadyMillis) {
+        if (endpoints.equals(told) && relays == mayRelay) {
+            return false;
+        }
+        told = endpoints;
         relays = mayRelay;
+        reachedUntilMillis = Math.min(reachedUntilMillis, steadyMillis + REACHED_MILLIS);
         endpoints.stream().filter(RollLine::isAddress).findFirst().ifPresent(endpoint -> {
             reachedAt = endpoint;
-            reachedUntilMillis = steadyMillis + REACHED_MILLIS;
+            reachedUntilMillis = Long.MAX_VALUE;
         });
+        return true;
     }
 
     /** @param publicKey both halves */
@@ -90,9 +101,5 @@ final class RollLinePublisher {
                 && line.onionKeys().equals(claim.onionKeys())
                 && line.relays() == claim.relays();
         return age >= APART_MINUTES && (!same || 4 * age >= 3L * line.holdsMinutes());
-    }
-
-    void signed() {
-        signingSinceMillis = Long.MIN_VALUE;
     }
 }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,6 +74,14 @@ final class RollReader {
         }
     }
 
+    long dueAtMillis() {
+        long due = Long.MAX_VALUE;
+        for (Reading reading : readings.values()) {
+            due = Math.min(due, reading.askedAtMillis + ANSWER_MILLIS);
+        }
+        return due;
+    }
+
     private boolean begin(Clocks clocks, Effects<RoutingEffect> out) {
         List<Relay> open = new ArrayList<>(nodes.linked().stream()
                 .filter(peer -> peer.dials() && !asked.contains(peer.id()))
@@ -82,7 +91,7 @@ final class RollReader {
         }
         Set<NodeId> introducers = new HashSet<>();
         readings.keySet().forEach(peer -> introducers.add(introducer(peer)));
-        java.util.Collections.shuffle(open, random);
+        Collections.shuffle(open, random);
         Relay peer = open.stream()
                 .min(Comparator.comparing(node -> introducers.contains(introducer(node.id()))))
                 .orElseThrow();

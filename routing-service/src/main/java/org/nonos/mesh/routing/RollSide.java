@@ -54,12 +54,12 @@ final class RollSide {
         publisher.onionKeys(publicKey);
     }
 
-    void reached(RoutingInput.Reached reached, long steadyMillis) {
-        publisher.reached(reached.endpoints(), reached.relays(), steadyMillis);
+    /** @return whether that is news */
+    boolean reached(RoutingInput.Reached reached, long steadyMillis) {
+        return publisher.reached(reached.endpoints(), reached.relays(), steadyMillis);
     }
 
     void signed(Optional<RollLine> line, long nowMillis, Effects<RoutingEffect> out) {
-        publisher.signed();
         line.filter(own -> roll.refusal(own, nowMillis).isEmpty()).ifPresent(own -> {
             roll.add(own);
             out.add(new RoutingEffect.PublishRollLine(own.encode()));
@@ -100,5 +100,10 @@ final class RollSide {
                 }
             }
         }
+    }
+
+    /** When {@link #tick} has something to do that cannot wait for minutes, on the steady clock. */
+    long dueAtMillis() {
+        return reader.dueAtMillis();
     }
 }

@@ -12,9 +12,6 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.core.Write;
-import org.nonos.mesh.protocol.discovery.Capability;
-import org.nonos.mesh.protocol.discovery.NodeRecord;
-import org.nonos.mesh.protocol.discovery.Unverified;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
@@ -39,6 +36,13 @@ import org.nonos.mesh.routing.topology.TopologyTable;
  */
 public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect> {
 
+    /** What has no deadline of its own, such as expiry and the retry of guards, is looked after this often. */
+    private static final long UPKEEP_MILLIS = 120_000;
+
+    private static final long SMALL_MESH_UPKEEP_MILLIS = 5_000;
+
+    private final UpkeepTimer timer = new UpkeepTimer();
+    private final int smallMeshNodes;
     private final NodeId self;
     private final Nodes nodes;
     private final TopologyTable topology;
@@ -70,6 +74,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             int keyBytes,
             RandomGenerator random) {
         this.self = self;
+        this.smallMeshNodes = policy.smallMeshNodes();
         this.nodes = new Nodes(self, limits.maxNodes());
         this.topology = new TopologyTable(limits.maxNodes());
         this.publisher = new LinkStatePublisher(limits, cycles, nodes, topology);
@@ -108,10 +113,46 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
 
     @Override
     public void step(RoutingInput input, Clocks clocks, Effects<RoutingEffect> out) {
+        if (input instanceof RoutingInput.Tick && idleMillis(clocks) > 0) {
+            return;
+        }
+        long version = nodes.version();
         take(input, clocks, out);
+        if (version != nodes.version() || needsUpkeep(input)) {
+            timer.changed();
+        }
         if (!(input instanceof Question)) {
             sets.settle(clocks, out);
         }
+    }
+
+    @Override
+    public long idleMillis(Clocks clocks) {
+        return timer.idleMillis(clocks);
+    }
+
+    /** The frequent inputs do not, unless they change who can be a hop. */
+    private boolean needsUpkeep(RoutingInput input) {
+        return switch (input) {
+            case RoutingInput.RecordSeen _,
+                    RoutingInput.AnchorSeen _,
+                    RoutingInput.Introduced _,
+                    RoutingInput.TrustChanged _,
+                    RoutingInput.Tick _,
+                    RoutingInput.OwnAnchor _,
+                    RoutingInput.Reached _,
+                    RoutingInput.LinkQuality _,
+                    RoutingInput.CircuitUse _,
+                    RoutingInput.CreateIn _,
+                    RoutingInput.RollLineIn _,
+                    RoutingInput.Describe _ -> false;
+            case RoutingInput.LinkStateIn _ -> isSmall();
+            default -> true;
+        };
+    }
+
+    private boolean isSmall() {
+        return nodes.hops() + 1 < smallMeshNodes;
     }
 
     private void take(RoutingInput input, Clocks clocks, Effects<RoutingEffect> out) {
@@ -122,7 +163,11 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 responder.keys(ready.keys(), nowMillis);
                 rollSide.onionKeys(ready.keys().publicKey());
             }
-            case RoutingInput.Reached reached -> rollSide.reached(reached, clocks.steadyMillis());
+            case RoutingInput.Reached reached -> {
+                if (rollSide.reached(reached, clocks.steadyMillis())) {
+                    timer.changed();
+                }
+            }
             case RoutingInput.RollLineIn line -> rollSide.gossiped(line.encoded(), nowMillis, out);
             case RoutingInput.RollLineSigned line -> rollSide.signed(line.line(), nowMillis, out);
             case RoutingInput.RollLineUnpublished ignored -> rollSide.publishAgain(out);
@@ -178,10 +223,20 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private void tick(Clocks clocks, Effects<RoutingEffect> out) {
         topology.dropExpired(clocks.wallMillis());
         rollSide.tick(clocks, out);
+        int guardsBefore = guards.size();
         keepGuards(clocks.wallMillis(), out);
         publisher.tick(clocks, out);
         circuits.tick(clocks, out);
         out.add(new RoutingEffect.Facts(report.facts(responder.ready(), clocks.wallMillis())));
+        // Guards are drawn one a tick.
+        timer.restUntil(guards.size() == guardsBefore ? dueAtMillis(clocks.steadyMillis()) : Long.MIN_VALUE, clocks);
+    }
+
+    private long dueAtMillis(long steadyMillis) {
+        long due = steadyMillis + (isSmall() ? SMALL_MESH_UPKEEP_MILLIS : UPKEEP_MILLIS);
+        due = Math.min(due, rollSide.dueAtMillis());
+        due = Math.min(due, publisher.dueAtMillis(steadyMillis));
+        return Math.min(due, circuits.dueAtMillis(steadyMillis));
     }
 
     private void keepGuards(long nowMillis, Effects<RoutingEffect> out) {
@@ -200,14 +255,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             nodes.recordGone(record.node());
         } else {
             nodes.record(record.node(), record.onionKey(), record.endpoints());
-            NodeRecord.peek(record.signedRecord())
-                    .asOptional()
-                    .map(Unverified::claim)
-                    .ifPresent(said -> nodes.describe(
-                            record.node(),
-                            record.signedRecord(),
-                            Capability.DIALS.in(said.facts().capabilities()),
-                            List.of()));
+            nodes.dials(record.node(), record.dials());
             seen.saw(record.node(), nowMillis);
         }
     }

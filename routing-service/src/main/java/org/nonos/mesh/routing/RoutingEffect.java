@@ -109,6 +109,6 @@ public sealed interface RoutingEffect {
     /** A circuit could not be built; the reason is short and countable. */
     record BuildFailed(String reason) implements RoutingEffect {}
 
-    /** How things stand; after every tick. */
+    /** How things stand; after every tick that had work to do. */
     record Facts(RoutingFacts facts) implements RoutingEffect {}
 }

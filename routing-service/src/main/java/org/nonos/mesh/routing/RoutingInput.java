@@ -19,7 +19,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 /** What routing hears. */
 public sealed interface RoutingInput {
 
-    /** Time passes; the core asks for the next one itself. */
+    /** Time passes; four times a second. */
     record Tick() implements RoutingInput {}
 
     /** This node's own onion keys: from here on it can relay. */
@@ -43,13 +43,12 @@ public sealed interface RoutingInput {
 
     /**
      * @param onionKey both halves of it, as {@link OnionKeys#publicKey} has them; of another length: the node can be no hop
-     * @param signedRecord the record itself, verified; no bytes where only beacons were heard
+     * @param dials whether it dials for the circuits of others
      */
-    record RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints, byte[] signedRecord)
-            implements RoutingInput {
-        /** Of a node whose record is not at hand. */
+    record RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints, boolean dials) implements RoutingInput {
+        /** Of a node that knows no roll. */
         public RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints) {
-            this(node, onionKey, endpoints, new byte[0]);
+            this(node, onionKey, endpoints, false);
         }
     }
 

@@ -2,6 +2,7 @@ package org.nonos.mesh.routing;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -31,10 +32,17 @@ final class SpareDemand {
     }
 
     List<NodeId> due(long steadyMillis) {
+        if (wantedUntilAndNotBefore.isEmpty()) {
+            return List.of();
+        }
         wantedUntilAndNotBefore.values().removeIf(times -> times[0] <= steadyMillis);
         return wantedUntilAndNotBefore.entrySet().stream()
                 .filter(entry -> entry.getValue()[1] <= steadyMillis)
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    Set<NodeId> destinations() {
+        return wantedUntilAndNotBefore.keySet();
     }
 }

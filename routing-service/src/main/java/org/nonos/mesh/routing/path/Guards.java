@@ -192,13 +192,13 @@ public final class Guards implements FirstHops {
 
     // Upkeep
 
-    /** Drops what is over, draws what is missing: one at a time. Called every quarter second or so. */
+    /** Drops what is over, draws what is missing: one at a time.  */
     public void upkeep(long nowMillis) {
-        weights.refresh(nowMillis);
         for (Guard guard : List.copyOf(byId.values())) {
             list(guard, nowMillis);
         }
         if (mayDraw(nowMillis)) {
+            weights.refresh(nowMillis);
             List<Relay> open = candidates.beside(byId.keySet(), weights, nowMillis);
             if (!open.isEmpty()) {
                 keep(open.get(draw.pick(open, weights::of, weights.branches())).id(), nowMillis);
@@ -227,18 +227,23 @@ public final class Guards implements FirstHops {
         if (byId.size() < policy.sampleLeast()) {
             return true;
         }
+        if (reachable(nowMillis) >= policy.primary()) {
+            return false;
+        }
         long extraToday = byId.values().stream()
                 .filter(guard -> guard.order > policy.sampleLeast())
                 .filter(guard -> Math.abs(nowMillis - guard.sampledAtMillis) < DAY_MILLIS)
                 .count();
         int most = Math.clamp(nodes.hops() / 5, policy.sampleLeast(), policy.sampleMost());
-        return byId.size() < most && extraToday < policy.newPerDay() && reachable(nowMillis) < policy.primary();
+        return byId.size() < most && extraToday < policy.newPerDay();
     }
 
     private long reachable(long nowMillis) {
-        return byId.values().stream()
-                .filter(guard -> guard.listed() && !rests(guard, nowMillis) && isLinked(guard.id))
-                .count();
+        int count = 0;
+        for (Guard guard : byId.values()) {
+            count += guard.listed() && !rests(guard, nowMillis) && isLinked(guard.id) ? 1 : 0;
+        }
+        return count;
     }
 
     private boolean isLinked(NodeId node) {
@@ -255,6 +260,9 @@ public final class Guards implements FirstHops {
 
     /** Guards without a link whose turn it is to be dialled. */
     public List<Relay> toDial(long nowMillis) {
+        if (reachable(nowMillis) == byId.size()) {
+            return List.of();
+        }
         List<Relay> due = new ArrayList<>();
         for (Guard guard : listed()) {
             Optional<Relay> node = nodes.find(guard.id).filter(Predicate.not(Relay::linked));

@@ -45,8 +45,8 @@ public final class Weights {
         boolean moved = version != nodes.version() && (small || 16 * Math.abs(hops - observed.size()) > hops);
         if (old || moved) {
             atMillis = nowMillis;
+            branches = version == nodes.version() ? branches : Branches.of(nodes);
             version = nodes.version();
-            branches = Branches.of(nodes);
             observe(nowMillis);
         }
     }

@@ -31,7 +31,7 @@ final class RecordReading {
                 node,
                 view.getOnionKey().concat(view.getOnionKemKey()).toByteArray(),
                 List.copyOf(view.getEndpointsList()),
-                view.getSignedRecord().toByteArray()));
+                dials(view)));
         OnionAddress.parse(view.getIntroducer())
                 .asOptional()
                 .ifPresent(teller -> inputs.add(new RoutingInput.Introduced(node, teller.nodeId())));
@@ -63,5 +63,12 @@ final class RecordReading {
 
     private static Optional<Bytes32> hash(ByteString bytes) {
         return bytes.size() == Bytes32.LENGTH ? Optional.of(Bytes32.of(bytes.toByteArray())) : Optional.empty();
+    }
+
+    private static boolean dials(NodeRecordView view) {
+        return NodeRecord.peek(view.getSignedRecord().toByteArray())
+                .asOptional()
+                .filter(record -> Capability.DIALS.in(record.claim().facts().capabilities()))
+                .isPresent();
     }
 }

@@ -1,8 +1,11 @@
 package org.nonos.mesh.routing.topology;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +25,16 @@ public final class Nodes {
 
     private final NodeId self;
     private final int limit;
-    private final TreeMap<NodeId, Relay> byId = new TreeMap<>();
+    private final Map<NodeId, Relay> byId = new HashMap<>();
+    private final TreeMap<NodeId, Relay> ascending = new TreeMap<>();
+    private final TreeMap<NodeId, Relay> linked = new TreeMap<>();
     /** Where fewer than one hop in so many is listed, who is would be on too many paths. */
     private static final int ROLL_SHARE = 3;
 
     private long version;
+    private int hops;
+    private int listed;
+    private int localLinks;
     private boolean rollIsWhole;
 
     public Nodes(NodeId self, int limit) {
@@ -40,30 +48,29 @@ public final class Nodes {
 
     /** Ascending by id, so that what is drawn from it depends on the random source alone. */
     public Collection<Relay> all() {
-        return Collections.unmodifiableCollection(byId.values());
+        return Collections.unmodifiableCollection(ascending.values());
     }
 
-    public List<Relay> linked() {
-        return byId.values().stream().filter(Relay::linked).toList();
+    /** Ascending by id; a view. */
+    public Collection<Relay> linked() {
+        return Collections.unmodifiableCollection(linked.values());
     }
 
     /** Nodes that can be hops. */
     public int hops() {
-        return (int) byId.values().stream().filter(Relay::isHop).count();
+        return hops;
     }
 
     /** Most links are with addresses of one network, as on a machine or at home: the mesh is no wider than that. */
     boolean isLocalMesh() {
-        List<Relay> linked = linked();
-        return 2 * linked.stream().filter(node -> node.linkIsLocal).count() > linked.size();
+        return 2 * localLinks > linked.size();
     }
 
     // The roll
 
     /** Whether the roll is known as widely as others know it, so that relays may be drawn from it. */
     public boolean rollServes() {
-        return rollIsWhole
-                && ROLL_SHARE * byId.values().stream().filter(Relay::isListed).count() >= hops();
+        return rollIsWhole && ROLL_SHARE * listed >= hops;
     }
 
     /** @param whole as far as peers could tell */
@@ -74,8 +81,10 @@ public final class Nodes {
     void listed(RollLine line) {
         Relay node = place(line.node(), true);
         if (node != null) {
-            version += node.isHop() ? 0 : 1;
+            version += node.isListed() ? 0 : 1;
+            count(node, -1);
             node.line = line;
+            count(node, 1);
             node.lineSubnet = Subnet.ofEndpoint(line.endpoint().text()).orElse(null);
         }
     }
@@ -84,7 +93,9 @@ public final class Nodes {
         Relay node = byId.get(id);
         if (node != null) {
             version++;
+            count(node, -1);
             node.line = null;
+            count(node, 1);
             forgetIfIdle(node);
         }
     }
@@ -96,9 +107,16 @@ public final class Nodes {
 
     public void record(NodeId id, byte[] onionKey, List<String> endpoints) {
         Relay node = place(id, false);
-        if (node != null) {
+        if (node == null) {
+            return;
+        }
+        if (!Arrays.equals(node.onionKey, onionKey)) {
             version += node.onionKey == null ? 1 : 0;
+            count(node, -1);
             node.onionKey = onionKey.clone();
+            count(node, 1);
+        }
+        if (!node.endpoints.equals(endpoints)) {
             node.endpoints = endpoints.stream().limit(MAX_ENDPOINTS).toList();
             node.recordSubnet = endpoints.stream()
                     .map(Subnet::ofEndpoint)
@@ -108,13 +126,14 @@ public final class Nodes {
         }
     }
 
-    /** What else the record says: whether the node dials for others, and which relays are its doors. */
-    public void describe(NodeId id, byte[] signedRecord, boolean dials, List<NodeId> doors) {
+    /** Whether the node's record says that it dials for others. */
+    public void dials(NodeId id, boolean dials) {
         Relay node = byId.get(id);
-        if (node != null) {
-            node.signedRecord = signedRecord;
+        if (node != null && node.dials != dials) {
+            version++;
+            count(node, -1);
             node.dials = dials;
-            node.doors = List.copyOf(doors);
+            count(node, 1);
         }
     }
 
@@ -137,12 +156,12 @@ public final class Nodes {
     public void recordGone(NodeId id) {
         Relay node = byId.get(id);
         if (node != null) {
-            version++;
+            version += node.hasOnionKey() ? 1 : 0;
+            count(node, -1);
             node.onionKey = null;
+            count(node, 1);
             node.anchor = null;
             node.recordSubnet = null;
-            node.signedRecord = new byte[0];
-            node.doors = List.of();
             node.endpoints = List.of();
             forgetIfIdle(node);
         }
@@ -151,6 +170,8 @@ public final class Nodes {
     public void linkUp(NodeId id, String remoteAddress) {
         Relay node = place(id, true);
         if (node != null) {
+            count(node, -1);
+            linked.put(id, node);
             node.linked = true;
             node.linkSubnet = Subnet.ofEndpoint(remoteAddress).orElse(null);
             node.linkIsLocal = Endpoint.parse(remoteAddress)
@@ -158,13 +179,17 @@ public final class Nodes {
                     .filter(RollLine::isAddress)
                     .filter(endpoint -> AddressGroup.of(endpoint).isEmpty())
                     .isPresent();
+            count(node, 1);
         }
     }
 
     public void linkDown(NodeId id) {
         Relay node = byId.get(id);
         if (node != null) {
+            count(node, -1);
+            linked.remove(id);
             node.linked = false;
+            count(node, 1);
             node.linkSubnet = null;
             node.rttMicros = 0;
             node.bytesPerSecond = 0;
@@ -173,7 +198,7 @@ public final class Nodes {
     }
 
     public void allLinksDown() {
-        linked().forEach(node -> linkDown(node.id()));
+        List.copyOf(linked.keySet()).forEach(this::linkDown);
     }
 
     public void quality(NodeId id, long rttMicros, long bytesPerSecond) {
@@ -198,12 +223,20 @@ public final class Nodes {
         if (id.equals(self) || (!always && byId.size() >= limit && !byId.containsKey(id))) {
             return null;
         }
-        return byId.computeIfAbsent(id, Relay::new);
+        return byId.computeIfAbsent(id, fresh -> ascending.computeIfAbsent(fresh, Relay::new));
     }
 
     private void forgetIfIdle(Relay node) {
         if (node.isForgettable()) {
             byId.remove(node.id());
+            ascending.remove(node.id());
         }
+    }
+
+    /** Takes a node out of the counts before it changes, and puts it back afterwards. */
+    private void count(Relay node, int by) {
+        hops += node.isHop() ? by : 0;
+        listed += node.isListed() ? by : 0;
+        localLinks += node.linked && node.linkIsLocal ? by : 0;
     }
 }

@@ -32,8 +32,6 @@ public final class Relay {
     @Nullable
     Subnet lineSubnet;
 
-    byte[] signedRecord = new byte[0];
-    List<NodeId> doors = List.of();
     boolean dials;
     boolean linkIsLocal;
 
@@ -84,16 +82,6 @@ public final class Relay {
     /** Whether it extends circuits to nodes on the roll with which it has no link. */
     public boolean dials() {
         return dials || line != null;
-    }
-
-    /** Relays with which it keeps links because it cannot be dialled itself. */
-    public List<NodeId> doors() {
-        return doors;
-    }
-
-    /** Its record as it was signed; no bytes where that is not known. */
-    public byte[] signedRecord() {
-        return signedRecord.clone();
     }
 
     /** By the address that we see, or else by the one at which others dial it, or else by its record's. */

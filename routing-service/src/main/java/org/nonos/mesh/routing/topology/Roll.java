@@ -35,6 +35,9 @@ public final class Roll {
     private final TreeMap<NodeId, Entry> byNode = new TreeMap<>();
     private final Map<AddressGroup, Integer> groups = new HashMap<>();
     private final List<Write> changes = new ArrayList<>();
+    private long firstEndMillis = Long.MAX_VALUE;
+    private long sweptAtMillis = Long.MAX_VALUE;
+    private int localLines;
 
     private record Entry(RollLine line, Optional<AddressGroup> group, int slice) {}
 
@@ -91,12 +94,15 @@ public final class Roll {
                 group.map(AddressGroup::bytes).orElseGet(() -> line.node().toArray());
         int slice = Hashes.domain("place", realm.tag(), network).at(0);
         byNode.put(line.node(), new Entry(line, group, slice));
+        firstEndMillis = Math.min(firstEndMillis, line.endsAtMillis());
+        localLines += group.isEmpty() ? 1 : 0;
         nodes.listed(line);
     }
 
     private void remove(NodeId node) {
         Entry gone = byNode.remove(node);
         if (gone != null) {
+            localLines -= gone.group.isEmpty() ? 1 : 0;
             gone.group.ifPresent(it -> groups.computeIfPresent(it, (group, count) -> count == 1 ? null : count - 1));
         }
     }
@@ -104,6 +110,11 @@ public final class Roll {
     /** Forgets what has ended, and what is of a network that is not the mesh's. */
     public void upkeep(long nowMillis) {
         boolean local = nodes.linked().isEmpty() || nodes.isLocalMesh();
+        boolean due = nowMillis >= firstEndMillis || nowMillis < sweptAtMillis || !local && localLines > 0;
+        sweptAtMillis = nowMillis;
+        if (!due) {
+            return;
+        }
         List<NodeId> over = byNode.values().stream()
                 .filter(entry -> !entry.line.isCurrent(nowMillis) || entry.group.isEmpty() && !local)
                 .map(entry -> entry.line.node())
@@ -113,6 +124,10 @@ public final class Roll {
             nodes.unlisted(node);
             changes.add(Write.delete(TABLE, node.toArray()));
         }
+        firstEndMillis = byNode.values().stream()
+                .mapToLong(entry -> entry.line.endsAtMillis())
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     public Optional<RollLine> find(NodeId node) {

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
 
@@ -18,7 +17,9 @@ import org.nonos.mesh.protocol.topology.LinkState;
 public final class TopologyTable {
 
     private final int limit;
-    private final TreeMap<NodeId, Entry> byIssuer = new TreeMap<>();
+    private final Map<NodeId, Entry> byIssuer = new LinkedHashMap<>();
+    private int countingEdges;
+    private long firstExpiryMillis = Long.MAX_VALUE;
 
     public TopologyTable(int limit) {
         this.limit = limit;
@@ -57,7 +58,10 @@ public final class TopologyTable {
         if (before == null && byIssuer.size() >= limit && !(known && evictUnknown())) {
             return Optional.of("topology-full");
         }
+        remove(state.issuer());
         byIssuer.put(state.issuer(), Entry.of(state, known));
+        countingEdges += returnedEdges(state);
+        firstExpiryMillis = Math.min(firstExpiryMillis, state.expiresAtMillis());
         return Optional.empty();
     }
 
@@ -66,12 +70,37 @@ public final class TopologyTable {
                 .filter(entry -> !entry.known)
                 .map(entry -> entry.state.issuer())
                 .findFirst();
-        unknown.ifPresent(byIssuer::remove);
+        unknown.ifPresent(this::remove);
         return unknown.isPresent();
     }
 
     public void dropExpired(long nowMillis) {
-        byIssuer.values().removeIf(entry -> !entry.fresh(nowMillis));
+        if (nowMillis < firstExpiryMillis) {
+            return;
+        }
+        firstExpiryMillis = Long.MAX_VALUE;
+        for (Entry entry : List.copyOf(byIssuer.values())) {
+            if (entry.fresh(nowMillis)) {
+                firstExpiryMillis = Math.min(firstExpiryMillis, entry.state.expiresAtMillis());
+            } else {
+                remove(entry.state.issuer());
+            }
+        }
+    }
+
+    private void remove(NodeId issuer) {
+        Entry gone = byIssuer.remove(issuer);
+        countingEdges -= gone == null ? 0 : returnedEdges(gone.state);
+    }
+
+    /** How many of the peers that a list names name its issuer. */
+    private int returnedEdges(LinkState state) {
+        int count = 0;
+        for (LinkState.Edge edge : state.edges()) {
+            Entry other = byIssuer.get(edge.peer());
+            count += other != null && other.edges.containsKey(state.issuer()) ? 1 : 0;
+        }
+        return count;
     }
 
     public int size() {
@@ -132,10 +161,8 @@ public final class TopologyTable {
 
     /** Edges that count. */
     public int countingEdges(long nowMillis) {
-        return byIssuer.keySet().stream()
-                        .mapToInt(issuer -> neighbours(issuer, nowMillis).size())
-                        .sum()
-                / 2;
+        dropExpired(nowMillis);
+        return countingEdges;
     }
 
     private Edge view(NodeId issuer, LinkState.Edge edge, boolean both) {

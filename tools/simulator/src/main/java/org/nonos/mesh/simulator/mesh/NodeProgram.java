@@ -28,6 +28,7 @@ import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
@@ -351,7 +352,8 @@ final class NodeProgram {
             both = Arrays.copyOf(onionKey.toArray(), OnionKeys.PUBLIC_BYTES);
             System.arraycopy(kemKey.bytes(), 0, both, OnionKeys.POINT_BYTES, OnionKeys.KEM_KEY_BYTES);
         }
-        routing.tell(new RoutingInput.RecordSeen(id, both, view.endpoints(), view.signedRecord()));
+        routing.tell(new RoutingInput.RecordSeen(
+                id, both, view.endpoints(), Capability.DIALS.in(view.facts().capabilities())));
         NodeId introducer = view.introducer();
         if (introducer != null) {
             routing.tell(new RoutingInput.Introduced(id, introducer));
