@@ -46,7 +46,7 @@ final class DescriptorDirectory {
         return ServicePeriod.around(nowMillis).stream()
                 .map(period -> new DescriptorRing(realmTag, period))
                 .anyMatch(ring ->
-                        ring.nearest(key, nodes, 2 * DescriptorRing.KEEPERS).contains(self));
+                        ring.nearest(key, nodes, 2 * DescriptorRing.DIRECTORIES).contains(self));
     }
 
     void fetch(long stream, NodeId blindedKey, Clocks now, Effects<RelayEffect> out) {

@@ -22,7 +22,7 @@ final class IntroductionTable {
     /** Introductions that wait for room on one service's stream, so that a slow service holds up few. */
     static final int MAX_WAITING = 16;
 
-    private static final int CHALLENGE_BYTES = 32;
+    static final int CHALLENGE_BYTES = 32;
 
     private final NodeId self;
     private final int capacity;

@@ -9,7 +9,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.onionservice.ServicePeriod;
 
 /**
- * Which keepers have a service's present descriptor, and which are still to be told. What there is to publish changes
+ * Which directories have a service's present descriptor, and which are still to be told. What there is to publish changes
  * with the introduction points and, at the latest, every hour: long before a descriptor expires.
  */
 public final class PublicationTable {
@@ -47,19 +47,21 @@ public final class PublicationTable {
         return revision;
     }
 
-    /** Keepers of the period that have not taken the present descriptor. */
-    public List<NodeId> due(ServicePeriod period, List<NodeId> keepers) {
+    /** Directories of the period that have not taken the present descriptor. */
+    public List<NodeId> due(ServicePeriod period, List<NodeId> directories) {
         Set<NodeId> done = told.getOrDefault(period, Set.of());
-        return keepers.stream().filter(keeper -> !done.contains(keeper)).toList();
+        return directories.stream()
+                .filter(directory -> !done.contains(directory))
+                .toList();
     }
 
-    public void taken(ServicePeriod period, NodeId keeper, long ofRevision) {
+    public void taken(ServicePeriod period, NodeId directory, long ofRevision) {
         if (ofRevision == revision) {
-            told.computeIfAbsent(period, p -> new HashSet<>()).add(keeper);
+            told.computeIfAbsent(period, p -> new HashSet<>()).add(directory);
         }
     }
 
-    /** Keepers that have the present descriptor of the period. */
+    /** Directories that have the present descriptor of the period. */
     public int kept(ServicePeriod period) {
         return told.getOrDefault(period, Set.of()).size();
     }

@@ -23,6 +23,9 @@ public final class RelayCore implements LayerCore<RelayInput, RelayEffect> {
     /** Streams that are still to be answered; more are broken off. */
     static final int MAX_REQUESTS = 4_096;
 
+    /** What a core without anything under way says of its ticks. */
+    static final long IDLE_MILLIS = 3_600_000;
+
     private final DescriptorDirectory directory;
     private final IntroductionTable introductions;
     private final RendezvousPoint rendezvous;
@@ -64,10 +67,16 @@ public final class RelayCore implements LayerCore<RelayInput, RelayEffect> {
             }
             case RelayInput.PassedOn(long client, boolean taken) -> introductions.passedOn(client, taken, out);
             case RelayInput.Parted(long client) -> rendezvous.parted(client);
-            case RelayInput.Nodes nodes -> directory.know(nodes.others());
+            case ReachableNodes nodes -> directory.know(nodes.others());
             case RelayInput.Tick() -> expire(now, out);
         }
         tellFigures(out);
+    }
+
+    @Override
+    public long idleMillis(Clocks now) {
+        int expiring = untilMicros.size() + introductions.pending() + rendezvous.size() + directory.kept();
+        return expiring == 0 ? IDLE_MILLIS : 0;
     }
 
     private void accept(long stream, Clocks now, Effects<RelayEffect> out) {

@@ -1,15 +1,13 @@
 package org.nonos.mesh.rendezvous;
 
-import java.util.List;
 import org.nonos.mesh.protocol.core.FromAfar;
-import org.nonos.mesh.protocol.identity.NodeId;
 
 /** What {@link RelayCore} hears. */
 public sealed interface RelayInput
         permits RelayInput.Accepted,
                 RelayInput.PassedOn,
                 RelayInput.Parted,
-                RelayInput.Nodes,
+                ReachableNodes,
                 RelayInput.Tick,
                 StreamEvent {
 
@@ -21,9 +19,6 @@ public sealed interface RelayInput
 
     /** Two streams that were joined are over. */
     record Parted(long client) implements RelayInput {}
-
-    /** @param others whom a circuit can reach, without this node */
-    record Nodes(List<NodeId> others) implements RelayInput {}
 
     /** A few times a second. */
     record Tick() implements RelayInput {}

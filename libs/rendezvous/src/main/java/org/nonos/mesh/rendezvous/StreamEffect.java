@@ -6,7 +6,7 @@ import org.nonos.mesh.onion.cell.EndReason;
  * What a core wants done with a stream over the mesh. What is sent on one stream goes in order, and so does what is received;
  * the two do not wait for each other.
  */
-public sealed interface StreamEffect extends RelayEffect {
+public sealed interface StreamEffect extends RelayEffect, RequestEffect {
 
     long stream();
 

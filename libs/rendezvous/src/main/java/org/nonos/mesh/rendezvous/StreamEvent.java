@@ -3,7 +3,7 @@ package org.nonos.mesh.rendezvous;
 import org.nonos.mesh.onion.cell.EndReason;
 
 /** What came of a {@link StreamEffect}. */
-public sealed interface StreamEvent extends RelayInput {
+public sealed interface StreamEvent extends RelayInput, HostInput, ClientInput {
 
     long stream();
 

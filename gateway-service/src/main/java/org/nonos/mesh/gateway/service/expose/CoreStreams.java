@@ -28,6 +28,12 @@ final class CoreStreams {
         streams.put(number, new CoreStream(stream, failure -> broken(number, failure)));
     }
 
+    /** As {@link #add}, for one that is still to be opened. Does not block. */
+    void open(long number, CoreStream.Opener opener) {
+        // In one move: an opener that fails at once must find the entry that it removes.
+        streams.computeIfAbsent(number, absent -> new CoreStream(opener, failure -> broken(number, failure)));
+    }
+
     private void broken(long number, StreamFailure failure) {
         streams.remove(number);
         events.accept(new StreamEvent.Broken(number, failure.reason(), failure.sentence()));

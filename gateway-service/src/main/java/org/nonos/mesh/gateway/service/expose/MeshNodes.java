@@ -1,7 +1,6 @@
 package org.nonos.mesh.gateway.service.expose;
 
 import io.grpc.StatusRuntimeException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,7 +20,6 @@ final class MeshNodes {
     private final NodeId self;
     private final LocalChannels channels;
     private final Consumer<List<NodeId>> told;
-    private List<NodeId> others = List.of();
     private volatile long freshUntilNanos = System.nanoTime();
 
     /** @param told gets them whenever discovery was asked, without this node */
@@ -31,15 +29,11 @@ final class MeshNodes {
         this.told = told;
     }
 
-    NodeId self() {
-        return self;
-    }
-
-    /** Without this node; the last answer while discovery is away. Blocks while it is asked. */
-    synchronized List<NodeId> others() {
+    /** Asks anew when the last answer is old, and blocks until the new one is told. */
+    synchronized void update() {
         if (isOld()) {
             try {
-                others = DiscoveryGrpc.newBlockingStub(channels.to(Layer.DISCOVERY))
+                List<NodeId> others = DiscoveryGrpc.newBlockingStub(channels.to(Layer.DISCOVERY))
                         .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS)
                         .records(RecordsRequest.getDefaultInstance())
                         .getRecordsList()
@@ -55,7 +49,6 @@ final class MeshNodes {
             }
             freshUntilNanos = System.nanoTime() + FRESH_NANOS;
         }
-        return others;
     }
 
     private boolean isOld() {
@@ -65,13 +58,7 @@ final class MeshNodes {
     /** Asks anew when the last answer is old, and does not wait for it. */
     void refresh() {
         if (isOld()) {
-            Thread.ofVirtual().name("mesh-gateway-nodes").start(this::others);
+            Thread.ofVirtual().name("mesh-gateway-nodes").start(this::update);
         }
-    }
-
-    List<NodeId> all() {
-        List<NodeId> all = new ArrayList<>(others());
-        all.add(self);
-        return all;
     }
 }

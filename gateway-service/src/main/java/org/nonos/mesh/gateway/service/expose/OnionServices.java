@@ -2,15 +2,9 @@ package org.nonos.mesh.gateway.service.expose;
 
 import io.netty.channel.EventLoop;
 import java.security.SecureRandom;
-import java.util.Map;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.ServiceLimits;
-import org.nonos.mesh.gateway.service.expose.ServiceHost.HostParts;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
@@ -20,28 +14,22 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.onionservice.ClientKey;
-import org.nonos.mesh.protocol.onionservice.ServiceDescriptor;
+import org.nonos.mesh.rendezvous.ClientCore;
 import org.nonos.mesh.rendezvous.ExposedService;
+import org.nonos.mesh.rendezvous.HostCore;
+import org.nonos.mesh.rendezvous.ReachableNodes;
 import org.nonos.mesh.rendezvous.RelayCore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.nonos.mesh.rendezvous.ServiceKeys;
 
 /** Services that hide where they are: those of this node, the way to others', and what this node does for all. */
 public final class OnionServices implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OnionServices.class);
-    private static final long OWN_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private final IdentityKey identity;
     private final RelayService relay;
     private final MeshNodes nodes;
-    private final ServiceCalls calls;
-    private final ServiceClient client;
-    private final HostParts parts;
-    private final Map<String, Hosted> hosts = new ConcurrentHashMap<>();
-
-    /** @param busy whether it is being maintained just now */
-    private record Hosted(ServiceHost host, AtomicBoolean busy) {}
+    private final HostService host;
+    private final ClientService client;
+    private final LocalTarget targets;
 
     /**
      * @param realmTag what all nodes of the realm share
@@ -66,28 +54,18 @@ public final class OnionServices implements AutoCloseable {
                                 limits.maxDescriptors(), limits.maxIntroductions(), limits.maxRendezvous()),
                         random),
                 runner);
-        this.nodes = new MeshNodes(identity.nodeId(), channels, relay::know);
-        this.calls = new ServiceCalls(identity.nodeId(), circuits, relay::accept);
-        LongSupplier clock = runner.clock();
-        ServiceHandshake handshake = new ServiceHandshake(random);
-        DescriptorSearch search = new DescriptorSearch(
-                calls::fetch,
-                identity.nodeId(),
-                nodes::all,
-                this::kept,
-                realmTag,
-                clock,
-                random,
-                DescriptorSearch.PATIENCE_MILLIS);
-        this.client = new ServiceClient(calls, nodes, search, handshake, identity, clock, random);
-        this.parts = new HostParts(
-                calls,
-                nodes,
-                handshake,
-                new LocalTarget(limits.maxServiceConnections(), streams, loop),
-                realmTag,
-                clock,
-                random);
+        StreamDialer dialer = new StreamDialer(identity.nodeId(), circuits, relay::accept);
+        this.targets = new LocalTarget(limits.maxServiceConnections(), streams, loop);
+        this.host = new HostService(new HostCore(identity.nodeId(), realmTag, random), runner, dialer, targets);
+        this.client = new ClientService(new ClientCore(identity.nodeId(), realmTag, random), runner, dialer);
+        this.nodes = new MeshNodes(identity.nodeId(), channels, this::know);
+    }
+
+    private void know(List<NodeId> others) {
+        ReachableNodes reachable = new ReachableNodes(others);
+        relay.tell(reachable);
+        host.tell(reachable);
+        client.tell(reachable);
     }
 
     // This node's own
@@ -95,50 +73,27 @@ public final class OnionServices implements AutoCloseable {
     /** A service at the node's own address needs none of this. */
     void host(ExposedService service) {
         if (!service.atNode()) {
-            byte[] secret = identity.deriveSecret("onion-service/" + service.id());
-            hosts.put(service.id(), new Hosted(new ServiceHost(service, secret, parts), new AtomicBoolean()));
+            host.expose(service, ServiceKeys.ofService(identity, service));
         }
     }
 
     void remove(String id) {
-        Hosted gone = hosts.remove(id);
-        if (gone != null) {
-            gone.host().close();
-        }
+        host.withdraw(id);
     }
 
     ExposeHandler.View view(ExposedService service) {
-        Hosted hosted = hosts.get(service.id());
-        return hosted == null
-                ? new ExposeHandler.View(service, "", 0, 0)
-                : new ExposeHandler.View(
-                        service,
-                        hosted.host().address().text(),
-                        hosted.host().livePoints(),
-                        hosted.host().keepers());
+        return host.view(service);
     }
 
-    /** Every few seconds. Returns at once: what takes long runs on threads of its own. */
+    /** Every few seconds, so that hosted services hear of nodes that come and go. Returns at once. */
     public void maintain() {
-        for (Hosted hosted : hosts.values()) {
-            if (hosted.busy().compareAndSet(false, true)) {
-                Thread.ofVirtual().name("mesh-gateway-host").start(() -> maintain(hosted));
-            }
-        }
-    }
-
-    private static void maintain(Hosted hosted) {
-        try {
-            hosted.host().maintain();
-        } catch (RuntimeException e) {
-            LOG.error("an exposed service could not be maintained", e);
-        } finally {
-            hosted.busy().set(false);
+        if (host.hostsAny()) {
+            nodes.refresh();
         }
     }
 
     public boolean needsIntroductionPoints() {
-        return hosts.values().stream().anyMatch(hosted -> hosted.host().livePoints() < ServiceHost.POINTS);
+        return host.needsIntroductionPoints();
     }
 
     NodeId self() {
@@ -146,19 +101,20 @@ public final class OnionServices implements AutoCloseable {
     }
 
     LocalTarget targets() {
-        return parts.targets();
+        return targets;
     }
 
     // Others'
 
     ByteStream connect(ServiceAddress address, int port, String isolation, Set<NodeId> avoid, long deadlineNanos)
             throws StreamFailure {
-        return client.connect(address, port, isolation, avoid, deadlineNanos);
+        nodes.update();
+        return client.connect(address, clientKey(address), port, isolation, avoid, deadlineNanos);
     }
 
     /** By which this node shows itself to that service alone. */
     public ClientKey clientKey(ServiceAddress address) {
-        return client.keyFor(address);
+        return ServiceKeys.ofClient(identity, address);
     }
 
     // For all
@@ -167,15 +123,6 @@ public final class OnionServices implements AutoCloseable {
     void serve(ByteStream stream) {
         nodes.refresh();
         relay.accept(stream);
-    }
-
-    /** What this node keeps itself. */
-    private Optional<ServiceDescriptor> kept(NodeId blindedKey) {
-        try {
-            return calls.fetch(identity.nodeId(), blindedKey, "", System.nanoTime() + OWN_NANOS);
-        } catch (StreamFailure e) {
-            return Optional.empty();
-        }
     }
 
     public int descriptorsKept() {
@@ -192,7 +139,8 @@ public final class OnionServices implements AutoCloseable {
 
     @Override
     public void close() {
-        hosts.values().forEach(hosted -> hosted.host().close());
+        host.close();
+        client.close();
         relay.close();
     }
 }

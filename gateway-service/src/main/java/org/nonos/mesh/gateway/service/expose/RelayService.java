@@ -1,12 +1,10 @@
 package org.nonos.mesh.gateway.service.expose;
 
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.onion.cell.EndReason;
-import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.rendezvous.RelayCore;
 import org.nonos.mesh.rendezvous.RelayEffect;
 import org.nonos.mesh.rendezvous.RelayInput;
@@ -27,7 +25,7 @@ final class RelayService implements EffectHandler<RelayEffect>, AutoCloseable {
         this.loop = runner.start(core, this, new RelayInput.Tick());
     }
 
-    private void tell(RelayInput input) {
+    void tell(RelayInput input) {
         loop.tellSurely(input);
     }
 
@@ -38,10 +36,6 @@ final class RelayService implements EffectHandler<RelayEffect>, AutoCloseable {
         if (!loop.tell(new RelayInput.Accepted(number))) {
             streams.carryOut(new StreamEffect.Break(number, EndReason.RESOURCE_LIMIT));
         }
-    }
-
-    void know(List<NodeId> others) {
-        tell(new RelayInput.Nodes(others));
     }
 
     RelayEffect.Figures figures() {

@@ -6,6 +6,7 @@ import org.nonos.mesh.gateway.service.forwarding.FramedStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.rendezvous.RecordKeys;
 import org.nonos.mesh.rendezvous.SealedRecords;
 
 /** A stream that its two ends alone can read: what the node between them could change or cut off ends in a failure. */
@@ -17,10 +18,10 @@ final class SealedStream implements ByteStream {
     private volatile boolean finished;
     private volatile boolean ended;
 
-    SealedStream(FramedStream records, SealedRecords out, SealedRecords in) {
+    SealedStream(FramedStream records, RecordKeys keys) {
         this.records = records;
-        this.out = out;
-        this.in = in;
+        this.out = keys.sending();
+        this.in = keys.receiving();
     }
 
     @Override

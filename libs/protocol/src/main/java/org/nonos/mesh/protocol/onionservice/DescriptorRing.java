@@ -12,12 +12,16 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * Which nodes keep a descriptor: those that come first on the ring of SHA-256 from the descriptor's own place, after
  * rend-spec-v3 §2.2.3. Places change with every period. The salt is the realm's, known to all in advance: so someone
  * who knows an address can make node ids that will lie next to it, and then count its readers or keep the descriptor
- * from some; {@link #KEEPERS} are asked, and one honest one is enough.
+ * from some; {@link #DIRECTORIES} are asked, and one honest one is enough.
  */
 public final class DescriptorRing {
 
     /** How many nodes keep a descriptor. */
-    public static final int KEEPERS = 6;
+    public static final int DIRECTORIES = 6;
+
+    /** @deprecated use {@link #DIRECTORIES} */
+    @Deprecated
+    public static final int KEEPERS = DIRECTORIES;
 
     private final byte[] salt;
     private final byte[] period;
@@ -29,8 +33,15 @@ public final class DescriptorRing {
     }
 
     /** In order; fewer when there are fewer nodes. */
+    public List<NodeId> directories(NodeId blindedKey, Collection<NodeId> nodes) {
+        return nearest(blindedKey, nodes, DIRECTORIES);
+    }
+
+    /** @deprecated use {@link #directories} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public List<NodeId> keepers(NodeId blindedKey, Collection<NodeId> nodes) {
-        return nearest(blindedKey, nodes, KEEPERS);
+        return directories(blindedKey, nodes);
     }
 
     public List<NodeId> nearest(NodeId blindedKey, Collection<NodeId> nodes, int count) {

@@ -22,26 +22,26 @@ class DescriptorRingTest {
     }
 
     @Test
-    void allWhoKnowTheSameNodesNameTheSameKeepers() {
+    void allWhoKnowTheSameNodesNameTheSameDirectories() {
         List<NodeId> nodes = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             nodes.add(node());
         }
         NodeId key = node();
         DescriptorRing ring = new DescriptorRing(new byte[] {1}, new ServicePeriod(1));
-        List<NodeId> keepers = ring.keepers(key, nodes);
-        assertThat(keepers).hasSize(DescriptorRing.KEEPERS).doesNotHaveDuplicates();
+        List<NodeId> directories = ring.directories(key, nodes);
+        assertThat(directories).hasSize(DescriptorRing.DIRECTORIES).doesNotHaveDuplicates();
         Collections.shuffle(nodes, random);
         nodes.add(nodes.getFirst());
-        assertThat(ring.keepers(key, nodes)).isEqualTo(keepers);
-        assertThat(new DescriptorRing(new byte[] {1}, new ServicePeriod(2)).keepers(key, nodes))
-                .isNotEqualTo(keepers);
-        assertThat(new DescriptorRing(new byte[] {2}, new ServicePeriod(1)).keepers(key, nodes))
-                .isNotEqualTo(keepers);
-        assertThat(ring.keepers(key, nodes.subList(0, 3))).hasSize(3);
+        assertThat(ring.directories(key, nodes)).isEqualTo(directories);
+        assertThat(new DescriptorRing(new byte[] {1}, new ServicePeriod(2)).directories(key, nodes))
+                .isNotEqualTo(directories);
+        assertThat(new DescriptorRing(new byte[] {2}, new ServicePeriod(1)).directories(key, nodes))
+                .isNotEqualTo(directories);
+        assertThat(ring.directories(key, nodes.subList(0, 3))).hasSize(3);
     }
 
-    /** One node more or less in someone's view changes at most one keeper. */
+    /** One node more or less in someone's view changes at most one directory. */
     @Test
     void viewsThatDifferALittleAgreeOnMost() {
         List<NodeId> nodes = new ArrayList<>();
@@ -53,9 +53,9 @@ class DescriptorRingTest {
             NodeId key = node();
             List<NodeId> fewer = new ArrayList<>(nodes);
             fewer.remove(i);
-            List<NodeId> common = new ArrayList<>(ring.keepers(key, nodes));
-            common.retainAll(ring.keepers(key, fewer));
-            assertThat(common.size()).isGreaterThanOrEqualTo(DescriptorRing.KEEPERS - 1);
+            List<NodeId> common = new ArrayList<>(ring.directories(key, nodes));
+            common.retainAll(ring.directories(key, fewer));
+            assertThat(common.size()).isGreaterThanOrEqualTo(DescriptorRing.DIRECTORIES - 1);
         }
     }
 
@@ -70,10 +70,10 @@ class DescriptorRingTest {
         Map<NodeId, Integer> kept = new HashMap<>();
         for (int period = 0; period < 4_000; period++) {
             new DescriptorRing(new byte[0], new ServicePeriod(period))
-                    .keepers(key, nodes)
+                    .directories(key, nodes)
                     .forEach(node -> kept.merge(node, 1, Integer::sum));
         }
-        double share = DescriptorRing.KEEPERS / 30.0;
+        double share = DescriptorRing.DIRECTORIES / 30.0;
         double deviation = Math.sqrt(4_000 * share * (1 - share));
         assertThat(kept.values())
                 .allSatisfy(count -> assertThat(Math.abs(count - 4_000 * share)).isLessThan(5 * deviation));

@@ -1,0 +1,102 @@
+package org.nonos.mesh.gateway.service.expose;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.nonos.mesh.gateway.service.forwarding.FramedStream;
+import org.nonos.mesh.kit.loop.EffectHandler;
+import org.nonos.mesh.kit.loop.LayerLoop;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.rendezvous.ExposedService;
+import org.nonos.mesh.rendezvous.HostCore;
+import org.nonos.mesh.rendezvous.HostEffect;
+import org.nonos.mesh.rendezvous.HostEffect.Reachability;
+import org.nonos.mesh.rendezvous.HostInput;
+import org.nonos.mesh.rendezvous.RequestEffect;
+import org.nonos.mesh.rendezvous.ServiceKeys;
+import org.nonos.mesh.rendezvous.StreamEffect;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The shell of {@link HostCore}: this node's own onion services. */
+final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostService.class);
+
+    private final StreamDialer dialer;
+    private final LocalTarget targets;
+    private final CoreStreams streams;
+    private final LayerLoop<HostInput, HostEffect> loop;
+    private final Map<String, Hosted> hosted = new ConcurrentHashMap<>();
+
+    private record Hosted(String address, Reachability reachability) {}
+
+    HostService(HostCore core, CoreRunner runner, StreamDialer dialer, LocalTarget targets) {
+        this.dialer = dialer;
+        this.targets = targets;
+        this.streams = new CoreStreams(this::tell);
+        this.loop = runner.start(core, this, new HostInput.Tick());
+    }
+
+    void tell(HostInput input) {
+        loop.tellSurely(input);
+    }
+
+    void expose(ExposedService service, IdentityKey key) {
+        hosted.put(service.id(), new Hosted(ServiceKeys.address(key).text(), new Reachability(service.id(), 0, 0)));
+        tell(new HostInput.Expose(service, key));
+    }
+
+    void withdraw(String id) {
+        hosted.remove(id);
+        tell(new HostInput.Withdraw(id));
+    }
+
+    ExposeHandler.View view(ExposedService service) {
+        Hosted one = hosted.get(service.id());
+        return one == null
+                ? new ExposeHandler.View(service, "", 0, 0)
+                : new ExposeHandler.View(
+                        service,
+                        one.address(),
+                        one.reachability().introductionPoints(),
+                        one.reachability().directories());
+    }
+
+    boolean hostsAny() {
+        return !hosted.isEmpty();
+    }
+
+    boolean needsIntroductionPoints() {
+        return hosted.values().stream().map(Hosted::reachability).anyMatch(Reachability::needsIntroductionPoints);
+    }
+
+    @Override
+    public void carryOut(HostEffect effect) {
+        switch (effect) {
+            case RequestEffect.Open it -> streams.open(it.stream(), () -> dialer.open(it));
+            case StreamEffect it -> streams.carryOut(it);
+            // On a thread of its own: it lasts as long as the connection.
+            case HostEffect.Serve it ->
+                streams.release(it.stream()).thenAccept(stream -> CoreStream.THREADS.execute(() -> serve(stream, it)));
+            case Reachability it -> hosted.computeIfPresent(it.id(), (id, old) -> new Hosted(old.address(), it));
+            case HostEffect.Setback it ->
+                LOG.debug("{}: {}", it.what(), it.why().sentence());
+        }
+    }
+
+    private void serve(FramedStream stream, HostEffect.Serve client) {
+        SealedStream sealed = new SealedStream(stream, client.keys());
+        ExposedService service = client.service();
+        switch (client.purpose()) {
+            case CONNECTION -> targets.open(sealed, service.id(), service.targetPort());
+            case FURTHER_LEG -> targets.join(sealed, service.id());
+            case UNKNOWN_PORT -> LocalTarget.refuse(sealed);
+        }
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+        streams.close();
+    }
+}

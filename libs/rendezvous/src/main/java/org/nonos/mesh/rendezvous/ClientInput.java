@@ -1,0 +1,39 @@
+package org.nonos.mesh.rendezvous;
+
+import java.util.Set;
+import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.onionservice.ClientKey;
+
+/** What {@link ClientCore} hears. */
+public sealed interface ClientInput permits ClientInput.Connect, ClientInput.Tick, ReachableNodes, StreamEvent {
+
+    /**
+     * Make one rendezvous with a service.
+     *
+     * @param key from {@link ServiceKeys#ofClient}
+     * @param port of the service, or {@link ServiceGreeting#JOIN_PORT}
+     * @param isolation attempts with different ones share no circuit and nothing that they have found
+     * @param avoid relays that the circuit to the rendezvous point shares only where there is no other way
+     * @param patienceMillis the answer comes at the latest with the first tick after it
+     */
+    record Connect(
+            ServiceAddress address,
+            ClientKey key,
+            int port,
+            String isolation,
+            Set<NodeId> avoid,
+            long patienceMillis,
+            Ask<ConnectResult> ask)
+            implements ClientInput {
+
+        /** Each stage has circuits of its own, and so has each service. */
+        String isolationFor(String stage) {
+            return isolation + "/" + stage + "/" + address.text();
+        }
+    }
+
+    /** A few times a second. */
+    record Tick() implements ClientInput {}
+}

@@ -1,0 +1,165 @@
+package org.nonos.mesh.rendezvous;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.onionservice.BlindedKey;
+import org.nonos.mesh.protocol.onionservice.DescriptorContent;
+import org.nonos.mesh.protocol.onionservice.ServiceDescriptor;
+import org.nonos.mesh.protocol.onionservice.ServicePeriod;
+import org.nonos.mesh.protocol.wire.Decoded;
+
+/**
+ * Finds a service's descriptor: in this node's own directory, or else in the others, in random order, two at first and one more
+ * whenever one fails or takes long.
+ */
+final class DescriptorSearch {
+
+    /** For one directory, before the next is asked as well. */
+    private static final long PATIENCE_MICROS = 2_000_000;
+
+    private static final long FETCH_MICROS = 12_000_000;
+    private static final int AT_FIRST = 2;
+
+    /** Descriptors, each newer than the one before, with which something is tried. */
+    private static final int MAX_TRIES = 3;
+
+    private final ClientInput.Connect wanted;
+    private final long untilMicros;
+    private final RequestTable<ClientEffect> requests;
+    private final DirectoryView nodes;
+    private final RandomGenerator random;
+    private final Continuation<DescriptorContent, ClientEffect> found;
+    private final Continuation<RequestFailure, ClientEffect> failed;
+    private final List<Lookup> unasked = new ArrayList<>();
+    private final List<RequestTable<ClientEffect>.Request> fetches = new ArrayList<>();
+    private long widenAtMicros;
+    private long triedRevision;
+    private int tries;
+    private @Nullable RequestFailure lastTry;
+
+    private record Lookup(NodeId directory, NodeId blindedKey) {}
+
+    /** One of {@code found} and {@code failed} is told for {@link #begin}, and one for each {@link #ledNowhere}. */
+    DescriptorSearch(
+            ClientInput.Connect wanted,
+            long untilMicros,
+            RequestTable<ClientEffect> requests,
+            DirectoryView nodes,
+            RandomGenerator random,
+            Continuation<DescriptorContent, ClientEffect> found,
+            Continuation<RequestFailure, ClientEffect> failed) {
+        this.wanted = wanted;
+        this.untilMicros = untilMicros;
+        this.requests = requests;
+        this.nodes = nodes;
+        this.random = random;
+        this.found = found;
+        this.failed = failed;
+    }
+
+    void begin(Clocks now, Effects<ClientEffect> out) {
+        ServicePeriod period = ServicePeriod.at(now.wallMillis());
+        if (!(BlindedKey.publicKey(wanted.address().key(), period) instanceof Decoded.Ok<NodeId>(NodeId blindedKey))) {
+            giveUp(RequestFailure.of("the address names no key"), now, out);
+            return;
+        }
+        for (NodeId directory : nodes.directories(blindedKey, period)) {
+            if (!directory.equals(nodes.self())) {
+                unasked.add(new Lookup(directory, blindedKey));
+            }
+        }
+        Collections.shuffle(unasked, random);
+        fetch(new Lookup(nodes.self(), blindedKey), now, out);
+    }
+
+    /** The directory that answered first may have held back a newer descriptor, so they are asked for one. */
+    void ledNowhere(RequestFailure failure, Clocks now, Effects<ClientEffect> out) {
+        lastTry = failure;
+        if (tries >= MAX_TRIES || now.steadyMicros() >= untilMicros) {
+            giveUp(failure, now, out);
+        } else {
+            begin(now, out);
+        }
+    }
+
+    void tick(Clocks now, Effects<ClientEffect> out) {
+        if (!unasked.isEmpty() && now.steadyMicros() >= widenAtMicros) {
+            fetch(unasked.removeLast(), now, out);
+        }
+    }
+
+    private void fetch(Lookup lookup, Clocks now, Effects<ClientEffect> out) {
+        widenAtMicros = now.steadyMicros() + PATIENCE_MICROS;
+        fetches.add(requests.send(
+                new StreamRoute(lookup.directory(), wanted.isolationFor("find")),
+                new ServiceRequest.Fetch(lookup.blindedKey()),
+                Math.min(untilMicros, now.steadyMicros() + FETCH_MICROS),
+                (request, then, effects) -> expectDescriptor(request, lookup.blindedKey(), effects),
+                (failure, then, effects) -> askOthers(then, effects),
+                now,
+                out));
+    }
+
+    private void expectDescriptor(
+            RequestTable<ClientEffect>.Request request, NodeId blindedKey, Effects<ClientEffect> out) {
+        request.expectFrame(
+                ServiceDescriptor.MAX_BYTES,
+                (bytes, now, effects) -> {
+                    request.close(effects);
+                    ServiceDescriptor.decode(bytes)
+                            .asOptional()
+                            .filter(one -> one.blindedKey().equals(blindedKey))
+                            .filter(one -> one.revision() > triedRevision && one.expiresMillis() > now.wallMillis())
+                            .ifPresentOrElse(good -> open(good, now, effects), () -> askOthers(now, effects));
+                },
+                out);
+    }
+
+    private void askOthers(Clocks now, Effects<ClientEffect> out) {
+        fetches.removeIf(fetch -> !fetch.isOpen());
+        boolean late = now.steadyMicros() >= untilMicros;
+        while (!late && !unasked.isEmpty() && fetches.size() < AT_FIRST) {
+            fetch(unasked.removeLast(), now, out);
+        }
+        if (late || fetches.isEmpty()) {
+            String sentence = "no node keeps a descriptor of that address: there is no such service, or it is away";
+            giveUp(new RequestFailure(late ? EndReason.TIMEOUT : EndReason.FAILED, sentence), now, out);
+        }
+    }
+
+    private void open(ServiceDescriptor descriptor, Clocks now, Effects<ClientEffect> out) {
+        switch (descriptor.open(wanted.address().key(), wanted.key())) {
+            case Decoded.Ok<DescriptorContent>(DescriptorContent content) -> {
+                stopAsking(out);
+                tries++;
+                triedRevision = descriptor.revision();
+                found.resume(content, now, out);
+            }
+            case Decoded.Refused<DescriptorContent>(String code, String ignored) -> {
+                String sentence = code.equals("not-authorised")
+                        ? "the service lets in only clients whose keys it knows"
+                        : "the service's descriptor cannot be read: " + code;
+                giveUp(RequestFailure.of(sentence), now, out);
+            }
+        }
+    }
+
+    /** Where no newer descriptor is found, what failed before is what the user is to hear. */
+    private void giveUp(RequestFailure failure, Clocks now, Effects<ClientEffect> out) {
+        stopAsking(out);
+        failed.resume(lastTry == null ? failure : lastTry, now, out);
+    }
+
+    private void stopAsking(Effects<ClientEffect> out) {
+        fetches.forEach(fetch -> fetch.close(out));
+        fetches.clear();
+        unasked.clear();
+    }
+}

@@ -1,0 +1,21 @@
+package org.nonos.mesh.rendezvous;
+
+import org.nonos.mesh.protocol.identity.IdentityKey;
+
+/** What {@link HostCore} hears. */
+public sealed interface HostInput
+        permits HostInput.Expose, HostInput.Withdraw, HostInput.Tick, ReachableNodes, StreamEvent {
+
+    /**
+     * Host this service. One of the same id ends first, with its introduction points.
+     *
+     * @param key from {@link ServiceKeys#ofService}
+     */
+    record Expose(ExposedService service, IdentityKey key) implements HostInput {}
+
+    /** Host it no longer. Connections that stand go on. */
+    record Withdraw(String id) implements HostInput {}
+
+    /** A few times a second. */
+    record Tick() implements HostInput {}
+}

@@ -1,0 +1,119 @@
+package org.nonos.mesh.rendezvous;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.NodeId;
+
+/**
+ * Keeps one service reachable, in rounds: renews the introduction points that are old, adds those that are missing, one at a
+ * time, and then publishes them.
+ */
+final class HostedService {
+
+    static final int POINTS = 3;
+
+    private static final long ROUND_MICROS = 2_000_000;
+
+    private final String id;
+    private final RequestTable<HostEffect> requests;
+    private final DirectoryView nodes;
+    private final Function<NodeId, StreamRoute> newCircuit;
+    private final RandomGenerator random;
+    private final DescriptorPublisher publisher;
+    private final IntroductionHandler introductions;
+    private final List<HostedPoint> points = new ArrayList<>();
+
+    /** Nodes that were asked in this round. */
+    private final Set<NodeId> asked = new HashSet<>();
+
+    private long nextRoundMicros;
+    private HostEffect.@Nullable Reachability told;
+
+    HostedService(
+            ExposedService service,
+            IdentityKey key,
+            RequestTable<HostEffect> requests,
+            DirectoryView nodes,
+            Function<NodeId, StreamRoute> newCircuit,
+            RandomGenerator random,
+            Clocks now) {
+        this.id = service.id();
+        this.requests = requests;
+        this.nodes = nodes;
+        this.newCircuit = newCircuit;
+        this.random = random;
+        this.publisher = new DescriptorPublisher(service, key, requests, nodes, random);
+        this.introductions =
+                new IntroductionHandler(service, ServiceKeys.address(key), requests, newCircuit, random, now);
+        // What a node without services knows of others may be old: news of them gets a moment to arrive.
+        this.nextRoundMicros = now.steadyMicros() + ROUND_MICROS;
+    }
+
+    void tick(Clocks now, Effects<HostEffect> out) {
+        if (now.steadyMicros() >= nextRoundMicros) {
+            beginRound(now, out);
+        }
+    }
+
+    /** Unless one is under way. */
+    void beginRound(Clocks now, Effects<HostEffect> out) {
+        if (!publisher.isUploading() && points.stream().noneMatch(HostedPoint::isEstablishing)) {
+            asked.clear();
+            proceed(now, out);
+        }
+    }
+
+    private void proceed(Clocks now, Effects<HostEffect> out) {
+        nextRoundMicros = now.steadyMicros() + ROUND_MICROS;
+        points.removeIf(point -> !point.stands());
+        Optional<HostedPoint> next = points.stream()
+                .filter(point -> point.isOld(now) && !asked.contains(point.node()))
+                .findFirst()
+                .or(this::addPoint);
+        if (next.isPresent()) {
+            asked.add(next.get().node());
+            next.get().establish(newCircuit.apply(next.get().node()), now, out);
+        } else if (!points.isEmpty()) {
+            publisher.publish(points.stream().map(HostedPoint::published).toList(), now, out);
+        }
+    }
+
+    private Optional<HostedPoint> addPoint() {
+        if (points.size() >= POINTS) {
+            return Optional.empty();
+        }
+        List<NodeId> candidates = new ArrayList<>(nodes.others());
+        candidates.removeAll(asked);
+        points.forEach(point -> candidates.remove(point.node()));
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        NodeId node = candidates.get(random.nextInt(candidates.size()));
+        points.add(new HostedPoint(node, requests, introductions, this::proceed, random));
+        return Optional.of(points.getLast());
+    }
+
+    void tellReachability(Effects<HostEffect> out) {
+        int standing = (int) points.stream().filter(HostedPoint::stands).count();
+        HostEffect.Reachability present = new HostEffect.Reachability(id, standing, publisher.directories());
+        if (!present.equals(told)) {
+            told = present;
+            out.add(present);
+        }
+    }
+
+    void close(Effects<HostEffect> out) {
+        points.forEach(point -> point.close(out));
+        publisher.close(out);
+        introductions.close(out);
+    }
+}

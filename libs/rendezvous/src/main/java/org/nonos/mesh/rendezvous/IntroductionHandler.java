@@ -1,0 +1,107 @@
+package org.nonos.mesh.rendezvous;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.onion.handshake.CircuitHandshake;
+import org.nonos.mesh.onion.handshake.OnionKeys;
+import org.nonos.mesh.onion.handshake.ReplayFilter;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.rendezvous.HostEffect.Purpose;
+
+/** Answers one service's introductions: the second half of the handshake, brought to the client's rendezvous point. */
+final class IntroductionHandler {
+
+    /** Rendezvous under way. Each costs a circuit; introductions beyond it are dropped unread. */
+    static final int MAX_JOINING = 32;
+
+    /** In ten minutes. */
+    private static final int MAX_INTRODUCTIONS = 3_000;
+
+    private static final long JOIN_MICROS = 25_000_000;
+    private static final int MAC_BYTES = 32;
+
+    private final ExposedService service;
+    private final List<byte[]> verification;
+    private final RequestTable<HostEffect> requests;
+    private final Function<NodeId, StreamRoute> newCircuit;
+    private final CircuitHandshake handshake;
+    private final ReplayFilter replays;
+    private final List<RequestTable<HostEffect>.Request> joining = new ArrayList<>();
+
+    IntroductionHandler(
+            ExposedService service,
+            ServiceAddress address,
+            RequestTable<HostEffect> requests,
+            Function<NodeId, StreamRoute> newCircuit,
+            RandomGenerator random,
+            Clocks now) {
+        this.service = service;
+        this.verification = List.of(Introduction.verification(address.key()));
+        this.requests = requests;
+        this.newCircuit = newCircuit;
+        this.handshake = new CircuitHandshake(random::nextBytes);
+        // The points' keys are as young as the filter: nothing can have been made for them before.
+        this.replays = new ReplayFilter(MAX_INTRODUCTIONS, random, now.wallMillis() - 2 * ReplayFilter.FRESH_MILLIS);
+    }
+
+    /**
+     * @param request bytes from anyone
+     * @param keys of the introduction point by which they came
+     */
+    void answer(byte[] request, OnionKeys keys, Clocks now, Effects<HostEffect> out) {
+        joining.removeIf(join -> !join.isOpen());
+        if (joining.size() >= MAX_JOINING) {
+            return;
+        }
+        Decoded<CircuitHandshake.Answer> answered = handshake.answer(
+                request, keys, verification, message -> admit(request, message, now), RecordKeys.SECRET_BYTES);
+        if (answered instanceof Decoded.Ok<CircuitHandshake.Answer>(CircuitHandshake.Answer answer)
+                && Introduction.decode(answer.message())
+                        instanceof Decoded.Ok<Introduction>(Introduction introduction)) {
+            join(introduction, answer, now, out);
+        }
+    }
+
+    /** Fresh, and never seen. The request has authenticated, so it ends in its MAC. */
+    private Decoded<byte[]> admit(byte[] request, byte[] message, Clocks now) {
+        byte[] mac = Arrays.copyOfRange(request, request.length - MAC_BYTES, request.length);
+        return Introduction.decode(message)
+                .then(introduction ->
+                        replays.check(mac, introduction.madeAtMillis(), now.wallMillis()) == ReplayFilter.Verdict.FRESH
+                                ? Decoded.ok(new byte[0])
+                                : Decoded.refused("introduction-not-fresh", "replayed, old, or one too many"));
+    }
+
+    private void join(Introduction introduction, CircuitHandshake.Answer answer, Clocks now, Effects<HostEffect> out) {
+        joining.add(requests.send(
+                newCircuit.apply(introduction.rendezvous()),
+                new ServiceRequest.Join(introduction.cookie()),
+                now.steadyMicros() + JOIN_MICROS,
+                (joined, then, effects) -> {
+                    joined.sendFrame(answer.reply(), effects);
+                    RecordKeys keys = RecordKeys.ofService(answer.keyMaterial());
+                    effects.add(new HostEffect.Serve(joined.release(), keys, service, purpose(introduction.port())));
+                },
+                (failure, then, effects) -> effects.add(new HostEffect.Setback("a rendezvous failed", failure)),
+                now,
+                out));
+    }
+
+    private Purpose purpose(int port) {
+        if (port == service.port()) {
+            return Purpose.CONNECTION;
+        }
+        return port == ServiceGreeting.JOIN_PORT ? Purpose.FURTHER_LEG : Purpose.UNKNOWN_PORT;
+    }
+
+    void close(Effects<HostEffect> out) {
+        joining.forEach(join -> join.close(out));
+    }
+}
