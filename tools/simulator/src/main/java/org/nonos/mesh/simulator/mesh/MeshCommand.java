@@ -1,16 +1,20 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
@@ -32,6 +36,9 @@ import picocli.CommandLine.TypeConversionException;
         })
 public final class MeshCommand implements Callable<Integer> {
 
+    private static final long DAY_MILLIS = 86_400_000;
+    private static final int MOST_SCENARIO_BYTES = 16 << 20;
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -50,49 +57,78 @@ public final class MeshCommand implements Callable<Integer> {
     @Option(names = "--loss", description = "share of frames that are lost and sent again", defaultValue = "0.01")
     private double loss;
 
-    @Option(names = "--publish-every", description = "seconds between two publications", defaultValue = "120")
-    private int publishSeconds;
+    @Option(
+            names = "--publish-every",
+            description =
+                    "seconds between two publications (default: 120; in long runs more, up to a day for each node)")
+    private @Nullable Integer publishSeconds;
 
     @Option(names = "--scenario", description = "a file with what else happens; docs/simulator.md has its form")
     private @Nullable Path scenario;
 
     @Option(
             names = "--crypto",
-            description = "real, or stand-in for many nodes: ${COMPLETION-CANDIDATES}",
+            description = "${COMPLETION-CANDIDATES} (default: real below " + MeshSettings.LARGE_FROM_NODES + " nodes)",
             converter = CryptographyName.class,
-            completionCandidates = CryptographyName.class,
-            defaultValue = "real")
-    private Cryptography cryptography = Cryptography.REAL;
+            completionCandidates = CryptographyName.class)
+    private @Nullable Cryptography cryptography;
 
     @Option(names = "--fault", description = "a fault to plant: ${COMPLETION-CANDIDATES}", defaultValue = "NONE")
     private PlantedFault fault = PlantedFault.NONE;
 
     @Override
     public Integer call() {
-        if (nodes < 1 || nodes > 10_000 || !(days > 0 && days <= 3_650) || publishSeconds < 1) {
-            throw wrong("--nodes takes 1 to 10000, --days more than 0 and up to 3650, --publish-every at least 1");
-        }
-        PrintWriter out = java.util.Objects.requireNonNull(spec).commandLine().getOut();
-        MeshSettings settings = new MeshSettings(
-                new ProofCycles(ProofCycles.DEFAULT_LENGTH_MILLIS), 5_000, 60_000, fault, cryptography);
-        MeshRun run = new MeshRun(new MeshRun.Wishes(
-                nodes, Math.round(days * 86_400_000), seed, nat, loss, 1_000L * publishSeconds, settings, scenario()));
+        RunPlan plan = plan();
+        Cryptography used = plan.settings().cryptography();
+        PrintWriter out =
+                new PrintWriter(Objects.requireNonNull(spec).commandLine().getOut(), true);
+        out.printf("seed %d, %d nodes, %s days, %s cryptography%n", seed, nodes, days, CryptographyName.of(used));
+        long emptyBytes = liveBytes();
         long began = System.nanoTime();
-        Findings found = cryptography.within(() -> run.run(hour -> {
-            out.printf("hour %d, %.0f s%n", hour.hours(), (System.nanoTime() - began) / 1e9);
-            out.flush();
-        }));
+        MeshRun run = new MeshRun(plan);
+        run.run(hour -> out.printf("hour %d of %.0f, %.0f s%n", hour, 24 * days, (System.nanoTime() - began) / 1e9));
+        long heapBytes = liveBytes();
+        RunResult found = run.restartAll();
+        out.println();
         found.table().forEach(out::println);
-        Runtime memory = Runtime.getRuntime();
+        out.println(RunResult.row(
+                "memory of a node with its disk, mean",
+                "%.1f MiB",
+                (heapBytes - emptyBytes) / 1_048_576.0 / run.nodes()));
         out.printf(
                 "%nseed %d, %d nodes, %s days in %.0f s, %d MiB of heap%n",
-                seed,
-                nodes,
-                days,
-                (System.nanoTime() - began) / 1e9,
-                (memory.totalMemory() - memory.freeMemory()) >> 20);
-        out.flush();
+                seed, nodes, days, (System.nanoTime() - began) / 1e9, heapBytes >> 20);
         return found.broken().isEmpty() ? 0 : 1;
+    }
+
+    private RunPlan plan() {
+        if (nodes < 1
+                || nodes > 10_000
+                || !(days > 0 && days <= 3_650)
+                || publishSeconds != null && publishSeconds < 1) {
+            throw wrong("--nodes takes 1 to 10000, --days more than 0 and up to 3650, --publish-every at least 1");
+        }
+        if (!(nat >= 0 && nat <= 1 && loss >= 0 && loss <= 1)) {
+            throw wrong("--nat and --loss take a share from 0 to 1, like 0.3");
+        }
+        long millis = Math.round(days * DAY_MILLIS);
+        // A capsule for each node and day; in a short run more, so that some two hundred are tried.
+        long publishMillis = publishSeconds == null
+                ? Math.max(120_000, Math.min(millis / 200, DAY_MILLIS / nodes))
+                : 1_000L * publishSeconds;
+        boolean small = nodes < MeshSettings.LARGE_FROM_NODES;
+        MeshSettings settings = new MeshSettings(
+                new ProofCycles(ProofCycles.DEFAULT_LENGTH_MILLIS),
+                60_000,
+                fault,
+                Objects.requireNonNullElse(cryptography, small ? Cryptography.REAL : Cryptography.STAND_IN));
+        return new RunPlan(nodes, millis, seed, nat, loss, publishMillis, settings, scenario());
+    }
+
+    private static long liveBytes() {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        return memory.getHeapMemoryUsage().getUsed();
     }
 
     /** As people write it. */
@@ -123,19 +159,24 @@ public final class MeshCommand implements Callable<Integer> {
         if (file == null) {
             return Scenario.NONE;
         }
-        List<String> lines;
-        try {
-            lines = Files.readAllLines(file, StandardCharsets.UTF_8);
+        byte[] saved;
+        try (InputStream in = Files.newInputStream(file)) {
+            saved = in.readNBytes(MOST_SCENARIO_BYTES + 1);
         } catch (IOException e) {
-            throw wrong("cannot read " + file + ": " + e.getMessage());
+            throw wrong(
+                    "cannot read " + file + ": " + (e instanceof NoSuchFileException ? "there is no such file" : e));
         }
-        return switch (Scenario.read(lines)) {
+        if (saved.length > MOST_SCENARIO_BYTES) {
+            throw wrong(file + " has more than 16 MiB, so it is no scenario");
+        }
+        return switch (SavedText.decode(saved)
+                .then(text -> Scenario.read(text.lines().toList()))) {
             case Decoded.Ok<Scenario>(Scenario read) -> read;
-            case Decoded.Refused<Scenario>(String _, String sentence) -> throw wrong(file + ", " + sentence);
+            case Decoded.Refused<Scenario>(String _, String sentence) -> throw wrong(file + " " + sentence);
         };
     }
 
     private ParameterException wrong(String sentence) {
-        return new ParameterException(java.util.Objects.requireNonNull(spec).commandLine(), sentence);
+        return new ParameterException(Objects.requireNonNull(spec).commandLine(), sentence);
     }
 }

@@ -11,7 +11,6 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * What all nodes of a simulated mesh have in common.
  *
  * @param cycles of the realm
- * @param quietTickMillis how often a layer ticks while nothing happens to it
  * @param paddingMillis for how long a link is idle before it is filled
  * @param fault planted in some node
  * @param rings all that any node has made, by root: making one takes milliseconds
@@ -19,21 +18,20 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  */
 record MeshSettings(
         ProofCycles cycles,
-        long quietTickMillis,
+
         int paddingMillis,
         PlantedFault fault,
         Cryptography cryptography,
         Map<Bytes32, Ring> rings,
         SharedVerdicts verdicts) {
 
-    MeshSettings(
-            ProofCycles cycles,
-            long quietTickMillis,
-            int paddingMillis,
-            PlantedFault fault,
-            Cryptography cryptography) {
-        this(cycles, quietTickMillis, paddingMillis, fault, cryptography, new HashMap<>(), new SharedVerdicts());
+    MeshSettings(ProofCycles cycles, int paddingMillis, PlantedFault fault, Cryptography cryptography) {
+
+        this(cycles, paddingMillis, fault, cryptography, new HashMap<>(), new SharedVerdicts());
     }
+
+    /** From so many nodes on a mesh is not small any more, as routing sees it. */
+    static final int LARGE_FROM_NODES = 24;
 
     static final Realm REALM = new Realm("simulated");
 

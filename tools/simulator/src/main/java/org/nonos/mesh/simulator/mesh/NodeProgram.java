@@ -1,7 +1,9 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.nonos.mesh.discovery.BeaconTiming;
@@ -26,6 +28,7 @@ import org.nonos.mesh.onion.handshake.HopRenewal;
 import org.nonos.mesh.onion.handshake.OnionKeyPeriod;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.proof.RealmTag;
+import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Capability;
@@ -84,6 +87,7 @@ final class NodeProgram {
     private final SimulatedLoop<RoutingInput, RoutingEffect> routing;
     private final SimulatedLoop<GossipInput, GossipEffect> gossip;
     private final StateSide state;
+    private final Map<NodeId, TrustScore> scores = new HashMap<>();
 
     NodeProgram(SimulatedNode node, MeshSettings settings, SimulatedProcess process) {
         this.node = node;
@@ -299,6 +303,19 @@ final class NodeProgram {
         return prover;
     }
 
+    TrustScore scoreOf(NodeId other) {
+        return scores.getOrDefault(other, TrustScore.unknown(other));
+    }
+
+    /** Gossips a named receipt, whether or not there is such a capsule. */
+    void attest(Bytes32 capsule) {
+        long cycle = settings.cycles().cycleAt(process.clocks().wallMillis());
+        publish(
+                GossipKind.RECEIPT,
+                prover.issue(ReceiptKind.PUBLISHED, capsule, cycle, Bytes32.ZERO)
+                        .encoded());
+    }
+
     /** An invitation's text, once it is signed. */
     void invite(Consumer<String> invitation) {
         discovery.tell(new DiscoveryInput.Invite(made -> {
@@ -319,6 +336,7 @@ final class NodeProgram {
                         Layer.DISCOVERY,
                         it.message().number(),
                         it.message().encode());
+            case DiscoveryEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case DiscoveryEffect.Dial it -> node.network().dial(node, it.peer(), it.endpoints());
             case DiscoveryEffect.Changed it -> known(it.view());
             case DiscoveryEffect.OwnRecord it -> {
@@ -375,6 +393,7 @@ final class NodeProgram {
                     node.send(List.of(peer), Layer.TRUST, message, payload);
                 }
             }
+            case TrustEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case TrustEffect.Sign it -> trust.tell(it.signedBy(node.key()));
             case TrustEffect.SignRing it -> trust.tell(it.signedBy(node.key()));
             case TrustEffect.Publish(byte[] evidence) -> publish(GossipKind.EVIDENCE, evidence);
@@ -388,6 +407,7 @@ final class NodeProgram {
                 gossip.tell(new GossipInput.RingsChanged());
             }
             case TrustEffect.ScoreChanged(TrustScore score) -> {
+                scores.put(score.node(), score);
                 gossip.tell(new GossipInput.Tier(score.node(), score.tier()));
                 routing.tell(new RoutingInput.TrustChanged(score.node(), score.verdict(), score.score()));
             }
@@ -435,10 +455,14 @@ final class NodeProgram {
             case GossipEffect.Verify it -> {
                 List<GossipItem> items =
                         it.tasks().stream().map(GossipEffect.Verify.Task::item).toList();
-                gossip.tell(new GossipInput.Verdicts(
-                        it.batch(), verifiers.verifyAll(items, process.clocks().wallMillis())));
+                process.after(
+                        items.stream().mapToLong(Cryptography::verifyMicros).sum(),
+                        () -> gossip.tell(new GossipInput.Verdicts(
+                                it.batch(),
+                                verifiers.verifyAll(items, process.clocks().wallMillis()))));
             }
             case GossipEffect.Deliver it -> deliver(it.item(), it.source());
+            case GossipEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case GossipEffect.Observe it ->
                 observe(it.subject(), it.observed(), it.positive(), it.negative(), it.reason());
             case GossipEffect.Wake(long delayMillis) ->
@@ -450,6 +474,7 @@ final class NodeProgram {
     }
 
     private void deliver(GossipItem item, Optional<NodeId> source) {
+        node.conduct().heard(node, item);
         switch (item.kind()) {
             case EVIDENCE -> trust.tell(new TrustInput.GossipIn(item.payload()));
             case RING -> trust.tell(new TrustInput.RingIn(item.payload()));

@@ -50,6 +50,17 @@ final class SimulatedContent {
         return lengths.containsKey(capsule) && generations(capsule).size() == lengths.get(capsule);
     }
 
+    /** Whether both have the same bytes of the capsule. */
+    boolean equalsThatOf(SimulatedContent other, Bytes32 capsule) {
+        return Arrays.deepEquals(chunks(capsule), other.chunks(capsule));
+    }
+
+    private byte[][] chunks(Bytes32 capsule) {
+        return generations(capsule).values().stream()
+                .flatMap(it -> it.chunks().stream())
+                .toArray(byte[][]::new);
+    }
+
     void keep(Bytes32 capsule, Coded coded) {
         lengths.put(capsule, coded.layout().generations());
         for (int i = 0; i < coded.chunks().size(); i++) {
@@ -74,7 +85,7 @@ final class SimulatedContent {
         return capsules.computeIfAbsent(capsule, id -> new TreeMap<>());
     }
 
-    Optional<Shard> shard(ServeShard wanted) {
+    Optional<Shard> shard(ServeShard wanted, Conduct conduct) {
         Map<Integer, Generation> all = generations(wanted.capsuleId());
         Generation generation = all.get(wanted.generation());
         if (generation == null || all.size() < wanted.layout().generations()) {
@@ -89,6 +100,10 @@ final class SimulatedContent {
                 ? chunks.get(wanted.shard())
                 : wanted.layout().shards(wanted.generation(), chunks).get(wanted.shard());
         return Optional.of(new Shard(
-                wanted.request(), neighbours, tree.path(wanted.generation()), content, TransferShape.ANSWER_BYTES));
+                wanted.request(),
+                neighbours,
+                tree.path(wanted.generation()),
+                conduct.serves(content),
+                TransferShape.ANSWER_BYTES));
     }
 }

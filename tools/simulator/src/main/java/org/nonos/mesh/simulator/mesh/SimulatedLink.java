@@ -12,14 +12,12 @@ final class SimulatedLink {
     /** What a frame costs besides its payload: header, TLS record, TCP and IP. */
     private static final int OVERHEAD_BYTES = 80;
 
-    private final SimulatedNetwork network;
     private final SimulatedWire wire;
     private final SimulatedNode from;
     private final SimulatedNode to;
     private @Nullable SimulatedLink other;
 
     SimulatedLink(SimulatedNetwork network, VirtualTime time, SimulatedNode from, SimulatedNode to) {
-        this.network = network;
         this.wire = new SimulatedWire(time, () -> network.travelMicros(from, to));
         this.from = from;
         this.to = to;
@@ -51,7 +49,7 @@ final class SimulatedLink {
     }
 
     private void send(int bytes, Layer layer, int message, Runnable arrival) {
-        if (wire.isOpen()) {
+        if (wire.isOpen() && from.conduct().sends(layer, message)) {
             from.traffic().sent(layer, message, bytes + OVERHEAD_BYTES);
             wire.send(bytes + OVERHEAD_BYTES, arrival);
         }
@@ -61,7 +59,7 @@ final class SimulatedLink {
     void close(String reason) {
         if (wire.isOpen()) {
             wire.cut();
-            network.forget(this);
+
             if (from.isAlive()) {
                 from.linkDown(to.id(), reason);
             }

@@ -1,7 +1,7 @@
 package org.nonos.mesh.simulator.mesh;
 
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +24,7 @@ final class SimulatedNetwork {
     private final VirtualTime time;
     private final RandomGenerator random;
     private final double loss;
-    private final Map<NodeId, SimulatedNode> nodes = new HashMap<>();
-    private final List<SimulatedLink> links = new ArrayList<>();
+    private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
     private BiPredicate<SimulatedNode, SimulatedNode> reaches = (from, to) -> true;
 
     /** @param loss share of frames that are lost and sent again */
@@ -43,10 +42,19 @@ final class SimulatedNetwork {
         return Optional.ofNullable(nodes.get(id));
     }
 
+    Collection<SimulatedNode> nodes() {
+        return nodes.values();
+    }
+
+    boolean reaches(SimulatedNode from, SimulatedNode to) {
+        return reaches.test(from, to);
+    }
+
     /** From now on only those reach each other; links between others break. */
     void partition(BiPredicate<SimulatedNode, SimulatedNode> together) {
         reaches = together;
-        List.copyOf(links).stream()
+        nodes.values().stream()
+                .flatMap(node -> List.copyOf(node.links().values()).stream())
                 .filter(link -> !together.test(link.from(), link.to()))
                 .forEach(link -> link.close("timeout"));
     }
@@ -81,7 +89,7 @@ final class SimulatedNetwork {
     }
 
     private void connected(SimulatedNode from, SimulatedNode to) {
-        if (!to.isAlive() || !reaches.test(from, to)) {
+        if (!to.isAlive() || !reaches.test(from, to) || !to.admits(from) || !from.admits(to)) {
             from.dialFailed(to.id(), "unreachable");
             return;
         }
@@ -93,18 +101,13 @@ final class SimulatedNetwork {
         SimulatedLink there = new SimulatedLink(this, time, from, to);
         SimulatedLink back = new SimulatedLink(this, time, to, from);
         there.pair(back);
-        links.add(there);
-        links.add(back);
+
         to.linkUp(back, false, secret);
         from.linkUp(there, true, secret);
     }
 
-    void forget(SimulatedLink link) {
-        links.remove(link);
-    }
-
     /** The process of a node has ended: its peers see that. */
     void died(SimulatedNode node) {
-        List.copyOf(links).stream().filter(link -> link.from() == node).forEach(link -> link.close("closed"));
+        List.copyOf(node.links().values()).forEach(link -> link.close("closed"));
     }
 }

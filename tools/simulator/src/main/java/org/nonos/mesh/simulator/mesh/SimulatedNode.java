@@ -5,8 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.admission.PenaltyTable;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -19,14 +22,17 @@ import org.nonos.mesh.simulation.VirtualTime;
 final class SimulatedNode {
 
     private static final long SYNC_MICROS = 2_000;
+    private static final GatewayLimits LIMITS = GatewayLimits.defaults();
 
     private final int number;
     private final IdentityKey key;
-    private final Random random;
+    private final RandomGenerator random;
     private final VirtualTime time;
     private final SimulatedNetwork network;
     private final boolean acceptsLinks;
+    private final Conduct conduct;
     private final SimulatedHost host;
+    private final Map<String, Integer> penalties = new HashMap<>();
     private final Map<Layer, SimulatedDisk> disks = new EnumMap<>(Layer.class);
     private final SimulatedContent content = new SimulatedContent();
     private final Prover.Slots slots = new Prover.Slots();
@@ -34,15 +40,18 @@ final class SimulatedNode {
     private final Traffic traffic = new Traffic();
     private @Nullable NodeProgram program;
     private @Nullable SimulatedProcess process;
+    private PenaltyTable bans = noBans();
     private long startedMillis;
+    private long earlierRunsMillis;
 
     /** What makes one node differ from others. */
-    record Place(int number, boolean acceptsLinks, long clockAheadMillis) {}
+    record Traits(int number, boolean acceptsLinks, long clockAheadMillis, Conduct conduct) {}
 
-    SimulatedNode(Place place, Random random, VirtualTime time, SimulatedNetwork network) {
-        this.number = place.number();
-        this.acceptsLinks = place.acceptsLinks();
-        this.host = new SimulatedHost(time, MeshSettings.EPOCH_MILLIS + place.clockAheadMillis());
+    SimulatedNode(Traits traits, RandomGenerator random, VirtualTime time, SimulatedNetwork network) {
+        this.number = traits.number();
+        this.conduct = traits.conduct();
+        this.acceptsLinks = traits.acceptsLinks();
+        this.host = new SimulatedHost(time, MeshSettings.EPOCH_MILLIS + traits.clockAheadMillis());
         this.random = random;
         this.time = time;
         this.network = network;
@@ -66,7 +75,7 @@ final class SimulatedNode {
         return key;
     }
 
-    Random random() {
+    RandomGenerator random() {
         return random;
     }
 
@@ -113,6 +122,62 @@ final class SimulatedNode {
         return startedMillis;
     }
 
+    /** For how long it has run in all. */
+    long upMillis() {
+        return earlierRunsMillis + (isAlive() ? time.nowMillis() - startedMillis : 0);
+    }
+
+    Conduct conduct() {
+        return conduct;
+    }
+
+    boolean isHonest() {
+        return conduct == Conduct.HONEST;
+    }
+
+    Clocks clocks() {
+        return host.clocks();
+    }
+
+    void moveClock(long byMillis) {
+        host.moveClock(byMillis);
+    }
+
+    /** Whether no partition lies between the two. */
+    boolean reaches(SimulatedNode other) {
+        return network.reaches(this, other);
+    }
+
+    /** As the gateway does: a peer that has earned too much loses its link and is kept out for a while. */
+    void penalise(NodeId peer, String reason, int weight) {
+        SimulatedLink link = links.get(peer);
+        if (link != null) {
+            penalties.merge(
+                    reason + (link.to().isHonest() ? " of an honest peer" : " of a hostile peer"), 1, Integer::sum);
+            if (bans.penalise(peer, weight, time.nowMillis())) {
+                after(0, () -> link.close("banned"));
+            }
+        }
+    }
+
+    /** How often it has penalised peers, by reason. */
+    Map<String, Integer> penalties() {
+        return penalties;
+    }
+
+    boolean admits(SimulatedNode peer) {
+        return links.size() < LIMITS.maxLinks() && !bans.isBanned(peer.id(), time.nowMillis());
+    }
+
+    private static PenaltyTable noBans() {
+        return new PenaltyTable(LIMITS.penaltyLimit(), 1_000L * LIMITS.banSeconds(), LIMITS.maxRemembered());
+    }
+
+    @Override
+    public String toString() {
+        return "node " + number;
+    }
+
     boolean isLinked(NodeId peer) {
         return links.containsKey(peer);
     }
@@ -128,11 +193,14 @@ final class SimulatedNode {
             startedMillis = time.nowMillis();
             program = new NodeProgram(this, settings, process);
             program.start();
+            conduct.begin(this);
         }
     }
 
     /** As by kill -9: what was not synced is gone. */
     void kill() {
+        earlierRunsMillis = upMillis();
+        bans = noBans();
         program = null;
         host.kill();
         network.died(this);

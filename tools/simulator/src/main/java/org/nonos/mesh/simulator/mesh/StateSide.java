@@ -181,6 +181,7 @@ final class StateSide {
                 Optional.ofNullable(sessions.remove(session)).ifPresent(this::finish);
             case StateEffect.ServeReply(long stream, byte[] message) ->
                 program.plane().reply(stream, message);
+            case StateEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case StateEffect.ServeShard it -> serve(it);
             case StateEffect.FindGenerations it ->
                 loop.tell(new StateInput.GenerationsFound(
@@ -308,7 +309,7 @@ final class StateSide {
 
     private void serve(StateEffect.ServeShard wanted) {
         StreamMessage answer = node.content()
-                .shard(wanted)
+                .shard(wanted, node.conduct())
                 .<StreamMessage>map(shard -> shard)
                 .orElseGet(() -> new StreamMessage.Refused(wanted.request(), StreamMessage.Refusal.NOT_HELD));
         program.plane().reply(wanted.stream(), StreamCodec.encode(answer));

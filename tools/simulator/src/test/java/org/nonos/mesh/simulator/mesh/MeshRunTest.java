@@ -8,35 +8,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nonos.mesh.protocol.time.ProofCycles;
-import org.nonos.mesh.simulator.mesh.Findings.Invariant;
 
-/** Whole nodes for a quarter of an hour; each run takes a few seconds. */
+/** Whole nodes for twenty minutes; each run takes a few seconds. */
 class MeshRunTest {
 
     private static final long SEED = 7;
 
-    private static Findings run(int nodes, PlantedFault fault, String... scenario) {
+    private static RunResult run(int nodes, PlantedFault fault, String... scenario) {
         return run(Cryptography.REAL, nodes, fault, scenario);
     }
 
-    private static Findings run(Cryptography cryptography, int nodes, PlantedFault fault, String... scenario) {
-        MeshSettings settings = new MeshSettings(ProofCycles.ofSeconds(60), 5_000, 60_000, fault, cryptography);
-        MeshRun mesh = new MeshRun(new MeshRun.Wishes(
+    private static RunResult run(Cryptography cryptography, int nodes, PlantedFault fault, String... scenario) {
+        MeshSettings settings = new MeshSettings(ProofCycles.ofSeconds(60), 60_000, fault, cryptography);
+        MeshRun mesh = new MeshRun(new RunPlan(
                 nodes,
-                900_000,
+                1_200_000,
                 SEED,
                 0.3,
                 0.01,
                 60_000,
                 settings,
                 Scenario.read(List.of(scenario)).asOptional().orElseThrow()));
-        return cryptography.within(() -> mesh.run(hour -> {}));
+        mesh.run(hour -> {});
+        return mesh.restartAll();
     }
 
     @ParameterizedTest
     @EnumSource
     void aMeshWithoutAFaultKeepsItsInvariantsThroughDeathsAndAPartition(Cryptography cryptography) {
-        Findings found =
+        RunResult found =
                 run(cryptography, 6, PlantedFault.NONE, "4m kill 0.4 30s", "6m partition 0.5 1m", "10m join 1");
         assertThat(found.broken()).as(String.join("\n", found.table())).isEmpty();
         for (Invariant invariant : Invariant.values()) {
@@ -53,7 +53,7 @@ class MeshRunTest {
     @ParameterizedTest
     @CsvSource({"FORGOTTEN_WRITE, KEPT", "SKIPPED_PEER, HEARD", "UNTOLD_RING, RING"})
     void aPlantedFaultIsFound(PlantedFault fault, Invariant broken) {
-        Findings found = run(5, fault);
+        RunResult found = run(5, fault);
         assertThat(found.broken()).as(String.join("\n", found.table())).contains(broken);
     }
 }

@@ -1,0 +1,128 @@
+package org.nonos.mesh.simulator.mesh;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.gossip.GossipFrame;
+import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
+import org.nonos.mesh.protocol.gossip.GossipItem;
+import org.nonos.mesh.protocol.gossip.OperatorEvent;
+import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** The program that a node runs: the one that ships, or that one with something hostile planted around its cores. */
+enum Conduct {
+    HONEST,
+
+    /** Links, beacons and announces like anybody, but hands over no gossip item and no cell. */
+    SILENT {
+        @Override
+        boolean sends(Layer layer, int message) {
+            return layer != Layer.GATEWAY && !(layer == Layer.GOSSIP && message == GossipFrame.Push.MESSAGE);
+        }
+    },
+
+    /** Fetches every fourth capsule that it hears of and serves false shards of it; slanders its honest peers each hour. */
+    LYING {
+        @Override
+        void begin(SimulatedNode node) {
+            every(
+                    node,
+                    HOUR_MICROS,
+                    () -> List.copyOf(node.links().values()).stream()
+                            .map(SimulatedLink::to)
+                            .filter(SimulatedNode::isHonest)
+                            .forEach(
+                                    peer -> node.program().observe(peer.id(), EvidenceClass.RELAY, 0, 100, "slander")));
+        }
+
+        @Override
+        void heard(SimulatedNode node, GossipItem item) {
+            if (item.kind() == GossipKind.MANIFEST && node.random().nextInt(4) == 0) {
+                Bytes32 capsule = Manifest.decode(item.payload())
+                        .asOptional()
+                        .orElseThrow()
+                        .capsuleId();
+                node.after(10_000_000, () -> node.program().state().fetch(capsule, begun -> {}));
+            }
+        }
+
+        @Override
+        byte[] serves(byte[] shard) {
+            byte[] changed = shard.clone();
+            changed[0] ^= 1;
+            return changed;
+        }
+    },
+
+    /** Pushes a frame full of items at every peer each minute: one signed event that nobody wants, the rest forged. */
+    FLOODING {
+        @Override
+        void begin(SimulatedNode node) {
+            every(node, MINUTE_MICROS, () -> {
+                List<GossipItem> items = IntStream.range(0, GossipFrameCodec.MAX_ITEMS)
+                        .mapToObj(i -> event(node, i))
+                        .toList();
+                node.send(
+                        List.copyOf(node.links().keySet()),
+                        Layer.GOSSIP,
+                        GossipFrame.Push.MESSAGE,
+                        GossipFrameCodec.encode(new GossipFrame.Push(items, 0)));
+            });
+        }
+
+        private static GossipItem event(SimulatedNode node, int number) {
+            byte[] event = OperatorEvent.sign(
+                            node.key(), node.clocks().wallMillis(), "flood-" + number, new TreeMap<>())
+                    .encode();
+            if (number > 0) {
+                event[event.length - 1] ^= 1;
+            }
+            return new GossipItem(GossipKind.OPERATOR_EVENT, event);
+        }
+    },
+
+    /** Every ten minutes attests a capsule that does not exist, and praises the other farming nodes. */
+    FARMING {
+        @Override
+        void begin(SimulatedNode node) {
+            every(node, 10 * MINUTE_MICROS, () -> {
+                byte[] capsule = new byte[Bytes32.LENGTH];
+                node.random().nextBytes(capsule);
+                node.program().attest(Bytes32.of(capsule));
+                node.network().nodes().stream()
+                        .filter(other -> other != node && other.conduct() == this)
+                        .forEach(other -> node.program().observe(other.id(), EvidenceClass.RELAY, 100, 0, "praise"));
+            });
+        }
+    };
+
+    private static final long MINUTE_MICROS = 60_000_000;
+    private static final long HOUR_MICROS = 60 * MINUTE_MICROS;
+
+    /** Its process has started. */
+    void begin(SimulatedNode node) {}
+
+    /** Its gossip has delivered something. */
+    void heard(SimulatedNode node, GossipItem item) {}
+
+    /** Whether it lets out what a core wants sent; cells count as the gateway's. */
+    boolean sends(Layer layer, int message) {
+        return true;
+    }
+
+    /** What it hands out for a shard. */
+    byte[] serves(byte[] shard) {
+        return shard;
+    }
+
+    private static void every(SimulatedNode node, long periodMicros, Runnable act) {
+        node.after(periodMicros, () -> {
+            act.run();
+            every(node, periodMicros, act);
+        });
+    }
+}

@@ -1,0 +1,104 @@
+package org.nonos.mesh.simulator.mesh;
+
+import java.util.List;
+import java.util.Set;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.state.CapsuleInfo;
+import org.nonos.mesh.state.Reply;
+import org.nonos.mesh.trust.TrustScore;
+
+/** Looks into the honest nodes of a mesh for what must hold between them. */
+final class Inspection {
+
+    private final Population population;
+    private final VirtualTime time;
+    private final RunResult result;
+
+    Inspection(Population population, VirtualTime time, RunResult result) {
+        this.population = population;
+        this.time = time;
+        this.result = result;
+    }
+
+    /** Links, traffic and penalties so far. */
+    void count() {
+        population.honest(0).forEach(node -> result.links().add(node.links().size()));
+        for (SimulatedNode node : population.all()) {
+            if (node.isHonest()) {
+                result.sent(node.traffic(), node.upMillis());
+                node.penalties().forEach(result::refused);
+            }
+        }
+    }
+
+    /** Rings and trust, between any two that reach each other. */
+    void compareViews() {
+        List<SimulatedNode> honest = population.honest(0);
+        for (SimulatedNode node : honest) {
+            Set<Bytes32> rings = node.program().prover().rings();
+            for (SimulatedNode other : honest) {
+                if (other != node && node.reaches(other)) {
+                    other.program()
+                            .prover()
+                            .rings()
+                            .forEach(ring -> result.look(
+                                    Invariant.RING, rings.contains(ring), () -> node + " lacks one of " + other));
+                    result.look(
+                            Invariant.UNBLAMED,
+                            node.program().scoreOf(other.id()).tier() < TrustScore.WORST_TIER,
+                            () -> node + " distrusts " + other);
+                }
+            }
+            population
+                    .all()
+                    .forEach(other -> result.trusted(
+                            other.isHonest(), node.program().scoreOf(other.id()).score()));
+        }
+    }
+
+    /** Nodes that have been running for so long know of all these capsules that one of them holds. */
+    void compareCatalogues(List<Operators.Holding> holdings, long upForMillis) {
+        List<SimulatedNode> running = population.honest(upForMillis);
+        for (Operators.Holding it : holdings) {
+            if (running.contains(it.node())) {
+                running.stream()
+                        .filter(it.node()::reaches)
+                        .forEach(node -> node.program()
+                                .state()
+                                .ask(
+                                        it.capsule(),
+                                        answer -> result.look(
+                                                Invariant.HEALED,
+                                                answer instanceof Reply.Given<CapsuleInfo>,
+                                                node::toString)));
+            }
+        }
+    }
+
+    /** Kills all, starts one at a time so that nobody can remind it, and asks it for what it has acknowledged. */
+    void findAgain(List<Operators.Holding> acknowledged) {
+        List<SimulatedNode> nodes = List.copyOf(population.all());
+        nodes.forEach(SimulatedNode::kill);
+        for (SimulatedNode node : nodes) {
+            population.start(node);
+            acknowledged.stream()
+                    .filter(it -> it.node() == node && node.isAlive())
+                    .forEach(this::findAgain);
+            time.passMillis(10);
+            node.kill();
+        }
+    }
+
+    private void findAgain(Operators.Holding it) {
+        it.node()
+                .program()
+                .state()
+                .ask(
+                        it.capsule(),
+                        answer -> result.look(
+                                Invariant.KEPT,
+                                answer instanceof Reply.Given<CapsuleInfo>(CapsuleInfo info) && info.held(),
+                                () -> it.node() + " lost " + it.capsule().hex().substring(0, 8)));
+    }
+}

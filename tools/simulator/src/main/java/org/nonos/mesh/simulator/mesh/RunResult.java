@@ -1,0 +1,148 @@
+package org.nonos.mesh.simulator.mesh;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.nonos.mesh.protocol.layer.Layer;
+
+/** What a run has shown, and which invariants broke. */
+final class RunResult {
+
+    private static final int MOST_EXAMPLES = 3;
+
+    private final Map<String, Integer> refusals = new TreeMap<>();
+    private final Distribution wordMillis = new Distribution();
+    private final Distribution fetchMillis = new Distribution();
+    private final Distribution links = new Distribution();
+    private final Distribution bytesPerSecond = new Distribution();
+    private final Traffic traffic = new Traffic();
+    private final Map<Invariant, Tally> tallies = new EnumMap<>(Invariant.class);
+    private long nodeMillis = 1;
+    private int published;
+    private double trust;
+    private double hostileTrust;
+    private boolean anyHostile;
+
+    /** How often an invariant was looked at, and held. */
+    private static final class Tally {
+        long all;
+        long good;
+        final Set<String> examples = new LinkedHashSet<>();
+    }
+
+    void look(Invariant invariant, boolean holds, Supplier<String> example) {
+        Tally tally = tallies.computeIfAbsent(invariant, first -> new Tally());
+        tally.all++;
+        if (holds) {
+            tally.good++;
+        } else if (tally.examples.size() < MOST_EXAMPLES) {
+            tally.examples.add(example.get());
+        }
+    }
+
+    void published() {
+        published++;
+    }
+
+    void refused(String sentence) {
+        refused(sentence, 1);
+    }
+
+    void refused(String sentence, int times) {
+        refusals.merge(sentence, times, Integer::sum);
+    }
+
+    Distribution wordMillis() {
+        return wordMillis;
+    }
+
+    Distribution fetchMillis() {
+        return fetchMillis;
+    }
+
+    Distribution links() {
+        return links;
+    }
+
+    /** All that one node sent in the time that it ran. */
+    void sent(Traffic sent, long upMillis) {
+        nodeMillis += upMillis;
+        traffic.add(sent);
+        bytesPerSecond.add(
+                1_000 * Arrays.stream(Layer.values()).mapToLong(sent::bytesOf).sum() / Math.max(1, upMillis));
+    }
+
+    /** One honest node's score of another node. */
+    void trusted(boolean honest, double score) {
+        trust += score;
+        hostileTrust += honest ? 0 : score;
+        anyHostile |= !honest;
+    }
+
+    /** Those that hold less often than they must. */
+    List<Invariant> broken() {
+        return tallies.entrySet().stream()
+                .filter(it -> !it.getKey().holds(it.getValue().good, it.getValue().all))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    long count(Invariant invariant) {
+        return tallies.getOrDefault(invariant, new Tally()).all;
+    }
+
+    /** For people: a table of Markdown. */
+    List<String> table() {
+        List<String> rows = new ArrayList<>(List.of("| figure | value |", "|---|---|"));
+        rows.add(row("capsules published", "%d", published));
+        rows.add(times("found by a node", wordMillis));
+        rows.add(times("fetched", fetchMillis));
+        rows.add(row("links of a node: fewest, median, most", "%d, %d, %d", links.at(0), links.at(0.5), links.at(1)));
+        rows.add(row("sent by a node: median, most", "%d, %d B/s", bytesPerSecond.at(0.5), bytesPerSecond.at(1)));
+        for (Layer layer : Layer.values()) {
+            rows.add(row(
+                    "sent by a node, " + (layer == Layer.GATEWAY ? "cells" : layer.id()),
+                    "%.0f B/s",
+                    1_000.0 * traffic.bytesOf(layer) / nodeMillis));
+        }
+        traffic.byKind()
+                .forEach((kind, count) -> rows.add(row(
+                        "messages of a node and hour, " + kind,
+                        "%.0f of %d bytes",
+                        3_600_000.0 * count.frames() / nodeMillis,
+                        count.bytes() / count.frames())));
+        if (anyHostile) {
+            rows.add(row("hostile nodes' share of all trust", "%.1f %%", trust == 0 ? 0 : 100 * hostileTrust / trust));
+        }
+        refusals.forEach((sentence, times) -> rows.add(row("refused: " + sentence, "%d", times)));
+        tallies.forEach((invariant, tally) -> rows.add(row(
+                invariant.sentence(),
+                "%d of %d%s%s",
+                tally.good,
+                tally.all,
+                invariant.holds(tally.good, tally.all) ? "" : " **broken**",
+                tally.examples.isEmpty() ? "" : "; not: " + String.join(", ", tally.examples))));
+        return rows;
+    }
+
+    private static String times(String what, Distribution millis) {
+        return row(
+                what + ": how often; median, 99th percentile, worst time",
+                "%d; %.1f s, %.1f s, %.1f s",
+                millis.count(),
+                millis.at(0.5) / 1e3,
+                millis.at(0.99) / 1e3,
+                millis.at(1) / 1e3);
+    }
+
+    static String row(String name, String format, Object... values) {
+        return String.format(Locale.ROOT, "| " + name.replace("%", "%%") + " | " + format + " |", values);
+    }
+}
