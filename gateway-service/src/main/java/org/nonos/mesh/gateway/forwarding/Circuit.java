@@ -82,6 +82,7 @@ abstract sealed class Circuit {
 
         long cycle;
         List<NodeId> path = List.of();
+        ForwardingEffect.@Nullable CircuitUse reported;
         /** Routing tells us and whoever asked for the circuit on two lines, so a stream may come before "ready". */
         final List<ForwardingInput.OpenStream> early = new ArrayList<>();
 

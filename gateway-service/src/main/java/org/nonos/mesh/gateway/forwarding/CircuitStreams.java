@@ -69,6 +69,7 @@ final class CircuitStreams {
             return;
         }
         CircuitStream stream = add(origin, open.stream(), origin.lastStream + 1);
+        circuits.circuitAlarm.after(stream.openedAtMillis + circuits.limits.streamConnectTimeoutMillis());
         circuits.sendTo(origin, new RelayMessage.Begin(stream.number, open.service()));
     }
 
@@ -312,6 +313,8 @@ final class CircuitStreams {
                 circuits.emit(new ForwardingEffect.StreamEnded(
                         stream.ref, EndReason.TIMEOUT, "the far node did not answer in time"));
                 end(stream, EndReason.TIMEOUT);
+            } else if (!stream.connected) {
+                circuits.circuitAlarm.after(stream.openedAtMillis + patienceMillis);
             }
         }
     }

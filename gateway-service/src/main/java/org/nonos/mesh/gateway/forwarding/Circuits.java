@@ -33,6 +33,8 @@ import org.nonos.mesh.protocol.identity.NodeId;
 final class Circuits {
 
     private static final int PROTOCOL_PENALTY = 10;
+    private static final int TIMEOUT_GRAIN_MILLIS = 1_000;
+    private static final int USE_REPORT_MILLIS = 5_000;
 
     final GatewayLimits limits;
     final RandomGenerator random;
@@ -48,6 +50,15 @@ final class Circuits {
     final Map<Long, CircuitStream> streams = new HashMap<>();
     /** Links for which there is something. */
     final List<PlaneLink> touched = new ArrayList<>();
+
+    /** How many links do not rest. */
+    int awakeLinks;
+
+    final Alarm linkAlarm = new Alarm(1);
+    /** Ticks look at circuits only when it rings: whoever gives a circuit a deadline sets it. */
+    final Alarm circuitAlarm = new Alarm(TIMEOUT_GRAIN_MILLIS);
+    /** For telling routing what this node's own circuits have carried. */
+    final Alarm useAlarm = new Alarm(USE_REPORT_MILLIS);
 
     final PlaneCounts counts = new PlaneCounts();
     private final CircuitTable<Leg> table;
@@ -91,6 +102,24 @@ final class Circuits {
         return leg.slot != null && leg.link.circuits.remove(leg.slot);
     }
 
+    // Time
+
+    void wake(PlaneLink link) {
+        awakeLinks += link.awake ? 0 : 1;
+        link.awake = true;
+        linkAlarm.at(nowMillis);
+    }
+
+    void rest(PlaneLink link) {
+        awakeLinks -= link.awake ? 1 : 0;
+        link.awake = false;
+    }
+
+    /** A hop was asked for at that time, and may not answer. */
+    void awaitHop(long askedAtMillis) {
+        circuitAlarm.after(askedAtMillis + limits.extendTimeoutMillis());
+    }
+
     // What goes out
 
     /** A cell of a circuit, whose buffer is the queue's from now on. */
@@ -106,6 +135,12 @@ final class Circuits {
             return;
         }
         touch(leg.link);
+        if (!leg.link.awake) {
+            wake(leg.link);
+        }
+        if (leg.role == Leg.Role.ORIGIN) {
+            useAlarm.after(nowMillis);
+        }
     }
 
     /** A cell of the link itself, or one that ends a circuit. */

@@ -21,7 +21,9 @@ import org.nonos.mesh.protocol.time.ProofCycles;
  */
 public final class ForwardingCore implements LayerCore<ForwardingInput, ForwardingEffect> {
 
-    private static final int SECOND_MILLIS = 1_000;
+    /** Stands for "until the next input", and can be added to a time. */
+    private static final long MOST_IDLE_MILLIS = 86_400_000;
+
     private static final int BATCH_CELLS = 15;
 
     private final Circuits circuits;
@@ -29,17 +31,19 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
     private final OriginSide origins;
     private final RelaySide relays;
     private final LinkSide links;
+    private final LinkUpkeep upkeep;
     private final MemoryGuard memory;
     private final byte[][] batch = new byte[BATCH_CELLS][];
-    private long secondAtMillis;
 
     /**
+     * @param pads whether idle links are padded; if not, peers are asked not to pad either
      * @param arena buffers of cells that come in are of it
      * @param random secure in production
      */
     public ForwardingCore(
             NodeId self,
             GatewayLimits limits,
+            boolean pads,
             RelayCryptography cryptography,
             ProofCycles cycles,
             CellArena arena,
@@ -49,9 +53,10 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
         HopCycles hopCycles = new HopCycles(circuits, cryptography, cycles);
         this.origins = new OriginSide(circuits, streams, hopCycles, cryptography);
         this.relays = new RelaySide(self, circuits, streams, hopCycles, cryptography);
-        this.links = new LinkSide(circuits, origins, relays, cycles);
+        this.upkeep = new LinkUpkeep(circuits, cycles, pads);
+        this.links = new LinkSide(circuits, origins, relays, upkeep);
         this.memory = new MemoryGuard(circuits);
-        hopCycles.anchors(() -> links.anchorFor(cycles.cycleAt(circuits.wallMillis)));
+        hopCycles.anchors(() -> upkeep.anchorFor(cycles.cycleAt(circuits.wallMillis)));
     }
 
     /** The time of day is for the numbers of proof cycles only. */
@@ -68,7 +73,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
                 links.up(peer, weOpened, secret);
             case ForwardingInput.LinkWritable(NodeId peer) -> links.writable(peer);
             case ForwardingInput.LinkDown(NodeId peer) -> links.down(peer);
-            case ForwardingInput.CycleClosed(long cycle, byte[] anchor) -> links.closed(cycle, anchor);
+            case ForwardingInput.CycleClosed(long cycle, byte[] anchor) -> upkeep.closed(cycle, anchor);
             case ForwardingInput.RoutingAttached() -> {
                 origins.routingGone();
                 relays.routingGone();
@@ -95,12 +100,22 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
     }
 
     private void tick() {
-        links.tick();
-        if (circuits.nowMillis - secondAtMillis >= SECOND_MILLIS) {
-            secondAtMillis = circuits.nowMillis;
+        upkeep.tick();
+        if (circuits.circuitAlarm.rings(circuits.nowMillis)) {
             relays.tick();
             origins.tick();
         }
+        if (circuits.useAlarm.rings(circuits.nowMillis)) {
+            origins.reportUse();
+        }
+    }
+
+    @Override
+    public long idleMillis(Clocks clocks) {
+        long nowMillis = clocks.steadyMillis();
+        long ofCircuits =
+                Math.min(circuits.circuitAlarm.leftMillis(nowMillis), circuits.useAlarm.leftMillis(nowMillis));
+        return Math.min(MOST_IDLE_MILLIS, Math.min(ofCircuits, upkeep.idleMillis(clocks)));
     }
 
     /** Hands out what waits, to links that want it. Answers how many cells went. */

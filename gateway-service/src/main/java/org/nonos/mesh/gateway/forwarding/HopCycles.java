@@ -59,6 +59,7 @@ final class HopCycles {
         int tenth = (int) (cycles.lengthMillis() / 10);
         origin.cycleAtMillis =
                 circuits.nowMillis + cycles.lengthMillis() - tenth + circuits.random.nextInt(2 * tenth + 1);
+        circuits.circuitAlarm.at(origin.cycleAtMillis);
     }
 
     void tick(Origin origin) {
@@ -69,8 +70,13 @@ final class HopCycles {
         if (waitingSince != Long.MAX_VALUE) {
             if (circuits.nowMillis - waitingSince > ANSWER_MILLIS) {
                 circuits.closeOrigin(origin, DestroyReason.TIMEOUT, CircuitEnd.CYCLE_TIMEOUT);
+            } else {
+                circuits.circuitAlarm.after(waitingSince + ANSWER_MILLIS);
             }
-        } else if (circuits.nowMillis >= origin.cycleAtMillis) {
+        } else if (circuits.nowMillis < origin.cycleAtMillis) {
+            circuits.circuitAlarm.at(origin.cycleAtMillis);
+        } else {
+            circuits.circuitAlarm.after(circuits.nowMillis + ANSWER_MILLIS);
             plan(origin);
             origin.cycle++;
             boolean renews = origin.cycle % RENEWAL_CYCLES == 0;
@@ -133,6 +139,7 @@ final class HopCycles {
         }
         hop.nonce = null;
         circuits.counts.hopCycles++;
+        circuits.circuitAlarm.at(Math.max(origin.cycleAtMillis, circuits.nowMillis));
         byte[] keys = hop.ratchet.backward(cycled.cycle(), nonce, cycled.anchor(), cryptography.directionBytes());
         origin.layers.rekeyBackward(at, keys);
     }

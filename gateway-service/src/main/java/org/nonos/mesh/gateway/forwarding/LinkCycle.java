@@ -52,8 +52,12 @@ final class LinkCycle {
      * longer than a cycle does, because a clock was set back.
      */
     long due(long clockCycle, long nowMillis, long lengthMillis) {
-        boolean overdue = told > 0 && nowMillis - toldAtMillis > lengthMillis + GRACE_MILLIS;
+        boolean overdue = nowMillis >= overdueAtMillis(lengthMillis);
         return Math.max(Math.max(clockCycle, heard), overdue ? told + 1 : 0);
+    }
+
+    long overdueAtMillis(long lengthMillis) {
+        return told > 0 ? toldAtMillis + lengthMillis + GRACE_MILLIS + 1 : Long.MAX_VALUE;
     }
 
     /** The peer's anchor for a cycle; false when it is none that can be. */

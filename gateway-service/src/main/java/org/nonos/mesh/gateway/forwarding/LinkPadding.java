@@ -14,10 +14,10 @@ final class LinkPadding {
     private long activeAtMillis;
     private int waitMillis;
 
-    LinkPadding(RandomGenerator random, int lowMillis, int highMillis, long nowMillis) {
+    /** Off until bounds are agreed. */
+    LinkPadding(RandomGenerator random, long nowMillis) {
         this.random = random;
         this.activeAtMillis = nowMillis;
-        agree(lowMillis, highMillis);
     }
 
     /** Takes other bounds; zeros: no padding. */
@@ -40,9 +40,18 @@ final class LinkPadding {
         activeAtMillis = nowMillis;
     }
 
+    boolean isOn() {
+        return highMillis != 0;
+    }
+
+    /** Unless a cell goes or comes before. */
+    long dueAtMillis() {
+        return isOn() ? activeAtMillis + waitMillis : Long.MAX_VALUE;
+    }
+
     /** True when a padding cell is to go now. */
     boolean due(long nowMillis) {
-        if (highMillis == 0 || nowMillis - activeAtMillis < waitMillis) {
+        if (nowMillis < dueAtMillis()) {
             return false;
         }
         activeAtMillis = nowMillis;

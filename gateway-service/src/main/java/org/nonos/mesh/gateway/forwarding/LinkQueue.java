@@ -17,6 +17,9 @@ final class LinkQueue {
     /** Of the link itself: DESTROY and the like. */
     static final int MAX_CONTROL_CELLS = 4_096;
 
+    /** What follows the first 64 bytes in all such cells that this node makes. */
+    private static final byte[] ZERO_TAIL = new byte[Cell.CELL_BYTES - 64];
+
     private final CellArena arena;
     private final int maxCellsPerCircuit;
     /**
@@ -46,7 +49,8 @@ final class LinkQueue {
     }
 
     private static int used(byte[] cell) {
-        int used = cell.length;
+        int tail = cell.length - ZERO_TAIL.length;
+        int used = Arrays.equals(cell, tail, cell.length, ZERO_TAIL, 0, ZERO_TAIL.length) ? tail : cell.length;
         while (used > Cell.HEAD_BYTES && cell[used - 1] == 0) {
             used--;
         }

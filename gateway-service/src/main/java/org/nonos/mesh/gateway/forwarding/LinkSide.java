@@ -1,8 +1,6 @@
 package org.nonos.mesh.gateway.forwarding;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.forwarding.Circuit.Origin;
 import org.nonos.mesh.gateway.forwarding.Circuit.Relayed;
 import org.nonos.mesh.onion.cell.Cell;
@@ -14,30 +12,21 @@ import org.nonos.mesh.onion.circuit.LinkSlot;
 import org.nonos.mesh.onion.circuit.MemoryAccount;
 import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** Links and the cells that come over them: which circuit a cell is of, and what its command asks. */
 final class LinkSide {
 
-    /** An anchor older than so many cycles proves nothing any more. */
-    private static final long FRESH_CYCLES = 2;
-
-    /** Padding is asked for no oftener than so. */
-    private static final int LEAST_PADDING_MILLIS = 1_000;
-
     private final Circuits circuits;
     private final OriginSide origins;
     private final RelaySide relays;
-    private final ProofCycles cycles;
-    private long anchorCycle = Long.MIN_VALUE / 2;
-    private byte[] anchor = new byte[32];
+    private final LinkUpkeep upkeep;
 
-    LinkSide(Circuits circuits, OriginSide origins, RelaySide relays, ProofCycles cycles) {
+    LinkSide(Circuits circuits, OriginSide origins, RelaySide relays, LinkUpkeep upkeep) {
         this.circuits = circuits;
         this.origins = origins;
         this.relays = relays;
-        this.cycles = cycles;
+        this.upkeep = upkeep;
     }
 
     // Links
@@ -47,8 +36,6 @@ final class LinkSide {
         double perSecond = circuits.limits.createsPerSecondPerLink();
         long nowMillis = circuits.nowMillis;
         MemoryAccount account = circuits.memory.child();
-        int low = circuits.limits.linkPaddingLowMillis();
-        int high = circuits.limits.linkPaddingHighMillis();
         PlaneLink link = new PlaneLink(
                 peer,
                 circuits.openLink(weOpened, secret),
@@ -56,11 +43,9 @@ final class LinkSide {
                 account,
                 new LinkQueue(circuits.arena, circuits.limits.circuitQueueCells()),
                 new LinkCycle(nowMillis),
-                new LinkPadding(circuits.random, low, high, nowMillis));
+                new LinkPadding(circuits.random, nowMillis));
         circuits.links.put(peer, link);
-        if (low != GatewayLimits.PADDING_LOW_MILLIS || high != GatewayLimits.PADDING_HIGH_MILLIS) {
-            circuits.control(link, ControlBody.linkPaddingCell(new ControlBody.LinkPadding(low, high)));
-        }
+        upkeep.begin(link);
     }
 
     void down(NodeId peer) {
@@ -70,6 +55,7 @@ final class LinkSide {
                 link.queue.drop(leg);
                 circuits.close(leg.circuit, DestroyReason.LINK_CLOSED, CircuitEnd.LINK_CLOSED, peer);
             }
+            circuits.rest(link);
         }
     }
 
@@ -106,8 +92,8 @@ final class LinkSide {
             case CREATE -> create(link, cell);
             case CREATED -> created(link, find(link, cell), cell);
             case DESTROY -> destroyed(find(link, cell), ControlBody.destroyReason(cell));
-            case LINK_CYCLE -> cycle(link, cell);
-            case LINK_PADDING -> padding(link, cell);
+            case LINK_CYCLE -> upkeep.cycle(link, cell);
+            case LINK_PADDING -> upkeep.padding(link, cell);
             case PADDING -> circuits.counts.paddingHeard++;
             case RELAY, RELAY_EARLY -> throw new IllegalStateException("cells of circuits are dealt with elsewhere");
         }
@@ -180,89 +166,6 @@ final class LinkSide {
                 } else {
                     circuits.closeRelayed(relayed, reason, null);
                 }
-            }
-        }
-    }
-
-    // Cycles and padding
-
-    void closed(long cycle, byte[] closedAnchor) {
-        if (closedAnchor.length == anchor.length && cycle > anchorCycle) {
-            anchorCycle = cycle;
-            anchor = closedAnchor.clone();
-        }
-    }
-
-    /** What this node can show for the cycle: zeros when its last proof is too old. */
-    byte[] anchorFor(long cycle) {
-        return cycle - anchorCycle <= FRESH_CYCLES ? anchor : new byte[anchor.length];
-    }
-
-    private void cycle(PlaneLink link, byte[] cell) {
-        switch (ControlBody.linkCycle(cell)) {
-            case Decoded.Refused<ControlBody.LinkCycle>(String code, String ignored) -> circuits.blame(link.peer, code);
-            case Decoded.Ok<ControlBody.LinkCycle>(ControlBody.LinkCycle step) -> {
-                boolean fits = step.switches()
-                        ? link.circuits.switchReceiving(step.cycle())
-                        : link.cycle.hear(step.cycle(), step.anchor(), circuits.nowMillis);
-                if (!fits) {
-                    circuits.blame(link.peer, "link-cycle-unexpected");
-                    // The two ends would never again mean the same circuit by an id.
-                    circuits.emit(new ForwardingEffect.CloseLink(link.peer, "link-cycle-unexpected"));
-                    return;
-                }
-                advance(link, link.cycle.heardCycle());
-            }
-        }
-    }
-
-    /** Tells this end's anchor of the cycle where that is new, and moves on where both ends have told theirs. */
-    private void advance(PlaneLink link, long cycle) {
-        if (link.circuits.awaitsSwitch()) {
-            return;
-        }
-        if (link.cycle.mayTell(cycle)) {
-            byte[] own = anchorFor(cycle);
-            link.cycle.tell(cycle, own, circuits.nowMillis);
-            circuits.control(link, ControlBody.linkCycleCell(new ControlBody.LinkCycle(false, cycle, own)));
-        }
-        if (link.cycle.agreed()) {
-            LinkCycle to = link.cycle;
-            to.change();
-            circuits.counts.linkCycles++;
-            circuits.counts.unprovenCycles += to.proven() ? 0 : 1;
-            for (Leg leg : link.circuits.prepare(to.cycle(), to.ownAnchor(), to.peerAnchor())) {
-                circuits.close(leg.circuit, DestroyReason.UNSPECIFIED, CircuitEnd.CIRCUIT_ID_IN_USE, null);
-            }
-            byte[] nothing = new byte[anchor.length];
-            circuits.control(link, ControlBody.linkCycleCell(new ControlBody.LinkCycle(true, to.cycle(), nothing)));
-            link.circuits.switchSending();
-        }
-    }
-
-    private void padding(PlaneLink link, byte[] cell) {
-        switch (ControlBody.linkPadding(cell)) {
-            case Decoded.Refused<ControlBody.LinkPadding>(String code, String ignored) ->
-                circuits.blame(link.peer, code);
-            case Decoded.Ok<ControlBody.LinkPadding>(ControlBody.LinkPadding wish) -> {
-                if (wish.highMillis() != 0 && wish.lowMillis() < LEAST_PADDING_MILLIS) {
-                    circuits.refused("link-padding-too-often");
-                } else {
-                    link.padding.agree(wish.lowMillis(), wish.highMillis());
-                }
-            }
-        }
-    }
-
-    void tick() {
-        long cycle = cycles.cycleAt(circuits.wallMillis);
-        for (PlaneLink link : circuits.links.values()) {
-            advance(link, link.cycle.due(cycle, circuits.nowMillis, cycles.lengthMillis()));
-            if (link.padding.due(circuits.nowMillis)) {
-                byte[] cell = circuits.blank(CellCommand.PADDING);
-                Arrays.fill(cell, Cell.HEAD_BYTES, Cell.CELL_BYTES, (byte) 0);
-                circuits.control(link, cell);
-                circuits.counts.paddingSent++;
             }
         }
     }

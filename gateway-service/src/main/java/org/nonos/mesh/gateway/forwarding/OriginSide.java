@@ -18,13 +18,10 @@ import org.nonos.mesh.protocol.wire.Decoded;
 /** Circuits that start here: routing says how they grow and when they end. */
 final class OriginSide {
 
-    private static final int USE_REPORT_MILLIS = 5_000;
-
     private final Circuits circuits;
     private final CircuitStreams streams;
     private final HopCycles hopCycles;
     private final RelayCryptography cryptography;
-    private long usesReportedAtMillis;
 
     OriginSide(Circuits circuits, CircuitStreams streams, HopCycles hopCycles, RelayCryptography cryptography) {
         this.circuits = circuits;
@@ -56,6 +53,7 @@ final class OriginSide {
         first.slot = slot.get();
         origin.begin(first);
         circuits.origins.put(create.handle(), origin);
+        circuits.awaitHop(origin.askedAtMillis);
         circuits.send(first, ControlBody.createCell(0, slot.get().index(), create.handshake()));
     }
 
@@ -77,6 +75,7 @@ final class OriginSide {
         }
         origin.awaitsAnswer = true;
         origin.askedAtMillis = circuits.nowMillis;
+        circuits.awaitHop(origin.askedAtMillis);
         RelayMessage message = new RelayMessage.Extend(extend.nextHop(), extend.handshake());
         circuits.send(origin.streamLeg(), circuits.sealed(origin, CellCommand.RELAY_EARLY, message));
     }
@@ -142,6 +141,7 @@ final class OriginSide {
             return false;
         }
         origin.bytesIn += cell.length;
+        circuits.useAlarm.after(circuits.nowMillis);
         int hop = origin.layers.open(command, cell);
         if (hop == OriginLayers.NOT_RECOGNISED) {
             circuits.refused("cell-not-recognised");
@@ -201,14 +201,22 @@ final class OriginSide {
             } else {
                 streams.tick(origin);
                 hopCycles.tick(origin);
+                if (origin.awaitsAnswer) {
+                    circuits.awaitHop(origin.askedAtMillis);
+                }
             }
         }
-        if (nowMillis - usesReportedAtMillis >= USE_REPORT_MILLIS) {
-            usesReportedAtMillis = nowMillis;
-            circuits.origins
-                    .values()
-                    .forEach(o -> circuits.emit(
-                            new ForwardingEffect.CircuitUse(o.handle, o.bytesIn, o.bytesOut, o.streams.size())));
+    }
+
+    /** Tells routing of the circuits whose figures have changed. */
+    void reportUse() {
+        for (Origin origin : circuits.origins.values()) {
+            ForwardingEffect.CircuitUse use = new ForwardingEffect.CircuitUse(
+                    origin.handle, origin.bytesIn, origin.bytesOut, origin.streams.size());
+            if (!use.equals(origin.reported)) {
+                origin.reported = use;
+                circuits.emit(use);
+            }
         }
     }
 }

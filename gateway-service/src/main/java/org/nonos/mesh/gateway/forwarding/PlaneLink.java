@@ -17,6 +17,8 @@ final class PlaneLink {
     final LinkPadding padding;
     /** Whether it is among those that shall be asked to take cells. */
     boolean touched;
+    /** Whether it is among those that {@link LinkUpkeep} looks after. */
+    boolean awake;
 
     PlaneLink(
             NodeId peer,

@@ -60,6 +60,7 @@ final class RelaySide {
                 circuit.begin(previous);
                 circuits.relayed.add(circuit);
                 circuits.requests.put(++lastRequest, circuit);
+                setAlarm(circuit);
                 circuits.emit(new ForwardingEffect.CreateIn(lastRequest, link.peer, create.handshake()));
             }
             case FULL -> {
@@ -202,6 +203,7 @@ final class RelaySide {
         next.slot = slot.get();
         circuit.next = next;
         circuit.askedAtMillis = circuits.nowMillis;
+        setAlarm(circuit);
         circuits.send(next, ControlBody.createCell(0, slot.get().index(), extend.handshake()));
     }
 
@@ -228,14 +230,29 @@ final class RelaySide {
     void tick() {
         for (Relayed circuit : List.copyOf(circuits.relayed)) {
             tick(circuit, circuits.nowMillis);
+            if (!circuit.closed) {
+                setAlarm(circuit);
+            }
         }
         circuits.requests.values().removeIf(circuit -> circuit.closed);
     }
 
+    private void setAlarm(Relayed circuit) {
+        long lifeEndMillis = circuit.createdAtMillis + circuits.limits.circuitLifeMillis();
+        circuits.circuitAlarm.after(
+                Math.min(circuit.usedAtMillis, lifeEndMillis) + circuits.limits.circuitIdleMillis());
+        if (awaitsHop(circuit)) {
+            circuits.awaitHop(circuit.askedAtMillis);
+        }
+    }
+
+    private static boolean awaitsHop(Relayed circuit) {
+        return circuit.keys == null || (circuit.next != null && !circuit.nextAnswered);
+    }
+
     private void tick(Relayed circuit, long nowMillis) {
         int idleMillis = circuits.limits.circuitIdleMillis();
-        boolean waiting = circuit.keys == null || (circuit.next != null && !circuit.nextAnswered);
-        boolean late = waiting && nowMillis - circuit.askedAtMillis > circuits.limits.extendTimeoutMillis();
+        boolean late = awaitsHop(circuit) && nowMillis - circuit.askedAtMillis > circuits.limits.extendTimeoutMillis();
         boolean old = nowMillis - circuit.createdAtMillis > circuits.limits.circuitLifeMillis() + idleMillis;
         Leg next = circuit.next;
         if (late && next != null) {

@@ -126,6 +126,7 @@ public class GatewayAutoConfiguration {
         ForwardingCore core = new ForwardingCore(
                 gatewayIdentity.key().nodeId(),
                 properties.limits(),
+                properties.linkPadding(),
                 RelayCryptography.production(),
                 mesh.cycles(),
                 gatewayLinks.arena(),

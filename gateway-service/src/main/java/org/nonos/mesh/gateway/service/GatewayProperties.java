@@ -28,6 +28,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param loopback a mesh of nodes on this machine only: links and beacons stay on the loopback interface
  * @param requirePostQuantum false also allows links whose key exchange a quantum computer could open
  * @param dialHostNames whether endpoints that peers advertise may be names, which asks name servers
+ * @param linkPadding whether idle links are padded, in both directions
  * @param beaconEnabled whether UDP beacons are sent and heard
  * @param beaconPort UDP, the same for all nodes of a LAN
  * @param beaconInterfaces names of network interfaces; empty: all that can multicast
@@ -51,6 +52,7 @@ public record GatewayProperties(
         @DefaultValue("false") boolean loopback,
         @DefaultValue("true") boolean requirePostQuantum,
         @DefaultValue("false") boolean dialHostNames,
+        @DefaultValue("true") boolean linkPadding,
         @DefaultValue("true") boolean beaconEnabled,
         @DefaultValue("40512") int beaconPort,
         @DefaultValue List<String> beaconInterfaces,

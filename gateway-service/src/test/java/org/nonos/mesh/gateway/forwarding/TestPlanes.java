@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellArena;
@@ -37,6 +38,9 @@ final class TestPlanes {
     Watch watch = (from, to, cell) -> {};
     long now = 1_000_000_000L;
     boolean answersHandshakes = true;
+    boolean skipsIdleTicks;
+    long ticks;
+    private final Map<NodeId, Long> idleUntil = new HashMap<>();
 
     /** Peers that are no planes; cells to them end here. */
     final Map<NodeId, Consumer<byte[]>> outsiders = new HashMap<>();
@@ -64,13 +68,20 @@ final class TestPlanes {
     }
 
     TestPlanes(int nodes, GatewayLimits limits) {
+        this(nodes, limits, node -> true);
+    }
+
+    TestPlanes(int nodes, GatewayLimits limits, IntPredicate pads) {
         this.limits = limits;
         for (int i = 0; i < nodes; i++) {
             byte[] seed = new byte[32];
             seed[0] = (byte) (i + 1);
             NodeId id = new IdentityKey(seed).nodeId();
             ids.add(id);
-            planes.put(id, new ForwardingCore(id, limits, CRYPTOGRAPHY, CYCLES, new CellArena(64), new Random(i)));
+            planes.put(
+                    id,
+                    new ForwardingCore(
+                            id, limits, pads.test(i), CRYPTOGRAPHY, CYCLES, new CellArena(64), new Random(i)));
             seen.put(id, new ArrayList<>());
             put(i, new ForwardingInput.RoutingAttached());
         }
@@ -124,6 +135,7 @@ final class TestPlanes {
             }
         }
         pump(at);
+        idleUntil.put(at, now + plane.idleMillis(new Clocks(clock(at), 1_000 * now)));
     }
 
     private long clock(NodeId at) {
@@ -176,7 +188,10 @@ final class TestPlanes {
         while (now < end) {
             now = Math.min(end, now + 250);
             for (NodeId id : ids) {
-                put(id, new ForwardingInput.Tick());
+                if (!skipsIdleTicks || now >= idleUntil.get(id)) {
+                    ticks++;
+                    put(id, new ForwardingInput.Tick());
+                }
             }
             run();
         }

@@ -39,6 +39,7 @@ class ForwardingLoopTest {
             new ForwardingCore(
                     node(1),
                     GatewayLimits.defaults(),
+                    true,
                     RelayCryptography.production(),
                     ProofCycles.ofSeconds(CYCLE_MILLIS / 1_000),
                     new CellArena(64),

@@ -186,6 +186,7 @@ final class NodeProgram {
         return new ForwardingCore(
                 node.id(),
                 limits,
+                high > 0,
                 settings.cryptography().relays(),
                 settings.cycles(),
                 new CellArena(64),
@@ -203,12 +204,6 @@ final class NodeProgram {
         discovery.tell(new DiscoveryInput.Advertise(null, null, prover.proofKey(), null, null, null));
         trust.repeat(new TrustInput.Tick(), TrustSettings.TICK_MILLIS);
         routing.repeat(new RoutingInput.Tick(), 250);
-        tickPlane();
-    }
-
-    private void tickPlane() {
-        plane.tell(new ForwardingInput.Tick());
-        process.after(1_000_000, this::tickPlane);
     }
 
     /** Keys last a week; they are told again each day. */

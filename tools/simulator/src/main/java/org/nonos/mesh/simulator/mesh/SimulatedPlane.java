@@ -12,13 +12,17 @@ import org.nonos.mesh.gateway.forwarding.CellOutlet;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.simulation.SimulatedProcess;
+import org.nonos.mesh.simulation.SimulatedTicks;
 
 /** The gateway's forwarding plane in a simulated node: cells go to links, hops to routing, streams to the state layer. */
 final class SimulatedPlane {
+
+    private static final long TICK_MILLIS = 250;
 
     private final ForwardingCore core;
     private final SimulatedProcess process;
@@ -27,6 +31,8 @@ final class SimulatedPlane {
     private final LongFunction<CircuitStream.Listener> server;
     private final Map<Long, CircuitStream> streams = new HashMap<>();
     private final ArrayDeque<ForwardingInput> inbox = new ArrayDeque<>();
+    private final CellOutlet outlet = new Outlet();
+    private final SimulatedTicks ticks;
     private long streamNumbers;
     private boolean stepping;
 
@@ -42,29 +48,38 @@ final class SimulatedPlane {
         this.links = links;
         this.routing = routing;
         this.server = server;
+        this.ticks = new SimulatedTicks(core, process, TICK_MILLIS, () -> tell(new ForwardingInput.Tick()));
     }
 
     /** One after the other, as on the plane's thread. */
     void tell(ForwardingInput input) {
         inbox.add(input);
+        drain();
+    }
+
+    private void drain() {
         if (stepping) {
             return;
         }
         stepping = true;
         try {
+            Clocks clocks = process.clocks();
             while (!inbox.isEmpty()) {
-                core.step(inbox.remove(), process.clocks(), this::carryOut);
+                core.step(inbox.remove(), clocks, this::carryOut);
             }
-            core.pump(new Outlet());
+            core.pump(outlet);
+            ticks.stepped(clocks);
         } finally {
             stepping = false;
         }
     }
 
+    /** What came together goes on together. */
     void cells(NodeId peer, byte[][] cells) {
         for (byte[] cell : cells) {
-            tell(new ForwardingInput.CellIn(peer, cell));
+            inbox.add(new ForwardingInput.CellIn(peer, cell));
         }
+        drain();
     }
 
     private final class Outlet implements CellOutlet {
@@ -79,7 +94,9 @@ final class SimulatedPlane {
             SimulatedLink link = links.get(peer);
             if (link != null) {
                 // The plane uses the buffers again.
-                link.cells(Arrays.stream(cells, 0, count).map(byte[]::clone).toArray(byte[][]::new));
+                byte[][] copies = new byte[count][];
+                Arrays.setAll(copies, i -> cells[i].clone());
+                link.cells(copies);
             }
         }
     }
