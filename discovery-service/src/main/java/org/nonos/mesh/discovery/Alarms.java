@@ -1,5 +1,9 @@
 package org.nonos.mesh.discovery;
 
+import java.util.HashSet;
+import java.util.Set;
+import org.nonos.mesh.protocol.identity.NodeId;
+
 /** What the operator may need to know, kept as moments. */
 final class Alarms {
 
@@ -8,6 +12,7 @@ final class Alarms {
     private static final long SIGN_RETRY_MILLIS = 1_000;
     private static final int SUSPICIOUS_SIGNS = 3;
 
+    private final Set<NodeId> offTimeNodes = new HashSet<>();
     private long aloneSinceMillis = NEVER;
     private long signingFailedMillis = NEVER;
     private long identityElsewhereMillis = NEVER;
@@ -75,6 +80,7 @@ final class Alarms {
     void inTime(long now) {
         inTimeMillis = now;
         offTimeSigns = 0;
+        offTimeNodes.clear();
     }
 
     /**
@@ -82,20 +88,28 @@ final class Alarms {
      *
      * @param aheadMillis by how much ours is ahead, 0 if that cannot be told
      */
-    void offTime(long aheadMillis, long now) {
+    void offTime(NodeId other, long aheadMillis, long now) {
+        if (offTimeNodes.size() < SUSPICIOUS_SIGNS) {
+            offTimeNodes.add(other);
+        }
         offTimeMillis = now;
         offTimeSigns = Math.min(offTimeSigns + 1, SUSPICIOUS_SIGNS);
         clockAheadMillis = aheadMillis == 0 ? clockAheadMillis : aheadMillis;
     }
 
-    /** Others are heard, and none of them is of our time. Most of it is not verified, so this is a question and no more. */
-    boolean clockSuspect(long now) {
-        return offTimeSigns >= SUSPICIOUS_SIGNS && isRecent(offTimeMillis, now) && !isRecent(inTimeMillis, now);
+    /**
+     * Others are heard, and none of them is of our time. Most of it is not verified, so this is a question and no more.
+     * In a large mesh fresh records are too rare to speak for this clock, so each node counts against it only once.
+     */
+    boolean clockSuspect(long now, boolean largeMesh) {
+        return (largeMesh ? offTimeNodes.size() : offTimeSigns) >= SUSPICIOUS_SIGNS
+                && isRecent(offTimeMillis, now)
+                && !isRecent(inTimeMillis, now);
     }
 
     /** By how much this clock seems to be ahead of others, below 0 if behind; 0 if it cannot be told. */
-    long clockAheadMillis(long now) {
-        return clockSuspect(now) ? clockAheadMillis : 0;
+    long clockAheadMillis(long now, boolean largeMesh) {
+        return clockSuspect(now, largeMesh) ? clockAheadMillis : 0;
     }
 
     private static boolean isRecent(long atMillis, long now) {

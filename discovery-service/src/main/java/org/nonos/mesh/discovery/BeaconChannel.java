@@ -91,7 +91,8 @@ final class BeaconChannel implements DiscoveryChannel {
                 if (code.equals("expired") || code.equals("from-the-future")) {
                     Beacon.peek(payload)
                             .asOptional()
-                            .ifPresent(it -> clocks.refused(it.claim().stamp(), now));
+                            .ifPresent(it -> clocks.refused(
+                                    it.claim().facts().nodeId(), it.claim().stamp(), now));
                 }
                 out.add(new Refused(code));
             }
@@ -99,7 +100,7 @@ final class BeaconChannel implements DiscoveryChannel {
     }
 
     private void heard(Beacon beacon, String host, Clocks now, Effects<DiscoveryEffect> out) {
-        clocks.fresh(beacon.stamp(), now);
+        clocks.fresh(beacon.facts().nodeId(), beacon.stamp(), now);
         out.add(new Count(Tally.BEACON_HEARD));
         NodeId sender = beacon.facts().nodeId();
         KnownNode known = contacts.get(sender);
@@ -182,7 +183,7 @@ final class BeaconChannel implements DiscoveryChannel {
         Stamp stamp = new Stamp(sequence, Math.max(0, now.wallMillis()), lifetimeSeconds);
         NodeRecord record = self.record();
         Beacon beacon = new Beacon(
-                self.facts(),
+                self.beaconFacts(),
                 stamp,
                 record == null ? null : record.hash(),
                 NeighbourDigest.of(sequence, contacts.some(MAX_DIGEST_NODES)));

@@ -23,6 +23,7 @@ final class BeaconTimer {
     private long speakAtMillis;
     private boolean decided;
     private boolean mustSpeak = true;
+    private long renewAtMillis = Long.MAX_VALUE;
     private int heard;
     private int silencedRuns;
 
@@ -66,7 +67,13 @@ final class BeaconTimer {
     Due poll(long nowMillis, int domainNodes) {
         if (!decided && nowMillis >= speakAtMillis) {
             decided = true;
-            return decide();
+            mustSpeak |= nowMillis >= renewAtMillis;
+            Due due = decide();
+            if (due == Due.SPEAK) {
+                // A beacon of when the domain was smaller does not last until the next turn.
+                renewAtMillis = nowMillis + timing.lifetimeSeconds(domainNodes) * 1000 / 2;
+            }
+            return due;
         }
         if (nowMillis >= startedAtMillis + intervalMillis) {
             intervalMillis = Math.min(intervalMillis * 2, ceilingMillis);

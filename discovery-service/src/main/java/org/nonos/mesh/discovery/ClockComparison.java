@@ -3,6 +3,7 @@ package org.nonos.mesh.discovery;
 import java.util.Set;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.Stamp;
+import org.nonos.mesh.protocol.identity.NodeId;
 
 /** Tells from what others say whether this node's time of day is theirs. */
 record ClockComparison(Alarms alarms) {
@@ -11,32 +12,32 @@ record ClockComparison(Alarms alarms) {
     private static final Set<String> OFF_TIME_REASONS = Set.of("certificate-expired", "identity-expired");
 
     /** Of a statement that has just been signed, as a beacon is: its time is its sender's. */
-    void fresh(Stamp stamp, Clocks now) {
+    void fresh(NodeId sender, Stamp stamp, Clocks now) {
         long aheadMillis = now.wallMillis() - stamp.issuedAtMillis();
         if (aheadMillis > Stamp.MAX_CLOCK_SKEW_MILLIS) {
-            alarms.offTime(aheadMillis, now.steadyMillis());
+            alarms.offTime(sender, aheadMillis, now.steadyMillis());
         } else {
             alarms.inTime(now.steadyMillis());
         }
     }
 
     /** Of a statement that was refused for its time. */
-    void refused(Stamp stamp, Clocks now) {
-        alarms.offTime(now.wallMillis() - stamp.issuedAtMillis(), now.steadyMillis());
+    void refused(NodeId sender, Stamp stamp, Clocks now) {
+        alarms.offTime(sender, now.wallMillis() - stamp.issuedAtMillis(), now.steadyMillis());
     }
 
-    /** A linked peer's record of itself was signed within the hour, by its clock. */
-    void overLink(Stamp stamp, Clocks now) {
+    /** A linked peer's record of itself has not expired, by its clock. */
+    void overLink(NodeId peer, Stamp stamp, Clocks now) {
         if (!stamp.check(now.wallMillis()).isOk()) {
-            refused(stamp, now);
+            refused(peer, stamp, now);
         } else if (now.wallMillis() - stamp.issuedAtMillis() <= Stamp.MAX_CLOCK_SKEW_MILLIS) {
             alarms.inTime(now.steadyMillis());
         }
     }
 
-    void dialFailed(String reason, Clocks now) {
+    void dialFailed(NodeId peer, String reason, Clocks now) {
         if (OFF_TIME_REASONS.contains(reason)) {
-            alarms.offTime(0, now.steadyMillis());
+            alarms.offTime(peer, 0, now.steadyMillis());
         }
     }
 }

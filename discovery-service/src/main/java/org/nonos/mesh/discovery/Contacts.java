@@ -21,6 +21,10 @@ final class Contacts {
 
     static final long LINK_LOSS_GRACE_MILLIS = 300_000;
     static final long EXPIRY_CHECK_MILLIS = 15_000;
+    static final long LARGE_MESH_EXPIRY_CHECK_MILLIS = 600_000;
+
+    /** A link that is older was not made for one circuit. */
+    static final long LASTING_LINK_MILLIS = 1_800_000;
 
     private final SelfStatement self;
     private final RecordTable table;
@@ -30,7 +34,7 @@ final class Contacts {
     private final Alarms alarms;
     private final NewsBudget news;
     private final TokenBucket events = new TokenBucket(5, 50, 0);
-    private final Periodic expiry = new Periodic(EXPIRY_CHECK_MILLIS);
+    private final Periodic expiry = new Periodic(EXPIRY_CHECK_MILLIS, LARGE_MESH_EXPIRY_CHECK_MILLIS);
 
     Contacts(
             SelfStatement self,
@@ -62,6 +66,20 @@ final class Contacts {
     boolean isInbound(NodeId id) {
         DialPlanner.Link link = dials.link(id);
         return link != null && link.inbound();
+    }
+
+    /** There is a link, made to see whether the peer is in another part of the mesh. */
+    boolean isProbed(NodeId id) {
+        return dials.isProbed(id);
+    }
+
+    boolean isLargeMesh() {
+        return table.isLargeMesh();
+    }
+
+    /** A newer record of it has come. */
+    void heard(NodeId id) {
+        dials.heard(id);
     }
 
     Set<NodeId> linked() {
@@ -156,7 +174,11 @@ final class Contacts {
         alarms.linked();
         dialler.replan();
         if (node != null) {
+            List<String> before = node.dialEndpoints();
             linkStands(node, now, out);
+            if (!before.equals(node.dialEndpoints())) {
+                changed(node, out);
+            }
         }
     }
 
@@ -172,6 +194,20 @@ final class Contacts {
                 .findFirst()
                 .flatMap(first -> Endpoint.parse(first).asOptional())
                 .ifPresent(first -> node.proven(first.resolve(link.host())));
+        if (isWorthRemembering(node.id, link, now)) {
+            remember(node, now, out);
+        }
+    }
+
+    /** Links that relays make for circuits would cost a write each, and push out the peers beyond a partition. */
+    private boolean isWorthRemembering(NodeId peer, DialPlanner.Link link, Clocks now) {
+        return !isLargeMesh()
+                || dials.isChosen(peer)
+                || remembered.size() < RecordTable.LARGE_MESH_NODES
+                || now.steadyMillis() - link.sinceMillis() >= LASTING_LINK_MILLIS;
+    }
+
+    private void remember(KnownNode node, Clocks now, Effects<DiscoveryEffect> out) {
         NodeRecord record = node.record();
         byte[] bytes = record == null ? new byte[0] : record.encode();
         remembered.keep(new RememberedPeer(node.id, node.dialEndpoints(), bytes, Math.max(0, now.wallMillis())), out);
@@ -182,7 +218,9 @@ final class Contacts {
         KnownNode node = table.get(peer);
         if (node != null) {
             node.linked(false);
-            node.expireBy(now.wallMillis() + LINK_LOSS_GRACE_MILLIS);
+            if (!isLargeMesh()) {
+                node.expireBy(now.wallMillis() + LINK_LOSS_GRACE_MILLIS);
+            }
         } else if (!remembered.contains(peer)) {
             dials.forget(peer);
         }
@@ -206,7 +244,7 @@ final class Contacts {
     // What falls due
 
     void work(Clocks now, Effects<DiscoveryEffect> out) {
-        if (expiry.due(now.steadyMillis())) {
+        if (expiry.due(now.steadyMillis(), isLargeMesh())) {
             table.removeExpired(now.wallMillis()).forEach(node -> forget(node, out));
         }
         dialler.work(now.steadyMillis(), out);

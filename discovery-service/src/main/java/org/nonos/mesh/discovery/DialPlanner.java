@@ -2,52 +2,68 @@ package org.nonos.mesh.discovery;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /**
  * Whom to dial. A node wants {@code targetLinks} links and dials until it has them, spreading over introducers: of those
- * it could dial it takes one whose introducer gave it the fewest of its links. Failures back off from 2 s, doubling to
- * 10 min. Of two nodes that hear each other, the one with the lower id dials at once and the other gives it 1.5 s.
- * With enough links it still tries one more node a minute, up to twice the target, so that halves of a healed network
- * that each had links enough grow together.
+ * it could dial it takes one whose introducer gave it the fewest of its links. Of two nodes that hear each other, the one
+ * with the lower id dials at once and the other gives it 1.5 s.
+ *
+ * <p>With enough links it still probes one node now and then, so that halves of a healed network grow together: in a small
+ * mesh any node, up to twice the target; in a large one only a node that it misses.
  */
 final class DialPlanner {
 
     static final int MAX_PENDING = 4;
     static final long DIAL_TIMEOUT_MILLIS = 20_000;
     static final long GRACE_MILLIS = 1_500;
-    static final long FIRST_BACKOFF_MILLIS = 2_000;
-    static final long LAST_BACKOFF_MILLIS = 600_000;
+
     static final long SHORT_LINK_MILLIS = 10_000;
-    static final long EXPLORE_MILLIS = 60_000;
-    static final int HOPELESS_FAILURES = 6;
+    static final long PROBE_MILLIS = 60_000;
+    static final long LARGE_MESH_PROBE_MILLIS = 300_000;
+
+    /** Between two dials to nodes that have failed again and again, of which a large mesh has hundreds. */
+    static final long HOPELESS_GAP_MILLIS = 30_000;
+
+    /** Links of its own choice that a node has, however many nodes have dialled it. */
+    static final int MIN_CHOSEN_LINKS = 2;
+
+    /** Lost links that a node restores beyond its target, so that a healed mesh does not hang on its first bridge. */
+    static final int MAX_RESTORED_LINKS = 2;
 
     /** A standing link. */
     record Link(long sinceMillis, String host, boolean inbound, List<String> endpoints, String bucket) {}
 
-    /** A node that could be dialled, and whose introduction it was. */
-    record Candidate(NodeId node, String bucket) {}
+    /**
+     * A node that could be dialled, and whose introduction it was.
+     *
+     * @param unheard no peer has brought a record of it that still holds
+     */
+    record Candidate(NodeId node, String bucket, boolean unheard) {}
 
-    private static final class Retry {
-        private int failures;
-        private long notBeforeMillis;
-        private boolean urgent;
-    }
-
-    private record Pending(long untilMillis, String bucket) {}
+    private record Pending(long untilMillis, String bucket, boolean probe) {}
 
     private final int targetLinks;
     private final RandomGenerator random;
-    private final Periodic explore = new Periodic(EXPLORE_MILLIS);
+    private final Periodic probes = new Periodic(PROBE_MILLIS, LARGE_MESH_PROBE_MILLIS);
     private final Map<NodeId, Link> links = new LinkedHashMap<>();
     private final Map<NodeId, Pending> pending = new HashMap<>();
-    private final Map<NodeId, Retry> retries = new HashMap<>();
+    private final Map<NodeId, DialHistory> histories = new HashMap<>();
+    private final Set<NodeId> invited = new HashSet<>();
+
+    /** Of the links, those that were planned here, and of these the probes. */
+    private final Set<NodeId> chosenLinks = new HashSet<>();
+
+    private final Set<NodeId> probedLinks = new HashSet<>();
+    private long hopelessNotBeforeMillis = Long.MIN_VALUE;
     private long nextEligibleMillis = Long.MAX_VALUE;
     private boolean hopeful;
 
@@ -77,28 +93,51 @@ final class DialPlanner {
         return pending.size();
     }
 
+    boolean isChosen(NodeId peer) {
+        return chosenLinks.contains(peer);
+    }
+
+    boolean isProbed(NodeId peer) {
+        return probedLinks.contains(peer);
+    }
+
+    private DialHistory history(NodeId node) {
+        return histories.computeIfAbsent(node, _ -> new DialHistory());
+    }
+
     void learnt(NodeId self, NodeId node, long nowMillis) {
-        Retry retry = retries.computeIfAbsent(node, n -> new Retry());
-        retry.notBeforeMillis = self.compareTo(node) < 0 ? nowMillis : nowMillis + GRACE_MILLIS;
+        history(node).allowAt(self.compareTo(node) < 0 ? nowMillis : nowMillis + GRACE_MILLIS);
+        heard(node);
+    }
+
+    void heard(NodeId node) {
+        history(node).heard();
     }
 
     /** The operator asked for it: dial whether or not there are links enough. */
     void wanted(NodeId node, long nowMillis) {
-        Retry retry = retries.computeIfAbsent(node, n -> new Retry());
-        retry.failures = 0;
-        retry.notBeforeMillis = nowMillis;
-        retry.urgent = true;
+        history(node).forgive();
+        history(node).allowAt(nowMillis);
+        invited.add(node);
     }
 
     void forget(NodeId node) {
-        retries.remove(node);
+        histories.remove(node);
+        invited.remove(node);
     }
 
     void up(NodeId peer, Link link) {
-        pending.remove(peer);
+        Pending dialled = pending.remove(peer);
+        if (dialled != null) {
+            chosenLinks.add(peer);
+            hopelessNotBeforeMillis = Long.MIN_VALUE;
+            if (dialled.probe()) {
+                probedLinks.add(peer);
+            }
+        }
         links.put(peer, link);
-        Retry retry = retries.computeIfAbsent(peer, n -> new Retry());
-        retry.urgent = false;
+        invited.remove(peer);
+        history(peer).linked();
     }
 
     void down(NodeId peer, long nowMillis) {
@@ -106,66 +145,142 @@ final class DialPlanner {
         if (link == null) {
             return;
         }
-        Retry retry = retries.computeIfAbsent(peer, n -> new Retry());
+        DialHistory history = history(peer);
         if (nowMillis - link.sinceMillis() >= SHORT_LINK_MILLIS) {
-            retry.failures = 0;
+            history.forgive();
         }
-        backOff(retry, nowMillis);
+        history.backOff(nowMillis, random);
+        probedLinks.remove(peer);
+        if (chosenLinks.remove(peer)) {
+            history.lost();
+        }
     }
 
     void failed(NodeId peer, long nowMillis) {
-        if (pending.remove(peer) != null) {
-            backOff(retries.computeIfAbsent(peer, n -> new Retry()), nowMillis);
+        if (pending.remove(peer) != null && histories.containsKey(peer)) {
+            history(peer).backOff(nowMillis, random);
         }
     }
 
     /** The gateway went: its links and dials are gone, and nobody is to blame. */
     void clear() {
         links.clear();
+        chosenLinks.clear();
+        probedLinks.clear();
         pending.clear();
     }
 
-    private void backOff(Retry retry, long nowMillis) {
-        long wait = Math.min(LAST_BACKOFF_MILLIS, FIRST_BACKOFF_MILLIS << Math.min(retry.failures, 10));
-        retry.failures++;
-        retry.notBeforeMillis = nowMillis + wait / 2 + random.nextLong(wait / 2 + 1);
-    }
-
-    /** Nodes to dial now. Answers also {@link #nextMillis} and {@link #isSettled} for the same candidates. */
-    List<NodeId> plan(long nowMillis, Iterable<Candidate> candidates) {
+    /**
+     * Nodes to dial now. Answers also {@link #nextMillis} and {@link #isSettled}.
+     *
+     * @param candidates asked only when a dial is wanted
+     */
+    List<NodeId> plan(long nowMillis, boolean largeMesh, Supplier<List<Candidate>> candidates) {
         expirePending(nowMillis);
-        List<Candidate> eligible = new ArrayList<>();
-        List<NodeId> chosen = new ArrayList<>();
         nextEligibleMillis = Long.MAX_VALUE;
-        hopeful = false;
-        for (Candidate candidate : candidates) {
-            if (links.containsKey(candidate.node) || pending.containsKey(candidate.node)) {
-                hopeful |= pending.containsKey(candidate.node);
-                continue;
-            }
-            Retry retry = retries.get(candidate.node);
-            hopeful |= retry == null || retry.failures < HOPELESS_FAILURES;
-            if (retry != null && retry.notBeforeMillis > nowMillis) {
-                nextEligibleMillis = Math.min(nextEligibleMillis, retry.notBeforeMillis);
-            } else if (retry != null && retry.urgent && pending.size() < MAX_PENDING) {
-                begin(candidate, nowMillis, chosen);
-            } else {
-                eligible.add(candidate);
-            }
+        hopeful = !pending.isEmpty();
+        boolean probe = probes.due(nowMillis, largeMesh) && !lacksLinks();
+        boolean invitation = isInvitationDue(nowMillis);
+        if (pending.size() >= MAX_PENDING || !(lacksLinks() || probe || invitation)) {
+            return List.of();
         }
-        int missing = targetLinks - links.size() - pending.size();
-        if (explore.due(nowMillis) && missing <= 0 && links.size() + pending.size() < 2 * targetLinks) {
-            missing = 1;
-        }
-        while (missing-- > 0 && pending.size() < MAX_PENDING && !eligible.isEmpty()) {
-            Candidate best = takeBest(eligible);
-            begin(best, nowMillis, chosen);
+        List<NodeId> chosen = new ArrayList<>();
+        List<Candidate> eligible = eligible(candidates.get(), nowMillis, chosen);
+        fill(eligible, largeMesh, nowMillis, chosen);
+        if (probe && pending.size() < MAX_PENDING) {
+            List<Candidate> wanted = largeMesh ? missed(eligible) : eligible;
+            if (!wanted.isEmpty() && (largeMesh || links.size() + pending.size() < 2 * targetLinks)) {
+                // Evenly: by introducers, the same dead node could be the best one every time.
+                begin(
+                        largeMesh ? wanted.get(random.nextInt(wanted.size())) : takeBest(wanted),
+                        largeMesh,
+                        nowMillis,
+                        chosen);
+            }
         }
         return chosen;
     }
 
-    private void begin(Candidate candidate, long nowMillis, List<NodeId> chosen) {
-        pending.put(candidate.node, new Pending(nowMillis + DIAL_TIMEOUT_MILLIS, candidate.bucket));
+    private boolean lacksLinks() {
+        return links.size() + pending.size() < targetLinks;
+    }
+
+    private boolean isInvitationDue(long nowMillis) {
+        boolean due = false;
+        for (NodeId node : invited) {
+            due |= !pending.containsKey(node) && hasCome(history(node).notBeforeMillis(), nowMillis);
+        }
+        return due;
+    }
+
+    /** If it has not, there is another plan then. */
+    private boolean hasCome(long atMillis, long nowMillis) {
+        if (atMillis > nowMillis) {
+            nextEligibleMillis = Math.min(nextEligibleMillis, atMillis);
+        }
+        return atMillis <= nowMillis;
+    }
+
+    /** Those that may be dialled now; who has invited this node is dialled at once. */
+    private List<Candidate> eligible(List<Candidate> candidates, long nowMillis, List<NodeId> chosen) {
+        List<Candidate> eligible = new ArrayList<>();
+        for (Candidate candidate : candidates) {
+            if (links.containsKey(candidate.node) || pending.containsKey(candidate.node)) {
+                continue;
+            }
+            DialHistory history = history(candidate.node);
+            hopeful |= !history.isHopeless();
+            if (!hasCome(history.notBeforeMillis(), nowMillis)) {
+                continue;
+            }
+            if (invited.contains(candidate.node) && pending.size() < MAX_PENDING) {
+                begin(candidate, false, nowMillis, chosen);
+            } else {
+                eligible.add(candidate);
+            }
+        }
+        return eligible;
+    }
+
+    private void fill(List<Candidate> eligible, boolean largeMesh, long nowMillis, List<NodeId> chosen) {
+        while (lacksLinks() && pending.size() < MAX_PENDING) {
+            if (largeMesh && !hasCome(hopelessNotBeforeMillis, nowMillis)) {
+                eligible.removeIf(candidate -> history(candidate.node).isHopeless());
+            }
+            if (eligible.isEmpty()) {
+                return;
+            }
+            Candidate best = takeBest(eligible);
+            if (history(best.node).isHopeless()) {
+                hopelessNotBeforeMillis = nowMillis + HOPELESS_GAP_MILLIS;
+            }
+            begin(best, false, nowMillis, chosen);
+        }
+    }
+
+    /** Whom a probe is worth in a large mesh. */
+    private List<Candidate> missed(List<Candidate> eligible) {
+        if (chosenLinks.size() < Math.min(MIN_CHOSEN_LINKS, targetLinks)) {
+            return eligible;
+        }
+        List<Candidate> unheard = new ArrayList<>();
+        List<Candidate> back = new ArrayList<>();
+        for (Candidate candidate : eligible) {
+            DialHistory.Loss loss = history(candidate.node).loss();
+            if (candidate.unheard || loss == DialHistory.Loss.UNHEARD) {
+                unheard.add(candidate);
+            } else if (loss == DialHistory.Loss.HEARD_AGAIN) {
+                back.add(candidate);
+            }
+        }
+        if (!back.isEmpty() && probedLinks.size() < MAX_RESTORED_LINKS) {
+            return back;
+        }
+        return probedLinks.size() < targetLinks ? unheard : List.of();
+    }
+
+    private void begin(Candidate candidate, boolean probe, long nowMillis, List<NodeId> chosen) {
+        pending.put(candidate.node, new Pending(nowMillis + DIAL_TIMEOUT_MILLIS, candidate.bucket, probe));
         chosen.add(candidate.node);
     }
 
@@ -177,10 +292,13 @@ final class DialPlanner {
         long bestRank = Long.MAX_VALUE;
         for (int i = 0; i < eligible.size(); i++) {
             Candidate candidate = eligible.get(i);
-            Retry retry = retries.get(candidate.node);
-            long rank = (long) used.getOrDefault(candidate.bucket, 0) << 40
-                    | (long) (retry == null ? 0 : Math.min(retry.failures, 255)) << 32
-                    | random.nextInt() & 0xffff_ffffL;
+
+            DialHistory history = history(candidate.node);
+            // The hopeless come last, and all alike: else a few dead nodes would take each of their rare turns.
+            long rank = history.isHopeless()
+                    ? 1L << 60
+                    : (long) used.getOrDefault(candidate.bucket, 0) << 40 | (long) history.failures() << 32;
+            rank |= random.nextInt() & 0xffff_ffffL;
             if (rank < bestRank) {
                 bestRank = rank;
                 best = i;
@@ -199,8 +317,8 @@ final class DialPlanner {
 
     /** When {@link #plan} may have something to do again without further input. */
     long nextMillis(long nowMillis) {
-        long next = explore.nextMillis(nowMillis);
-        if (links.size() + pending.size() < targetLinks) {
+        long next = probes.nextMillis(nowMillis);
+        if (lacksLinks() || !invited.isEmpty()) {
             next = Math.min(next, nextEligibleMillis);
         }
         for (Pending p : pending.values()) {

@@ -11,7 +11,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 /** Has the gateway dial whom the {@link DialPlanner} chooses, out of those that are known or remembered. */
 final class Dialler {
 
-    /** Planning looks at the whole table, so a flood of news must not make it happen for each of them. */
+    /** Planning may look at the whole table, so a flood of news must not make it happen for each of them. */
     static final long PLAN_EVERY_MILLIS = 50;
 
     private final DialPlanner dials;
@@ -42,7 +42,7 @@ final class Dialler {
         }
         replan = false;
         lastPlanMillis = nowMillis;
-        for (NodeId peer : dials.plan(nowMillis, candidates())) {
+        for (NodeId peer : dials.plan(nowMillis, table.isLargeMesh(), this::candidates)) {
             List<String> endpoints = endpoints(peer);
             if (endpoints.isEmpty()) {
                 dials.failed(peer, nowMillis);
@@ -56,11 +56,13 @@ final class Dialler {
     private List<DialPlanner.Candidate> candidates() {
         List<DialPlanner.Candidate> candidates = new ArrayList<>();
         for (KnownNode node : table.all()) {
-            candidates.add(new DialPlanner.Candidate(node.id, node.bucket));
+            if (node.listens()) {
+                candidates.add(new DialPlanner.Candidate(node.id, node.bucket, node.record() == null));
+            }
         }
         for (RememberedPeer peer : remembered.all()) {
-            if (table.get(peer.node()) == null) {
-                candidates.add(new DialPlanner.Candidate(peer.node(), "remembered"));
+            if (table.get(peer.node()) == null && !peer.endpoints().isEmpty()) {
+                candidates.add(new DialPlanner.Candidate(peer.node(), "remembered", true));
             }
         }
         return candidates;

@@ -46,11 +46,21 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
         BeaconIntake intake = new BeaconIntake(table, self.realmTag(), limits);
         RecordExchange exchange = new RecordExchange(table, random);
         ReachabilityVotes votes = new ReachabilityVotes();
-        this.ownRecord = new RecordRenewal(self, alarms, votes);
+        this.ownRecord = new RecordRenewal(self, table, alarms, votes);
         this.channels = List.of(
                 new MemoryChannel(self, contacts, remembered),
                 new InvitationChannel(self, contacts, votes),
-                new ExchangeChannel(limits, self, contacts, intake, exchange, votes, echo, alarms),
+                new ExchangeChannel(
+                        limits,
+                        self,
+                        contacts,
+                        intake,
+                        exchange,
+                        new Audience(table, random),
+                        new SummaryTimer(table),
+                        votes,
+                        echo,
+                        alarms),
                 new BeaconChannel(settings, self, contacts, timer, intake, echo, alarms));
     }
 
@@ -85,7 +95,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
             case DiscoveryInput.LinkDown it -> contacts.linkDown(it.peer(), now);
             case DiscoveryInput.DialFailed it -> {
                 contacts.dialFailed(it.peer(), now);
-                clocks.dialFailed(it.reason(), now);
+                clocks.dialFailed(it.peer(), it.reason(), now);
                 out.add(new Count(Tally.DIAL_FAILED));
             }
             case DiscoveryInput.Advertise it -> {
@@ -137,8 +147,8 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
                 self.lastSequence(),
                 alarms.lonelyMillis(steadyMillis),
                 alarms.signingFails(),
-                alarms.clockSuspect(steadyMillis),
-                alarms.clockAheadMillis(steadyMillis),
+                alarms.clockSuspect(steadyMillis, table.isLargeMesh()),
+                alarms.clockAheadMillis(steadyMillis, table.isLargeMesh()),
                 alarms.isIdentityElsewhere(steadyMillis),
                 alarms.hasForgotten(steadyMillis));
     }

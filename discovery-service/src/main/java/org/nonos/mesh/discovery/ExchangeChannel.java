@@ -11,7 +11,6 @@ import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
-import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.Unverified;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -21,9 +20,12 @@ import org.nonos.mesh.protocol.wire.Decoded;
 final class ExchangeChannel implements DiscoveryChannel {
 
     static final Channel NAME = new Channel("exchange");
-    static final long SUMMARY_MILLIS = 30_000;
+
     static final long OWN_RECORD_PUSH_MILLIS = 2_000;
     static final int RUMOUR_PEERS = 4;
+
+    /** So many peers of a large mesh are asked, after a start, what they hold of this node. */
+    static final int ECHO_PEERS = 16;
 
     private static final int FORGED_WEIGHT = 20;
     private static final int MALFORMED_WEIGHT = 10;
@@ -37,7 +39,9 @@ final class ExchangeChannel implements DiscoveryChannel {
     private final ClockComparison clocks;
     private final TokenBuckets<NodeId> answersPerPeer;
     private final TokenBucket rumours = new TokenBucket(4, 32, 0);
-    private final Periodic summaries = new Periodic(SUMMARY_MILLIS);
+    private final Audience audience;
+    private final SummaryTimer summaries;
+    private long greeted;
     private boolean hadRecord;
     private long pushOwnAtMillis = Long.MAX_VALUE;
     private long lastPushMillis = Long.MIN_VALUE / 2;
@@ -48,6 +52,8 @@ final class ExchangeChannel implements DiscoveryChannel {
             Contacts contacts,
             BeaconIntake intake,
             RecordExchange exchange,
+            Audience audience,
+            SummaryTimer summaries,
             ReachabilityVotes votes,
             OwnEcho echo,
             Alarms alarms) {
@@ -55,6 +61,8 @@ final class ExchangeChannel implements DiscoveryChannel {
         this.contacts = contacts;
         this.intake = intake;
         this.exchange = exchange;
+        this.audience = audience;
+        this.summaries = summaries;
         this.votes = votes;
         this.echo = echo;
         this.clocks = new ClockComparison(alarms);
@@ -66,9 +74,15 @@ final class ExchangeChannel implements DiscoveryChannel {
         switch (input) {
             case DiscoveryInput.FrameIn it -> arrived(it, now, out);
             case DiscoveryInput.LinkUp it -> greet(it, now, out);
-            case DiscoveryInput.LinkDown it -> votes.forget(it.peer());
-            case DiscoveryInput.Attached it -> votes.clear();
-            case DiscoveryInput.Detached it -> votes.clear();
+            case DiscoveryInput.LinkDown it -> {
+                votes.forget(it.peer());
+                audience.left(it.peer());
+            }
+            case DiscoveryInput.Attached _, DiscoveryInput.Detached _ -> {
+                votes.clear();
+                audience.clear();
+                summaries.hurry(now.steadyMillis());
+            }
             case DiscoveryInput.RecordSigned(NodeRecord own) -> renewed(own, now, out);
             default -> {
                 // Another channel's.
@@ -83,14 +97,23 @@ final class ExchangeChannel implements DiscoveryChannel {
         if (!contacts.isLinked(peer)) {
             return;
         }
-        say(peer, new ExchangeMessage.Observed(SourceAddress.host(it.remoteAddress())), out);
+        String host = SourceAddress.host(it.remoteAddress());
+        audience.joined(peer, host, now.steadyMillis());
+        say(peer, new ExchangeMessage.Observed(host), out);
         NodeRecord own = self.record();
         if (own != null) {
             say(peer, exchange.greeting(own, peer, now.wallMillis()), out);
         }
-        // This node's data folder may be an older copy, or have lost a part: what the peer holds of it says how far it
-        // was.
-        say(peer, new ExchangeMessage.RecordRequest(List.of(Objects.requireNonNull(self.self()))), out);
+        greeted++;
+        if (!contacts.isLargeMesh() || greeted <= ECHO_PEERS) {
+            // The data folder may be an older copy: what the peer holds of this node says how far it was.
+            say(peer, new ExchangeMessage.RecordRequest(List.of(Objects.requireNonNull(self.self()))), out);
+        }
+        if (contacts.linked().size() == 1 || contacts.isProbed(peer)) {
+            // The two may have been apart for long.
+            say(peer, exchange.summary(now.wallMillis()), out);
+            summaries.hurry(now.steadyMillis());
+        }
     }
 
     private void renewed(NodeRecord own, Clocks now, Effects<DiscoveryEffect> out) {
@@ -110,13 +133,14 @@ final class ExchangeChannel implements DiscoveryChannel {
             pushOwnRecord(now, out);
         }
         if (summaries.due(now.steadyMillis())) {
-            exchange.some(contacts.linked(), 1).forEach(peer -> say(peer, exchange.summary(now.wallMillis()), out));
+            audience.choose(1, List.of(), now.steadyMillis())
+                    .forEach(peer -> say(peer, exchange.summary(now.wallMillis()), out));
         }
     }
 
     @Override
     public long nextMillis(Clocks now) {
-        return Math.min(pushOwnAtMillis, summaries.nextMillis(now.steadyMillis()));
+        return Math.min(pushOwnAtMillis, summaries.nextMillis());
     }
 
     private void pushOwnRecord(Clocks now, Effects<DiscoveryEffect> out) {
@@ -150,7 +174,12 @@ final class ExchangeChannel implements DiscoveryChannel {
 
     private void said(NodeId peer, ExchangeMessage message, Clocks now, Effects<DiscoveryEffect> out) {
         switch (message) {
-            case ExchangeMessage.Records records -> records.items().forEach(item -> record(peer, item, now, out));
+            case ExchangeMessage.Records records -> {
+                records.items().forEach(item -> record(peer, item, now, out));
+                if (records.items().size() == ExchangeMessage.MAX_RECORDS) {
+                    summaries.hurry(now.steadyMillis());
+                }
+            }
             case ExchangeMessage.RecordRequest request -> {
                 if (mayAnswer(peer, now, out)) {
                     exchange.answer(request, peer, self.record(), now.wallMillis())
@@ -158,6 +187,7 @@ final class ExchangeChannel implements DiscoveryChannel {
                 }
             }
             case ExchangeMessage.Summary summary -> {
+                audience.exchanged(peer, now.steadyMillis());
                 if (mayAnswer(peer, now, out)) {
                     exchange.answer(summary, peer, self.self(), now.wallMillis())
                             .forEach(answer -> say(peer, answer, out));
@@ -169,8 +199,12 @@ final class ExchangeChannel implements DiscoveryChannel {
     }
 
     private void observed(NodeId peer, String host, Effects<DiscoveryEffect> out) {
+        if (!contacts.isInbound(peer)) {
+            votes.vote(peer, host, false);
+            return;
+        }
         List<String> before = votes.dialledHosts();
-        votes.vote(peer, host, contacts.isInbound(peer));
+        votes.vote(peer, host, true);
         NodeRecord own = self.record();
         if (own != null && !before.equals(votes.dialledHosts())) {
             out.add(new DiscoveryEffect.OwnRecord(own, self.reachedAt(votes.dialledHosts())));
@@ -194,7 +228,7 @@ final class ExchangeChannel implements DiscoveryChannel {
                 return;
             }
             if (subject.equals(peer)) {
-                clocks.overLink(it.claim().stamp(), now);
+                clocks.overLink(peer, it.claim().stamp(), now);
             }
         }
         switch (intake.record(peer, peeked, now)) {
@@ -232,27 +266,29 @@ final class ExchangeChannel implements DiscoveryChannel {
         KnownNode node = known == null
                 ? new KnownNode(subject, NAME, introducer, "by " + peer.key().hex())
                 : known;
-        boolean first = node.record() == null;
+        boolean news = node.isNews(record);
         node.accept(record, now.wallMillis());
-        item.observed().forEach(text -> Endpoint.parse(text).asOptional().ifPresent(node::hint));
+        node.reportedAt(item.observed());
         if (known != null) {
+            contacts.linkStands(node, now, out);
             contacts.changed(node, out);
+            contacts.heard(subject);
         } else if (!contacts.admit(node, now, out)) {
             return;
         }
         out.add(new Count(Tally.RECORD_LEARNT));
-        contacts.linkStands(node, now, out);
-        if (first && rumours.take(now.steadyMillis())) {
-            passOn(node, peer, out);
+        if (news) {
+            summaries.hurry(now.steadyMillis());
+            passOn(node, peer, now, out);
         }
     }
 
-    /** First word of a record goes on to a few peers at once; the periodic summaries do the rest. */
-    private void passOn(KnownNode node, NodeId from, Effects<DiscoveryEffect> out) {
-        List<NodeId> others = contacts.linked().stream()
-                .filter(peer -> !peer.equals(from) && !peer.equals(node.id))
-                .toList();
-        List<NodeId> some = exchange.some(others, RUMOUR_PEERS);
+    /** News goes on to a few peers at once; the summaries do the rest, and carry what is only renewed. */
+    private void passOn(KnownNode node, NodeId from, Clocks now, Effects<DiscoveryEffect> out) {
+        if (!rumours.take(now.steadyMillis())) {
+            return;
+        }
+        List<NodeId> some = audience.choose(RUMOUR_PEERS, List.of(from, node.id), now.steadyMillis());
         if (!some.isEmpty()) {
             out.add(new SendFrame(some, exchange.single(node)));
         }

@@ -3,6 +3,7 @@ package org.nonos.mesh.discovery;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.Beacon;
@@ -33,6 +34,7 @@ final class KnownNode {
     private @Nullable CycleAnchor anchor;
     private long anchorSequence;
     private @Nullable Endpoint proven;
+    private List<String> hearsay = List.of();
     private String sourceHost = "";
     private long heardAtMillis;
     private long expiresAtMillis;
@@ -101,6 +103,32 @@ final class KnownNode {
         if (!endpoint.fromSource() && hints.size() < MAX_HINTS) {
             hints.add(endpoint);
         }
+    }
+
+    /** Where it was seen, as told with its newest record. */
+    void reportedAt(List<String> texts) {
+        List<Endpoint> endpoints = texts.stream()
+                .flatMap(text -> Endpoint.parse(text).asOptional().stream())
+                .toList();
+        endpoints.forEach(this::hint);
+        hearsay = endpoints.stream()
+                .map(Endpoint::text)
+                .filter(text -> text.length() <= ExchangeMessage.MAX_ENDPOINT_CHARS)
+                .toList();
+    }
+
+    /** Whether that record changes how the node is reached or used, and does not only renew the one that is held. */
+    boolean isNews(NodeRecord newer) {
+        NodeRecord held = record;
+        return held == null
+                || !held.facts().reachesAs(newer.facts())
+                || !Objects.equals(held.onionKemKey(), newer.onionKemKey())
+                || !Objects.equals(held.proofKey(), newer.proofKey());
+    }
+
+    /** Whether it may accept links at all. */
+    boolean listens() {
+        return proven != null || !hints.isEmpty() || !facts().endpoints().isEmpty();
     }
 
     void linked(boolean stands) {
@@ -177,7 +205,7 @@ final class KnownNode {
         return texts.stream().limit(MAX_DIAL_ENDPOINTS).toList();
     }
 
-    /** What to tell others of where it is: only what this node itself has seen. */
+    /** What to tell others of where it is: what this node has seen, or else what came with the record. */
     List<String> observed() {
         Set<String> texts = new LinkedHashSet<>();
         Endpoint first = proven;
@@ -189,7 +217,9 @@ final class KnownNode {
                     .filter(Endpoint::fromSource)
                     .forEach(e -> texts.add(e.resolve(sourceHost).text()));
         }
-        return texts.stream().limit(ExchangeMessage.MAX_OBSERVED).toList();
+        return texts.isEmpty()
+                ? hearsay
+                : texts.stream().limit(ExchangeMessage.MAX_OBSERVED).toList();
     }
 
     NodeView view() {

@@ -1,28 +1,27 @@
 package org.nonos.mesh.discovery;
 
-/** Due every so often, from the first time it is asked. */
+/** Due every so often, from the first time it is asked; more rarely in a large mesh. */
 final class Periodic {
 
-    private final long everyMillis;
+    private final long smallMeshMillis;
+    private final long largeMeshMillis;
     private long nextMillis = Long.MIN_VALUE;
 
-    Periodic(long everyMillis) {
-        this.everyMillis = everyMillis;
+    Periodic(long smallMeshMillis, long largeMeshMillis) {
+        this.smallMeshMillis = smallMeshMillis;
+        this.largeMeshMillis = largeMeshMillis;
     }
 
-    boolean due(long nowMillis) {
-        if (nextMillis == Long.MIN_VALUE) {
-            nextMillis = nowMillis + everyMillis;
-            return false;
-        }
+    boolean due(long nowMillis, boolean largeMesh) {
         if (nowMillis < nextMillis) {
             return false;
         }
-        nextMillis = nowMillis + everyMillis;
-        return true;
+        boolean begun = nextMillis != Long.MIN_VALUE;
+        nextMillis = nowMillis + (largeMesh ? largeMeshMillis : smallMeshMillis);
+        return begun;
     }
 
     long nextMillis(long nowMillis) {
-        return nextMillis == Long.MIN_VALUE ? nowMillis + everyMillis : nextMillis;
+        return nextMillis == Long.MIN_VALUE ? nowMillis + smallMeshMillis : nextMillis;
     }
 }

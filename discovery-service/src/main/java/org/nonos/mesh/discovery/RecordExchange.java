@@ -21,6 +21,9 @@ final class RecordExchange {
 
     static final int SAMPLE_RECORDS = 16;
 
+    /** With a greeting, less than a peer checks in one go. */
+    static final int MAX_ANSWERED_RECORDS = 4 * ExchangeMessage.MAX_RECORDS;
+
     private final RecordTable table;
     private final RandomGenerator random;
 
@@ -29,10 +32,13 @@ final class RecordExchange {
         this.random = random;
     }
 
-    /** For a link that has just come up: our own record first, then some that we hold. */
+    /** For a link that has just come up: our own record first, then some others, unless a large mesh knows the peer. */
     Records greeting(NodeRecord own, NodeId peer, long nowMillis) {
         List<Item> items = new ArrayList<>();
         items.add(new Item(own.encode(), List.of()));
+        if (table.isLargeMesh() && holds(peer, nowMillis)) {
+            return new Records(items);
+        }
         List<KnownNode> others = held(nowMillis);
         shuffle(others);
         others.stream()
@@ -40,6 +46,11 @@ final class RecordExchange {
                 .limit(SAMPLE_RECORDS)
                 .forEach(node -> add(items, node));
         return new Records(items);
+    }
+
+    boolean holds(NodeId id, long nowMillis) {
+        KnownNode node = table.get(id);
+        return node != null && isHeld(node, nowMillis);
     }
 
     /** What we hold, newest known sequence each; a random part of it when it is too much for one message. */
@@ -59,30 +70,29 @@ final class RecordExchange {
 
     /** What a peer's summary lacks, and what we lack. */
     List<ExchangeMessage> answer(Summary theirs, NodeId peer, @Nullable NodeId self, long nowMillis) {
-        Map<NodeId, Long> listed = new HashMap<>();
+        Map<NodeId, Long> listed = HashMap.newHashMap(theirs.lines().size());
         theirs.lines().forEach(line -> listed.put(line.node(), line.sequence()));
-        List<Item> items = new ArrayList<>();
-        for (KnownNode node : held(nowMillis)) {
+        List<KnownNode> offered = new ArrayList<>();
+        for (KnownNode node : table.all()) {
             Long theirSequence = listed.get(node.id);
             boolean newer = theirSequence == null ? theirs.complete() : node.recordSequence() > theirSequence;
-            if (newer && !node.id.equals(peer) && items.size() < ExchangeMessage.MAX_RECORDS) {
-                add(items, node);
+            if (newer && !node.id.equals(peer) && isHeld(node, nowMillis)) {
+                offered.add(node);
             }
         }
+        List<Item> items = new ArrayList<>();
+        some(offered, MAX_ANSWERED_RECORDS).forEach(node -> add(items, node));
         List<NodeId> lacking = new ArrayList<>();
         for (Line line : theirs.lines()) {
             KnownNode ours = table.get(line.node());
             boolean lack = ours == null || ours.recordSequence() < line.sequence();
-            if (lack && !line.node().equals(self) && lacking.size() < ExchangeMessage.MAX_REQUESTED) {
+            if (lack && !line.node().equals(self)) {
                 lacking.add(line.node());
             }
         }
-        List<ExchangeMessage> answers = new ArrayList<>();
-        if (!items.isEmpty()) {
-            answers.add(new Records(items));
-        }
+        List<ExchangeMessage> answers = new ArrayList<>(messages(items));
         if (!lacking.isEmpty()) {
-            answers.add(new RecordRequest(lacking));
+            answers.add(new RecordRequest(some(lacking, ExchangeMessage.MAX_REQUESTED)));
         }
         return answers;
     }
@@ -101,6 +111,10 @@ final class RecordExchange {
                 add(items, node);
             }
         }
+        return messages(items);
+    }
+
+    private static List<Records> messages(List<Item> items) {
         List<Records> messages = new ArrayList<>();
         for (int from = 0; from < items.size(); from += ExchangeMessage.MAX_RECORDS) {
             messages.add(new Records(items.subList(from, Math.min(items.size(), from + ExchangeMessage.MAX_RECORDS))));
@@ -114,10 +128,8 @@ final class RecordExchange {
         return new Records(items);
     }
 
-    /** Up to that many of the peers, drawn at random. */
-    List<NodeId> some(Iterable<NodeId> peers, int count) {
-        List<NodeId> all = new ArrayList<>();
-        peers.forEach(all::add);
+    /** Drawn at random, so that records which change all the time keep no others waiting. */
+    private <T> List<T> some(List<T> all, int count) {
         shuffle(all);
         return List.copyOf(all.subList(0, Math.min(count, all.size())));
     }

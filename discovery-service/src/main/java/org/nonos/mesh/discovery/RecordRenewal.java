@@ -5,11 +5,11 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 
 /** Keeps this node's record signed and true. */
-record RecordRenewal(SelfStatement self, Alarms alarms, ReachabilityVotes votes) {
+record RecordRenewal(SelfStatement self, RecordTable table, Alarms alarms, ReachabilityVotes votes) {
 
     void work(Clocks now, Effects<DiscoveryEffect> out) {
-        if (self.recordDue(now.wallMillis()) && !alarms.signingRests(now.steadyMillis())) {
-            self.renew(now.wallMillis(), out);
+        if (self.recordDue(now.wallMillis(), table.isLargeMesh()) && !alarms.signingRests(now.steadyMillis())) {
+            self.renew(now.wallMillis(), table.isLargeMesh(), out);
         }
     }
 

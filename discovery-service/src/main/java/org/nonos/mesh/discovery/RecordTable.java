@@ -17,10 +17,17 @@ import org.nonos.mesh.protocol.identity.NodeId;
  */
 final class RecordTable {
 
+    /** From so many nodes on, this one among them, telling everybody of every change costs more than it is worth. */
+    static final int LARGE_MESH_NODES = 24;
+
+    /** A large mesh is small again below this, so that one node that comes and goes does not switch all others. */
+    static final int SMALL_AGAIN_NODES = 20;
+
     private final DiscoveryLimits limits;
     private final Map<NodeId, KnownNode> nodes = new LinkedHashMap<>();
     private final Map<String, Integer> byBucket = new HashMap<>();
     private int heardByBeacon;
+    private boolean large;
 
     RecordTable(DiscoveryLimits limits) {
         this.limits = limits;
@@ -37,6 +44,10 @@ final class RecordTable {
 
     int size() {
         return nodes.size();
+    }
+
+    boolean isLargeMesh() {
+        return large;
     }
 
     /** A node of the table was heard by beacon for the first time. */
@@ -73,12 +84,14 @@ final class RecordTable {
 
     private void add(KnownNode node) {
         nodes.put(node.id, node);
+        large |= nodes.size() + 1 >= LARGE_MESH_NODES;
         byBucket.merge(node.bucket, 1, Integer::sum);
     }
 
     void remove(NodeId id) {
         KnownNode gone = nodes.remove(id);
         if (gone != null) {
+            large &= nodes.size() + 1 >= SMALL_AGAIN_NODES;
             heardByBeacon -= gone.heardByBeacon() ? 1 : 0;
             byBucket.computeIfPresent(gone.bucket, (bucket, count) -> count == 1 ? null : count - 1);
         }

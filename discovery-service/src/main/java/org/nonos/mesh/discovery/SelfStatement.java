@@ -36,6 +36,11 @@ final class SelfStatement {
     static final byte[] SEQUENCE_KEY = "sequence".getBytes(StandardCharsets.US_ASCII);
     static final long SEQUENCE_BLOCK = 1_000;
     static final long RECORD_LIFETIME_SECONDS = 7_200;
+    static final long LARGE_MESH_LIFETIME_SECONDS = Stamp.MAX_LIFETIME_SECONDS;
+
+    /** A record that lies further ahead was signed before the clock was set back. */
+    private static final long MAX_AHEAD_MILLIS = 60_000;
+
     private static final long HIGHEST_CREDIBLE = 1L << 62;
 
     private final DiscoverySettings settings;
@@ -49,6 +54,10 @@ final class SelfStatement {
     private @Nullable Bytes32 evidenceRoot;
     private @Nullable NodeRecord record;
     private boolean stale = true;
+
+    /** The anchor or the evidence root is newer than the record's. */
+    private boolean lagging;
+
     private boolean inTheWorks;
     private long lastSequence;
     private long reservedTo;
@@ -96,7 +105,8 @@ final class SelfStatement {
         boolean changed = !Objects.equals(newOnionKey, onionKey) || !Objects.equals(newKemKey, onionKemKey);
         onionKey = newOnionKey;
         onionKemKey = newKemKey;
-        List<@Nullable Object> before = Arrays.asList(proofKey, evidenceRoot, anchor);
+        stale |= changed || facts.proofKey() != null && !facts.proofKey().equals(proofKey);
+        List<@Nullable Object> before = Arrays.asList(evidenceRoot, anchor);
         proofKey = facts.proofKey() == null ? proofKey : facts.proofKey();
         evidenceRoot = facts.evidenceRoot() == null ? evidenceRoot : facts.evidenceRoot();
         Long cycle = facts.cycle();
@@ -104,7 +114,7 @@ final class SelfStatement {
         if (cycle != null && newAnchor != null) {
             advance(cycle, newAnchor);
         }
-        stale |= changed || !before.equals(Arrays.asList(proofKey, evidenceRoot, anchor));
+        lagging |= !before.equals(Arrays.asList(evidenceRoot, anchor));
         return changed;
     }
 
@@ -120,6 +130,16 @@ final class SelfStatement {
     }
 
     NodeFacts facts() {
+        return facts(anchor);
+    }
+
+    /** With the record's anchor: circuits that are bound to any other one would be refused here. */
+    NodeFacts beaconFacts() {
+        NodeRecord r = record;
+        return facts(r == null ? null : r.facts().anchor());
+    }
+
+    private NodeFacts facts(@Nullable CycleAnchor told) {
         NodeId id = Objects.requireNonNull(self, "not attached yet");
         return new NodeFacts(
                 id,
@@ -129,7 +149,7 @@ final class SelfStatement {
                 settings.storageClass(),
                 settings.bandwidthClass(),
                 onionKey,
-                anchor,
+                told,
                 evidenceRoot);
     }
 
@@ -171,12 +191,24 @@ final class SelfStatement {
         return lastSequence;
     }
 
-    boolean recordDue(long nowMillis) {
+    /** In a large mesh a new anchor or evidence root waits until the record is signed for another reason. */
+    boolean recordDue(long nowMillis, boolean largeMesh) {
         NodeRecord r = record;
-        return !inTheWorks
-                && (stale
-                        || r == null
-                        || Math.abs(nowMillis - r.stamp().issuedAtMillis()) > RECORD_LIFETIME_SECONDS * 1000 / 2);
+        if (inTheWorks) {
+            return false;
+        }
+        if (stale || r == null || lagging && !largeMesh) {
+            return true;
+        }
+        long ageMillis = nowMillis - r.stamp().issuedAtMillis();
+        long lifetimeSeconds = lifetimeSeconds(largeMesh);
+        return r.stamp().lifetimeSeconds() < lifetimeSeconds
+                || ageMillis < -MAX_AHEAD_MILLIS
+                || ageMillis > lifetimeSeconds * 1000 / 2;
+    }
+
+    private static long lifetimeSeconds(boolean largeMesh) {
+        return largeMesh ? LARGE_MESH_LIFETIME_SECONDS : RECORD_LIFETIME_SECONDS;
     }
 
     /** The record as last signed. */
@@ -191,9 +223,10 @@ final class SelfStatement {
     }
 
     /** Wants the record signed anew, with what is true now. */
-    void renew(long nowMillis, Effects<DiscoveryEffect> out) {
-        Stamp stamp = new Stamp(nextSequence(nowMillis, out), Math.max(0, nowMillis), RECORD_LIFETIME_SECONDS);
+    void renew(long nowMillis, boolean largeMesh, Effects<DiscoveryEffect> out) {
+        Stamp stamp = new Stamp(nextSequence(nowMillis, out), Math.max(0, nowMillis), lifetimeSeconds(largeMesh));
         inTheWorks = true;
+        lagging = false;
         stale = false;
         out.add(new DiscoveryEffect.SignRecord(facts(), stamp, proofKey, onionKemKey));
     }

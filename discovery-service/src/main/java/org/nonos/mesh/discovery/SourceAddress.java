@@ -27,4 +27,11 @@ final class SourceAddress {
                         ? Decoded.refused("bad-endpoint", "an open address without a source")
                         : Decoded.ok(e.resolve(sourceHost)));
     }
+
+    /** The first two groups of an address: a /16 of IPv4, a /32 of IPv6. */
+    static String network(String host) {
+        char separator = host.indexOf(':') >= 0 ? ':' : '.';
+        int end = host.indexOf(separator, host.indexOf(separator) + 1);
+        return end < 0 ? host : host.substring(0, end);
+    }
 }

@@ -16,8 +16,10 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.identity.Signer.SigningUnavailableException;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.simulation.SimulatedDisk;
 
 /** Rules of the core that a whole domain would not show. */
 class DiscoveryCoreTest {
@@ -53,10 +55,10 @@ class DiscoveryCoreTest {
 
     @Test
     void aSequenceIsDurableBeforeItLeavesAndNoneIsUsedTwice() {
-        TestMemory disk = new TestMemory();
+        SimulatedDisk disk = new SimulatedDisk(0);
         long highest = 0;
         for (int life = 0; life < 5; life++) {
-            SignedCore core = core(life == 0 ? DiscoveryMemory.none() : disk.read());
+            SignedCore core = core(life == 0 ? DiscoveryMemory.none() : SimulatedDomain.memory(disk));
             List<DiscoveryEffect> effects = new ArrayList<>(core.step(attached(), 1_000));
             effects.addAll(run(core, 1_000, 2_000));
             int firstPersist = indexOf(effects, Persist.class);
@@ -65,9 +67,10 @@ class DiscoveryCoreTest {
             long sequence = beaconIn(effects).stamp().sequence();
             assertThat(sequence).as("life " + life).isGreaterThan(highest);
             highest = sequence;
-            disk.take(effects.stream()
+            disk.write(effects.stream()
                     .filter(Persist.class::isInstance)
                     .map(Persist.class::cast)
+                    .map(Persist::write)
                     .toList());
         }
     }
@@ -194,12 +197,12 @@ class DiscoveryCoreTest {
     void failedDialsBackOffFromTwoSecondsToTenMinutes() {
         DialPlanner planner = new DialPlanner(8, random);
         NodeId node = SimulatedDomain.key(random).nodeId();
-        List<DialPlanner.Candidate> one = List.of(new DialPlanner.Candidate(node, "x"));
+        List<DialPlanner.Candidate> one = List.of(new DialPlanner.Candidate(node, "x", false));
         long now = NOW;
         List<Long> waits = new ArrayList<>();
         for (int i = 0; i < 14; i++) {
             long asked = now;
-            while (planner.plan(now, one).isEmpty()) {
+            while (planner.plan(now, false, () -> one).isEmpty()) {
                 now += 250;
             }
             waits.add(now - asked);
@@ -217,10 +220,10 @@ class DiscoveryCoreTest {
         DialPlanner planner = new DialPlanner(4, random);
         List<DialPlanner.Candidate> candidates = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            candidates.add(
-                    new DialPlanner.Candidate(SimulatedDomain.key(random).nodeId(), i < 37 ? "greedy" : "other " + i));
+            candidates.add(new DialPlanner.Candidate(
+                    SimulatedDomain.key(random).nodeId(), i < 37 ? "greedy" : "other " + i, false));
         }
-        List<NodeId> chosen = planner.plan(NOW, candidates);
+        List<NodeId> chosen = planner.plan(NOW, false, () -> candidates);
         assertThat(chosen).hasSize(4);
         long greedy = candidates.stream()
                 .filter(c -> chosen.contains(c.node()) && c.bucket().equals("greedy"))
@@ -235,10 +238,10 @@ class DiscoveryCoreTest {
         NodeId wanted = SimulatedDomain.key(random).nodeId();
         planner.up(linked, new DialPlanner.Link(NOW, "h", false, List.of(), "a"));
         List<DialPlanner.Candidate> candidates =
-                List.of(new DialPlanner.Candidate(linked, "a"), new DialPlanner.Candidate(wanted, "b"));
-        assertThat(planner.plan(NOW, candidates)).isEmpty();
+                List.of(new DialPlanner.Candidate(linked, "a", false), new DialPlanner.Candidate(wanted, "b", false));
+        assertThat(planner.plan(NOW, false, () -> candidates)).isEmpty();
         planner.wanted(wanted, NOW);
-        assertThat(planner.plan(NOW, candidates)).containsExactly(wanted);
+        assertThat(planner.plan(NOW, false, () -> candidates)).containsExactly(wanted);
     }
 
     @Test

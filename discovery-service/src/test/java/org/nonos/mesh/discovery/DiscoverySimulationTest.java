@@ -65,10 +65,10 @@ class DiscoverySimulationTest {
         domain.framesPass = false;
         domain.addMany(count);
         domain.run(2 * HOUR);
-        long from = domain.now;
+        long from = domain.now();
         long intervals = count < 100 ? 40 : 8; // a simulated domain costs the square of its size
         domain.run(intervals * 512 * SECOND);
-        double perInterval = (double) domain.beaconsBetween(from, domain.now) / intervals;
+        double perInterval = (double) domain.beaconsBetween(from, domain.now()) / intervals;
         long silence = domain.longestSilence(from);
         long lifetime = BeaconTiming.DEFAULTS.lifetimeSeconds(count) * SECOND;
         System.out.printf(
@@ -92,7 +92,7 @@ class DiscoverySimulationTest {
         SimulatedDomain domain = new SimulatedDomain(seed);
         domain.addMany(count);
         domain.run(HOUR);
-        long arrival = domain.now;
+        long arrival = domain.now();
         SimulatedDomain.Node newcomer = domain.add();
         domain.run(SECOND);
         domain.nodes.values().stream()
@@ -231,14 +231,14 @@ class DiscoverySimulationTest {
         SimulatedDomain.Node before = domain.add(SimulatedDomain.settings("sim"), DiscoveryMemory.none(), key);
         domain.run(60 * SECOND);
         long sequenceBefore = stays.known.get(before.id).sequence();
-        TestMemory memory = new TestMemory();
-        memory.take(before.others(DiscoveryEffect.Persist.class));
+
         domain.kill(before);
         domain.multicast = false;
         domain.run(4 * HOUR);
         assertThat(stays.known).as(seeded(seed)).isEmpty();
 
-        SimulatedDomain.Node after = domain.add(SimulatedDomain.settings("sim"), memory.read(), key);
+        SimulatedDomain.Node after =
+                domain.add(SimulatedDomain.settings("sim"), SimulatedDomain.memory(before.disk), key);
         domain.run(10 * SECOND);
         assertThat(after.links).as(seeded(seed)).containsExactly(stays.id);
         assertThat(stays.known.get(after.id).sequence()).as(seeded(seed)).isGreaterThan(sequenceBefore);

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.simulation.SimulatedDisk;
 
 /** An older copy of the data folder comes back, it is lost, or the clock was wrong: the node is believed soon. */
 class RestoredFolderTest {
@@ -19,7 +20,7 @@ class RestoredFolderTest {
     private final Random random = new Random(seed);
     private final SimulatedDomain domain = new SimulatedDomain(seed);
     private final IdentityKey key = SimulatedDomain.key(random);
-    private final TestMemory disk = new TestMemory();
+    private final SimulatedDisk disk = new SimulatedDisk(0);
 
     RestoredFolderTest() {
         System.out.println("RestoredFolderTest seed " + seed);
@@ -30,13 +31,13 @@ class RestoredFolderTest {
     void aNodeThatForgotHowFarItHadCountedIsBelievedWithinAMinute() {
         // Each start takes a block of numbers, so many of them lead the counter far ahead of the clock.
         for (int start = 0; start < 40; start++) {
-            stop(start(disk.read(), 10, 0));
+            stop(start(SimulatedDomain.memory(disk), 10, 0));
         }
-        DiscoveryMemory copy = disk.read();
+        DiscoveryMemory copy = SimulatedDomain.memory(disk);
         for (int start = 0; start < 40; start++) {
-            stop(start(disk.read(), 10, 0));
+            stop(start(SimulatedDomain.memory(disk), 10, 0));
         }
-        stop(start(disk.read(), 11, 0));
+        stop(start(SimulatedDomain.memory(disk), 11, 0));
         SimulatedDomain.Node restored = start(copy, 12, 0);
         isKnownWithStorage(12);
         assertThat(status(restored).hasForgotten()).as("seed %d", seed).isTrue();
@@ -53,7 +54,7 @@ class RestoredFolderTest {
         domain.run(MINUTE);
         stop(ahead);
 
-        SimulatedDomain.Node right = start(disk.read(), 11, 0);
+        SimulatedDomain.Node right = start(SimulatedDomain.memory(disk), 11, 0);
         isKnownWithStorage(11);
         assertThat(status(right).clockSuspect()).as("seed %d", seed).isFalse();
     }
@@ -61,8 +62,8 @@ class RestoredFolderTest {
     @Test
     void aClockThatIsADayOffIsNamedAndOnceSetTheNodeIsBelievedWithinAMinute() {
         for (long off : new long[] {-DAY, DAY}) {
-            stop(start(disk.read(), 10, 0));
-            SimulatedDomain.Node wrong = start(disk.read(), 11, off);
+            stop(start(SimulatedDomain.memory(disk), 10, 0));
+            SimulatedDomain.Node wrong = start(SimulatedDomain.memory(disk), 11, off);
             domain.run(MINUTE);
             assertThat(status(wrong).clockSuspect())
                     .as("seed %d, off by %d", seed, off)
@@ -73,7 +74,7 @@ class RestoredFolderTest {
                     .as("seed %d: the others do not doubt their own clocks", seed)
                     .noneMatch(node -> status(node).clockSuspect());
 
-            wrong.clockAheadMillis = 0;
+            wrong.machine.moveClock(-off);
             isKnownWithStorage(11);
             domain.run(MINUTE);
             assertThat(status(wrong).clockSuspect()).as("seed %d", seed).isFalse();
@@ -112,7 +113,7 @@ class RestoredFolderTest {
     }
 
     private void stop(SimulatedDomain.Node node) {
-        disk.take(node.others(DiscoveryEffect.Persist.class));
+        disk.write(node.disk.rows());
         domain.kill(node);
         domain.run(100);
     }
@@ -129,6 +130,6 @@ class RestoredFolderTest {
     }
 
     private static DiscoveryStatus status(SimulatedDomain.Node node) {
-        return node.core.status(node.clocks());
+        return node.core.status(node.machine.clocks());
     }
 }

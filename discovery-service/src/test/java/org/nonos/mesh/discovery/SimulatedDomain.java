@@ -5,15 +5,21 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.simulation.SimulatedHost;
+import org.nonos.mesh.simulation.SimulatedLoop;
+import org.nonos.mesh.simulation.SimulatedWire;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /** Nodes on one multicast domain under virtual time: the cores are real, the gateway and the air are not. */
 final class SimulatedDomain {
@@ -28,21 +34,19 @@ final class SimulatedDomain {
     boolean framesPass = true;
     boolean linksPossible = true;
     double loss;
-    long now = START_MILLIS;
+    long frames;
+    long dials;
+    long wakeUps;
 
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
+    private final VirtualTime time = new VirtualTime();
     private final Map<String, NodeId> byAddress = new HashMap<>();
-    private long order;
 
     SimulatedDomain(long seed) {
         this.random = new Random(seed);
     }
 
-    private record Event(long at, long order, Runnable action) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            return at != other.at ? Long.compare(at, other.at) : Long.compare(order, other.order);
-        }
+    long now() {
+        return START_MILLIS + time.nowMillis();
     }
 
     final class Node {
@@ -51,14 +55,14 @@ final class SimulatedDomain {
         final String host;
         final SignedCore core;
         final Map<NodeId, NodeView> known = new HashMap<>();
-        final Set<NodeId> links = new TreeSet<>();
+        private final Map<NodeId, SimulatedWire> wires = new TreeMap<>();
+        final Set<NodeId> links = wires.keySet();
         final List<DiscoveryEffect> other = new ArrayList<>();
-        final Map<NodeId, Long> heardFirst = new HashMap<>();
+        final SimulatedHost machine = new SimulatedHost(time, START_MILLIS);
+        final SimulatedDisk disk = new SimulatedDisk(0);
+        private final SimulatedLoop<DiscoveryInput, DiscoveryEffect> loop;
         int island;
-        boolean alive = true;
-
-        /** By how much its clock is wrong. */
-        long clockAheadMillis;
+        boolean behindNat;
 
         Node(DiscoverySettings settings, DiscoveryMemory memory, IdentityKey key) {
             this.key = key;
@@ -66,18 +70,11 @@ final class SimulatedDomain {
             int n = nodes.size() + 1;
             this.host = "10.0." + n / 250 + "." + (n % 250 + 1);
             this.core = new SignedCore(settings, key, new Random(random.nextLong()), memory);
+            this.loop = new SimulatedLoop<>(core, disk, machine.start(), this::carryOut);
         }
 
         void step(DiscoveryInput input) {
-            if (alive) {
-                List<DiscoveryEffect> effects = new ArrayList<>();
-                core.step(input, clocks(), effects::add);
-                effects.forEach(this::carryOut);
-            }
-        }
-
-        Clocks clocks() {
-            return new Clocks(now + clockAheadMillis, 1_000 * now);
+            loop.tell(input);
         }
 
         private void carryOut(DiscoveryEffect effect) {
@@ -85,11 +82,11 @@ final class SimulatedDomain {
                 case DiscoveryEffect.SendDatagram it -> datagram(this, it);
                 case DiscoveryEffect.SendFrame it -> frame(this, it);
                 case DiscoveryEffect.Dial it -> dial(this, it);
-                case DiscoveryEffect.Wake it -> at(it.delayMillis(), () -> step(new DiscoveryInput.Tick(it.wakeId())));
-                case DiscoveryEffect.Changed it -> {
-                    known.put(it.view().nodeId(), it.view());
-                    heardFirst.putIfAbsent(it.view().nodeId(), now);
+                case DiscoveryEffect.Wake it -> {
+                    wakeUps++;
+                    loop.schedule(new DiscoveryInput.Tick(it.wakeId()), it.delayMillis());
                 }
+                case DiscoveryEffect.Changed it -> known.put(it.view().nodeId(), it.view());
                 case DiscoveryEffect.Removed it -> known.remove(it.node());
                 default -> other.add(effect);
             }
@@ -130,7 +127,7 @@ final class SimulatedDomain {
 
     Node add(DiscoverySettings settings, DiscoveryMemory memory, IdentityKey key, long clockAheadMillis) {
         Node node = new Node(settings, memory, key);
-        node.clockAheadMillis = clockAheadMillis;
+        node.machine.moveClock(clockAheadMillis);
         nodes.put(node.id, node);
         byAddress.put(node.host, node.id);
         node.step(new DiscoveryInput.Attached(node.id, List.of("0.0.0.0:40511")));
@@ -143,18 +140,19 @@ final class SimulatedDomain {
         }
     }
 
-    void at(long delayMillis, Runnable action) {
-        events.add(new Event(now + Math.max(0, delayMillis), order++, action));
+    void run(long millis) {
+        time.passMillis(millis);
     }
 
-    void run(long millis) {
-        long end = now + millis;
-        while (!events.isEmpty() && events.peek().at <= end) {
-            Event event = events.poll();
-            now = Math.max(now, event.at);
-            event.action.run();
-        }
-        now = end;
+    /** What a node that starts on this disk knows. */
+    static DiscoveryMemory memory(SimulatedDisk disk) {
+        return DiscoveryMemory.read(
+                        disk.read(DiscoveryMemory.SELF_TABLE, DiscoveryMemory.sequenceKey()),
+                        disk.rows(List.of(DiscoveryMemory.PEERS_TABLE)).stream()
+                                .map(Write::value)
+                                .toList())
+                .asOptional()
+                .orElseThrow();
     }
 
     /** Moves a node to an island; links that would cross the water break. */
@@ -168,20 +166,27 @@ final class SimulatedDomain {
     }
 
     void kill(Node node) {
-        node.alive = false;
+        node.machine.kill();
         List.copyOf(node.links).forEach(peer -> cut(node, nodes.get(peer)));
     }
 
-    private void cut(Node a, Node b) {
-        a.links.remove(b.id);
-        b.links.remove(a.id);
+    void link(Node from, Node to) {
+        from.wires.put(to.id, new SimulatedWire(time, () -> 2_000));
+        to.wires.put(from.id, new SimulatedWire(time, () -> 2_000));
+        from.step(new DiscoveryInput.LinkUp(to.id, to.host + ":40511", false, List.of("0.0.0.0:40511")));
+        to.step(new DiscoveryInput.LinkUp(from.id, from.host + ":51000", true, List.of("0.0.0.0:40511")));
+    }
+
+    void cut(Node a, Node b) {
+        a.wires.remove(b.id).cut();
+        b.wires.remove(a.id).cut();
         a.step(new DiscoveryInput.LinkDown(b.id, "cut"));
         b.step(new DiscoveryInput.LinkDown(a.id, "cut"));
     }
 
     private void datagram(Node from, DiscoveryEffect.SendDatagram it) {
         if (it.target().equals(DiscoveryEffect.MULTICAST)) {
-            beaconTimes.add(now);
+            beaconTimes.add(now());
             speakers.add(from.id);
             if (multicast) {
                 nodes.values().stream().filter(to -> to != from).forEach(to -> deliver(from, to, it.payload()));
@@ -196,7 +201,8 @@ final class SimulatedDomain {
 
     private void deliver(Node from, Node to, byte[] payload) {
         if (to.island == from.island && random.nextDouble() >= loss) {
-            at(1 + random.nextInt(3), () -> to.step(new DiscoveryInput.Datagram(from.host + ":40512", payload)));
+            time.afterMillis(
+                    1 + random.nextInt(3), () -> to.step(new DiscoveryInput.Datagram(from.host + ":40512", payload)));
         }
     }
 
@@ -204,31 +210,33 @@ final class SimulatedDomain {
         for (NodeId peer : it.peers()) {
             byte[] payload = it.message().encode();
             if (framesPass && from.links.contains(peer)) {
-                at(2, () -> {
-                    if (from.links.contains(peer)) {
-                        nodes.get(peer)
-                                .step(new DiscoveryInput.FrameIn(
-                                        from.id, it.message().number(), payload));
-                    }
-                });
+                frames++;
+                Node to = nodes.get(peer);
+                from.wires
+                        .get(peer)
+                        .send(
+                                payload.length,
+                                () -> to.step(new DiscoveryInput.FrameIn(
+                                        from.id, it.message().number(), payload)));
             }
         }
     }
 
     private void dial(Node from, DiscoveryEffect.Dial it) {
-        at(5, () -> {
+        dials++;
+        time.afterMillis(5, () -> {
             Node to = nodes.get(it.peer());
             boolean reached = linksPossible
                     && to != null
-                    && to.alive
+                    && from.machine.isAlive()
+                    && to.machine.isAlive()
+                    && !to.behindNat
                     && to.island == from.island
                     && it.endpoints().contains(to.host + ":40511");
             if (!reached) {
                 from.step(new DiscoveryInput.DialFailed(it.peer(), "unreachable"));
-            } else if (from.links.add(to.id)) {
-                to.links.add(from.id);
-                from.step(new DiscoveryInput.LinkUp(to.id, to.host + ":40511", false, List.of("0.0.0.0:40511")));
-                to.step(new DiscoveryInput.LinkUp(from.id, from.host + ":51000", true, List.of("0.0.0.0:40511")));
+            } else if (!from.links.contains(to.id)) {
+                link(from, to);
             }
         });
     }
@@ -239,7 +247,8 @@ final class SimulatedDomain {
 
     /** Whether the links make one connected graph of the living. */
     boolean connected() {
-        List<Node> living = nodes.values().stream().filter(n -> n.alive).toList();
+        List<Node> living =
+                nodes.values().stream().filter(n -> n.machine.isAlive()).toList();
         Set<NodeId> reached = new TreeSet<>();
         List<NodeId> open = new ArrayList<>(List.of(living.getFirst().id));
         while (!open.isEmpty()) {
@@ -258,12 +267,12 @@ final class SimulatedDomain {
         long longest = 0;
         for (int i = 0; i < speakers.size(); i++) {
             if (beaconTimes.get(i) >= from) {
-                long before = java.util.Objects.requireNonNull(last.put(speakers.get(i), beaconTimes.get(i)));
+                long before = Objects.requireNonNull(last.put(speakers.get(i), beaconTimes.get(i)));
                 longest = Math.max(longest, beaconTimes.get(i) - before);
             }
         }
         for (long before : last.values()) {
-            longest = Math.max(longest, now - before);
+            longest = Math.max(longest, now() - before);
         }
         return longest;
     }

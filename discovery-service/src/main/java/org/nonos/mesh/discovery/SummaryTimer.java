@@ -1,0 +1,41 @@
+package org.nonos.mesh.discovery;
+
+/** When to compare tables with a peer: often in a small mesh and after news, ever more rarely in a large, quiet one. */
+final class SummaryTimer {
+
+    static final long SHORTEST_MILLIS = 30_000;
+
+    /** In this time each record is compared once, however many summaries the table needs. */
+    static final long ROUND_MILLIS = 600_000;
+
+    private static final int BACK_OFF = 4;
+
+    private final RecordTable table;
+    private long gapMillis = SHORTEST_MILLIS;
+    private long nextMillis = Long.MAX_VALUE;
+
+    SummaryTimer(RecordTable table) {
+        this.table = table;
+    }
+
+    /** Tables may differ in something that matters. */
+    void hurry(long nowMillis) {
+        gapMillis = SHORTEST_MILLIS;
+        nextMillis = Math.min(nextMillis, nowMillis + gapMillis);
+    }
+
+    boolean due(long nowMillis) {
+        if (nowMillis < nextMillis) {
+            return false;
+        }
+        long longestMillis =
+                table.isLargeMesh() ? ROUND_MILLIS / Math.ceilDiv(table.size(), ExchangeMessage.MAX_SUMMARY) : 0;
+        gapMillis = Math.max(SHORTEST_MILLIS, Math.min(BACK_OFF * gapMillis, longestMillis));
+        nextMillis = nowMillis + gapMillis;
+        return true;
+    }
+
+    long nextMillis() {
+        return nextMillis;
+    }
+}
