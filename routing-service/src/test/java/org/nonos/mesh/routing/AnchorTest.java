@@ -42,11 +42,11 @@ class AnchorTest {
     void theAnchorBeforeTheLastServesUntilTheCycleIsNearlyOver() {
         toCycleStart();
         mesh.closeCycle(List.of(0));
-        mesh.nowMillis += CYCLE_MILLIS;
+        mesh.setClocks(CYCLE_MILLIS);
         mesh.closeCycle(List.of());
-        mesh.nowMillis += CYCLE_MILLIS - 5_001;
+        mesh.setClocks(CYCLE_MILLIS - 5_001);
         assertThat(built().proven()).isTrue();
-        mesh.nowMillis += 1_000;
+        mesh.setClocks(1_000);
         assertThat(built().proven()).isFalse();
         assertThat(failures()).isZero();
     }
@@ -54,7 +54,7 @@ class AnchorTest {
     @Test
     void aRelayWhoseClockRunsAheadOfWhatWeKnowIsServedUnprovenAndNotBlamed() {
         mesh.closeCycle(List.of(0));
-        mesh.give(3, new RoutingInput.OwnAnchor(MiniMesh.anchorOf(3, MiniMesh.CYCLES.cycleAt(mesh.nowMillis) + 1)));
+        mesh.give(3, new RoutingInput.OwnAnchor(MiniMesh.anchorOf(3, MiniMesh.CYCLES.cycleAt(mesh.nowMillis()) + 1)));
         assertThat(built().proven()).isFalse();
         assertThat(failures()).as("one try with the anchor").isEqualTo(1);
         assertThat(mesh.effects(0, RoutingEffect.Observe.class)).isEmpty();
@@ -72,7 +72,7 @@ class AnchorTest {
 
     /** A new circuit to node 3. */
     private CircuitDescription built() {
-        mesh.give(0, new RoutingInput.Acquire(asker(mesh.nowMillis + handles()), id(3), Set.of()));
+        mesh.give(0, new RoutingInput.Acquire(asker(mesh.nowMillis() + handles()), id(3), Set.of()));
         mesh.give(0, new RoutingInput.Describe(asker(1)));
         long handle = mesh.lent(0).getLast().handle();
         return mesh.described(0).circuits().stream()
@@ -90,6 +90,6 @@ class AnchorTest {
     }
 
     private void toCycleStart() {
-        mesh.nowMillis += MiniMesh.CYCLES.millisToNext(mesh.nowMillis);
+        mesh.setClocks(MiniMesh.CYCLES.millisToNext(mesh.nowMillis()));
     }
 }

@@ -20,7 +20,7 @@ class ClockJumpTest {
     @ParameterizedTest
     @ValueSource(longs = {-HOUR, -1_000, HOUR})
     void whoeverWaitsForADeadNodeIsToldInTime(long by) {
-        mesh.dead.add(4);
+        mesh.kill(4);
         mesh.give(0, new RoutingInput.Acquire(asker(1), id(4), Set.of()));
         mesh.pass(MiniMesh.LIMITS.hopMillis() / 2);
         mesh.setClocks(by);
@@ -46,7 +46,7 @@ class ClockJumpTest {
     @ParameterizedTest
     @ValueSource(longs = {-QUARTER, HOUR})
     void linkStatesAreRenewedAndCircuitsAreBuilt(long by) {
-        mesh.pass(QUARTER + 1_000, 1_000);
+        mesh.pass(QUARTER + 1_000);
         mesh.setClocks(by);
         int before = mesh.effects(0, RoutingEffect.SignLinkState.class).size();
         mesh.pass(MiniMesh.LIMITS.linkStateMillis() + 1_000);
@@ -72,7 +72,7 @@ class ClockJumpTest {
                 .singleElement()
                 .satisfies(described -> assertThat(described.answer().circuits())
                         .isNotEmpty()
-                        .allSatisfy(circuit -> assertThat(mesh.nowMillis - circuit.createdAtMillis())
+                        .allSatisfy(circuit -> assertThat(mesh.nowMillis() - circuit.createdAtMillis())
                                 .isBetween(0L, 6_000L)));
     }
 

@@ -37,7 +37,7 @@ class CreateAttackTest {
         ask(1, create);
         ask(2, create);
         byte[] old = create(UNPROVEN);
-        mesh.nowMillis += 7 * 60_000;
+        mesh.setClocks(7 * 60_000);
         ask(2, old);
         assertThat(served()).isEqualTo(1);
         assertThat(refusals()).containsExactly("create-replayed", "create-stale");
@@ -45,7 +45,7 @@ class CreateAttackTest {
 
     @Test
     void theClassicalHandshakeIsNeitherAnsweredNorOffered() {
-        byte[] message = CreateMessage.at(mesh.nowMillis).encode();
+        byte[] message = CreateMessage.at(mesh.nowMillis()).encode();
         byte[] classical = ok(new NtorV3(new Random(1)::nextBytes)
                         .begin(
                                 id(RELAY),
@@ -80,9 +80,9 @@ class CreateAttackTest {
 
     @Test
     void aWrongAnchorAndOneTwoCyclesOldAreRefusedAndTheLastTwoTaken() {
-        mesh.nowMillis += MiniMesh.CYCLES.lengthMillis();
+        mesh.setClocks(MiniMesh.CYCLES.lengthMillis());
         mesh.closeCycle(List.of());
-        long closed = MiniMesh.CYCLES.cycleAt(mesh.nowMillis) - 1;
+        long closed = MiniMesh.CYCLES.cycleAt(mesh.nowMillis()) - 1;
         ask(1, create(boundTo(RELAY, closed)));
         ask(1, create(boundTo(RELAY, closed - 1)));
         ask(1, create(UNPROVEN));
@@ -97,11 +97,11 @@ class CreateAttackTest {
     @Test
     void whatWaitedTooLongIsDroppedBeforeItCostsAnything() {
         byte[] create = create(UNPROVEN);
-        long arrived = mesh.nowMillis;
-        mesh.nowMillis += CreateResponder.MOST_QUEUED_MILLIS + 1;
+        long arrived = mesh.nowMillis();
+        mesh.setClocks(CreateResponder.MOST_QUEUED_MILLIS + 1);
         mesh.give(RELAY, new RoutingInput.CreateIn(++requests, id(1), create, arrived));
         assertThat(refusals()).containsExactly("create-late");
-        mesh.give(RELAY, new RoutingInput.CreateIn(++requests, id(1), create, mesh.nowMillis));
+        mesh.give(RELAY, new RoutingInput.CreateIn(++requests, id(1), create, mesh.nowMillis()));
         assertThat(served()).as("it was not remembered").isEqualTo(1);
     }
 
@@ -114,7 +114,7 @@ class CreateAttackTest {
         assertThat(served()).isEqualTo(MiniMesh.LIMITS.createBurstPerPeer());
         ask(2, create(UNPROVEN));
         assertThat(served()).isEqualTo(MiniMesh.LIMITS.createBurstPerPeer() + 1);
-        mesh.nowMillis += 1_000;
+        mesh.setClocks(1_000);
         ask(1, create(UNPROVEN));
         assertThat(served()).isEqualTo(MiniMesh.LIMITS.createBurstPerPeer() + 2);
     }
@@ -127,10 +127,11 @@ class CreateAttackTest {
         List<byte[]> pool =
                 IntStream.range(0, 1_200).mapToObj(i -> create(UNPROVEN)).toList();
         for (int i = 0; i < 100_000; i++) {
-            mesh.nowMillis += i % 100 == 0 ? 2 : 0;
+            mesh.setClocks(i % 100 == 0 ? 2 : 0);
             mesh.give(
                     RELAY,
-                    new RoutingInput.CreateIn(++requests, hostile.get(i % peers), pool.get(i % 1_200), mesh.nowMillis));
+                    new RoutingInput.CreateIn(
+                            ++requests, hostile.get(i % peers), pool.get(i % 1_200), mesh.nowMillis()));
         }
         double seconds = 2.0;
         int bound = MiniMesh.LIMITS.createBurst()
@@ -149,7 +150,7 @@ class CreateAttackTest {
     void ratesOfManyPeersTakeBoundedMemory() {
         CreateRates rates = new CreateRates(MiniMesh.LIMITS);
         for (int peer = 0; peer < CreateRates.MAX_PEERS + 50; peer++) {
-            rates.allow(numbered(peer), mesh.nowMillis);
+            rates.allow(numbered(peer), mesh.nowMillis());
             assertThat(rates.peers()).isLessThanOrEqualTo(CreateRates.MAX_PEERS);
         }
     }
@@ -158,16 +159,16 @@ class CreateAttackTest {
     void aClockThatJumpsReopensNothingAndServesAgain() {
         byte[] create = create(UNPROVEN);
         ask(1, create);
-        long before = mesh.nowMillis;
-        mesh.nowMillis += 40 * 60_000;
+        long before = mesh.nowMillis();
+        mesh.setClocks(40 * 60_000);
         ask(1, create);
         ask(1, create(UNPROVEN));
         assertThat(refusals()).containsExactly("create-stale");
         assertThat(served()).isEqualTo(2);
-        mesh.nowMillis = before;
+        mesh.setClocks(before - mesh.nowMillis());
         ask(2, create);
         assertThat(served()).as("the replay").isEqualTo(2);
-        mesh.nowMillis = before + 45 * 60_000;
+        mesh.setClocks(before + 45 * 60_000 - mesh.nowMillis());
         ask(2, create(UNPROVEN));
         assertThat(served()).isEqualTo(3);
     }
@@ -175,13 +176,13 @@ class CreateAttackTest {
     /** A restart forgets the requests that were answered; the onion keys, of a week, stay the same. */
     @Test
     void afterARestartNothingBoundToAnAnchorFromBeforeIsAnswered() {
-        mesh.nowMillis += 30_000;
+        mesh.setClocks(30_000);
         mesh.closeCycle(List.of());
-        long closed = MiniMesh.CYCLES.cycleAt(mesh.nowMillis) - 1;
+        long closed = MiniMesh.CYCLES.cycleAt(mesh.nowMillis()) - 1;
         List<byte[]> recorded = new ArrayList<>();
         // Origins whose clocks are right, and up to the most that is taken ahead.
         for (long ahead = 0; ahead <= 5; ahead++) {
-            recorded.add(create(boundTo(RELAY, closed), mesh.nowMillis + ahead * 60_000 - 30_000));
+            recorded.add(create(boundTo(RELAY, closed), mesh.nowMillis() + ahead * 60_000 - 30_000));
         }
         recorded.forEach(create -> ask(1, create));
         assertThat(served()).isEqualTo(recorded.size());
@@ -190,11 +191,11 @@ class CreateAttackTest {
         for (int minute = 0; minute < 12; minute++) {
             mesh.closeCycle(List.of());
             recorded.forEach(create -> ask(2, create));
-            mesh.nowMillis += 60_000;
+            mesh.setClocks(60_000);
         }
         assertThat(served()).as("replays").isZero();
         mesh.closeCycle(List.of());
-        ask(2, create(boundTo(RELAY, MiniMesh.CYCLES.cycleAt(mesh.nowMillis) - 1)));
+        ask(2, create(boundTo(RELAY, MiniMesh.CYCLES.cycleAt(mesh.nowMillis()) - 1)));
         assertThat(served()).isEqualTo(1);
     }
 
@@ -202,23 +203,23 @@ class CreateAttackTest {
     @Test
     void afterARestartAnUnprovenRequestOfALaterMinuteIsAnsweredOnceAndOneOfAnEarlierNever() {
         byte[] before = create(UNPROVEN);
-        byte[] ahead = create(UNPROVEN, mesh.nowMillis + 4 * 60_000);
+        byte[] ahead = create(UNPROVEN, mesh.nowMillis() + 4 * 60_000);
         ask(1, before);
         ask(1, ahead);
         assertThat(served()).isEqualTo(2);
-        mesh.nowMillis += 60_000;
+        mesh.setClocks(60_000);
         restart();
         for (int minute = 0; minute < 12; minute++) {
             ask(2, before);
             ask(3, ahead);
-            mesh.nowMillis += 60_000;
+            mesh.setClocks(60_000);
         }
         assertThat(served()).isEqualTo(1);
         assertThat(refusals()).contains("create-before-memory", "create-replayed", "create-stale");
     }
 
     private void restart() {
-        mesh.cores.put(RELAY, mesh.freshCore(RELAY));
+        mesh.start(RELAY, mesh.freshCore(RELAY));
         mesh.forgetSeen();
         mesh.give(RELAY, new RoutingInput.OnionKeysReady(mesh.keys.get(RELAY)));
     }
@@ -251,7 +252,7 @@ class CreateAttackTest {
         for (int at = 0; at < create.length; at += 7) {
             byte[] changed = create.clone();
             changed[at] ^= (byte) (1 << at % 8);
-            mesh.nowMillis += 100;
+            mesh.setClocks(100);
             ask(1, changed);
         }
         codes.addAll(refusals());
@@ -266,11 +267,11 @@ class CreateAttackTest {
     }
 
     private void ask(int peer, byte[] create) {
-        mesh.give(RELAY, new RoutingInput.CreateIn(++requests, id(peer), create, mesh.nowMillis));
+        mesh.give(RELAY, new RoutingInput.CreateIn(++requests, id(peer), create, mesh.nowMillis()));
     }
 
     private byte[] create(VerificationString verification) {
-        return create(verification, mesh.nowMillis);
+        return create(verification, mesh.nowMillis());
     }
 
     /** @param madeAtMillis by the clock of its origin */

@@ -76,13 +76,13 @@ class GuardedCircuitsTest {
         long life = MiniMesh.LIMITS.circuitLifeMillis();
         assertThat(old.drainAtMillis()).isEqualTo(old.endsAtMillis() - life / 5);
         mesh.give(0, new RoutingInput.CircuitUse(old.handle(), 1, 1, 1));
-        mesh.pass(life * 8 / 10 - 3_000, 1_000);
+        mesh.pass(life * 8 / 10 - 3_000);
         assertThat(states(mesh)).containsExactly(Map.entry(old.handle(), CircuitDescription.State.READY));
-        mesh.pass(5_000, 1_000);
+        mesh.pass(5_000);
         assertThat(states(mesh)).hasSize(2).containsEntry(old.handle(), CircuitDescription.State.DRAINING);
         LentCircuit fresh = acquire(mesh, 2);
         assertThat(fresh.handle()).isNotEqualTo(old.handle());
-        mesh.pass(60_000, 1_000);
+        mesh.pass(60_000);
         assertThat(states(mesh)).containsKey(old.handle());
         mesh.give(0, new RoutingInput.CircuitUse(old.handle(), 1, 1, 0));
         mesh.pass(500);
@@ -94,9 +94,9 @@ class GuardedCircuitsTest {
         MiniMesh mesh = new MiniMesh(SIZE, 4);
         LentCircuit old = acquire(mesh, 1);
         mesh.give(0, new RoutingInput.CircuitUse(old.handle(), 1, 1, 1));
-        mesh.pass(MiniMesh.LIMITS.circuitLifeMillis() - 3_000, 1_000);
+        mesh.pass(MiniMesh.LIMITS.circuitLifeMillis() - 3_000);
         assertThat(states(mesh)).containsKey(old.handle());
-        mesh.pass(5_000, 1_000);
+        mesh.pass(5_000);
         assertThat(states(mesh)).doesNotContainKey(old.handle());
         assertThat(mesh.effects(0, RoutingEffect.DestroyOrigin.class))
                 .contains(new RoutingEffect.DestroyOrigin(old.handle(), "lifetime"));

@@ -118,7 +118,7 @@ class LegSetTest {
     void aRelayThatDiesWhileTheSetIsBuiltIsReplacedOrItsLegIsLeftOutInTime() {
         for (int seed = 1; seed <= 6; seed++) {
             MiniMesh mesh = new MiniMesh(9, seed);
-            mesh.dead.add(1 + seed % 7);
+            mesh.kill(1 + seed % 7);
             mesh.give(0, new RoutingInput.AcquireSet(asker(1), List.of(id(8)), 3, Set.of()));
             mesh.pass(MiniMesh.LIMITS.acquireMillis());
             LentSet set = mesh.lentSets(0).getFirst();
@@ -130,7 +130,7 @@ class LegSetTest {
     @Test
     void whoeverGoesWhileTheSetIsBuiltLeavesNoCircuitLent() {
         MiniMesh mesh = new MiniMesh(9, 6);
-        mesh.dead.addAll(List.of(1, 2, 3));
+        mesh.kill(1, 2, 3);
         mesh.give(0, new RoutingInput.AcquireSet(asker(1), List.of(id(8)), 4, Set.of()));
         mesh.give(0, new RoutingInput.AcquireCancelled(asker(1)));
         mesh.pass(20_000);

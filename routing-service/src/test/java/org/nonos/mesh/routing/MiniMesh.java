@@ -2,7 +2,6 @@ package org.nonos.mesh.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,7 +16,6 @@ import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Ask;
-import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.identity.IdentityKey;
@@ -30,9 +28,14 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.PathPolicy;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.simulation.SimulatedHost;
+import org.nonos.mesh.simulation.SimulatedLoop;
+import org.nonos.mesh.simulation.SimulatedWire;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /**
- * Routing cores under virtual time, all linked with each other, with a forwarding plane and a gossip that are as simple
+ * Routing cores on the simulator's engine, all linked with each other, with a forwarding plane and a gossip that are as simple
  * as can be. A dead node answers nothing; a refusing one refuses every CREATE.
  */
 final class MiniMesh {
@@ -41,11 +44,16 @@ final class MiniMesh {
     static final ProofCycles CYCLES = ProofCycles.ofSeconds(60);
     static final RoutingLimits LIMITS = RoutingLimits.DEFAULT;
 
-    final Map<Integer, RoutingCore> cores = new HashMap<>();
+    private static final long EPOCH_MILLIS = 1_800_000_000_000L;
+
+    private final VirtualTime time = new VirtualTime();
+    private final Map<Integer, SimulatedHost> hosts = new HashMap<>();
+    private final Map<Integer, SimulatedLoop<RoutingInput, RoutingEffect>> loops = new HashMap<>();
+    private final SimulatedWire wire = new SimulatedWire(time, () -> 0);
+
     final Map<Integer, byte[]> secrets = new HashMap<>();
     final Map<Integer, OnionKeys> keys = new HashMap<>();
     final Map<Integer, List<RoutingEffect>> seen = new HashMap<>();
-    final Set<Integer> dead = new HashSet<>();
     final Set<Integer> refusing = new HashSet<>();
     /** Nodes that let every second circuit through only. */
     final Set<Integer> dropsHalf = new HashSet<>();
@@ -60,10 +68,7 @@ final class MiniMesh {
     private int extensions;
     private final Map<Long, List<byte[]>> originKeys = new HashMap<>();
     private final Map<Long, List<byte[]>> relayKeys = new HashMap<>();
-    private final ArrayDeque<Runnable> work = new ArrayDeque<>();
     private long nextRequest = 1;
-    long nowMillis = 1_800_000_000_000L;
-    private long setByMillis;
 
     MiniMesh(int size, long seed) {
         this(size, seed, List.of());
@@ -73,14 +78,16 @@ final class MiniMesh {
     MiniMesh(int size, long seed, List<Write> stored) {
         Random random = new Random(seed);
         for (int node = 0; node < size; node++) {
-            cores.put(node, core(node, random, seed, node == 0 ? stored : List.of()));
+
             byte[] secret = new byte[32];
             random.nextBytes(secret);
             secrets.put(node, secret);
             keys.put(node, OnionKeys.of(id(node), secret));
             seen.put(node, new ArrayList<>());
+            hosts.put(node, new SimulatedHost(time, EPOCH_MILLIS));
+            start(node, core(node, random, seed, node == 0 ? stored : List.of()));
         }
-        cores.forEach((node, core) -> {
+        loops.keySet().forEach(node -> {
             give(node, new RoutingInput.OnionKeysReady(keys.get(node)));
             for (int other = 0; other < size; other++) {
                 if (other != node) {
@@ -101,8 +108,8 @@ final class MiniMesh {
 
     /** Every node closes the cycle before this one; its own routing hears of it, and so do {@code hearers}. */
     void closeCycle(List<Integer> hearers) {
-        long closed = CYCLES.cycleAt(nowMillis) - 1;
-        for (int node : cores.keySet()) {
+        long closed = CYCLES.cycleAt(nowMillis()) - 1;
+        for (int node : loops.keySet()) {
             CycleAnchor anchor = anchorOf(node, closed);
             give(node, new RoutingInput.OwnAnchor(anchor));
             hearers.stream()
@@ -139,46 +146,55 @@ final class MiniMesh {
                 new Random(seed + node));
     }
 
+    /** In the place of the one that ran there. */
+    void start(int node, RoutingCore core) {
+        loops.put(
+                node,
+                new SimulatedLoop<>(
+                        core, new SimulatedDisk(0), hosts.get(node).start(), effect -> carryOut(node, effect)));
+        loops.get(node).repeat(new RoutingInput.Tick(), 250);
+    }
+
+    void kill(int... nodes) {
+        Arrays.stream(nodes).forEach(node -> hosts.get(node).kill());
+    }
+
+    /** With all that follows from it at once. */
     void give(int node, RoutingInput input) {
-        List<RoutingEffect> effects = new ArrayList<>();
-        cores.get(node).step(input, new Clocks(nowMillis, 1_000 * (nowMillis - setByMillis)), effects::add);
-        seen.get(node).addAll(effects);
-        effects.forEach(effect -> carryOut(node, effect));
-        while (!work.isEmpty()) {
-            work.poll().run();
-        }
+        loops.get(node).tell(input);
+        pass(0);
+    }
+
+    private void send(int node, RoutingInput input) {
+        wire.send(0, () -> loops.get(node).tell(input));
+    }
+
+    long nowMillis() {
+        return hosts.get(0).clocks().wallMillis();
     }
 
     /** All clocks are set; no time passes. */
     void setClocks(long byMillis) {
-        nowMillis += byMillis;
-        setByMillis += byMillis;
+        hosts.values().forEach(host -> host.moveClock(byMillis));
+        // The next tick, which a real shell does not leave out.
+        loops.values().forEach(loop -> loop.schedule(new RoutingInput.Tick(), 250));
     }
 
-    /** Ticks every node each 250 ms. */
     void pass(long millis) {
-        pass(millis, 250);
-    }
-
-    void pass(long millis, long stepMillis) {
-        for (long until = nowMillis + millis; nowMillis < until; ) {
-            nowMillis += stepMillis;
-            cores.keySet().stream()
-                    .filter(node -> !dead.contains(node))
-                    .forEach(node -> give(node, new RoutingInput.Tick()));
-        }
+        time.passMillis(millis);
     }
 
     private void carryOut(int node, RoutingEffect effect) {
+        seen.get(node).add(effect);
         switch (effect) {
             case RoutingEffect.SignLinkState sign -> {
                 RoutingInput signed = sign.signedBy(key(node));
-                work.add(() -> give(node, signed));
+                send(node, signed);
             }
             case RoutingEffect.PublishLinkState publish ->
-                cores.keySet().stream()
+                loops.keySet().stream()
                         .filter(other -> other != node)
-                        .forEach(other -> work.add(() -> give(other, new RoutingInput.LinkStateIn(publish.encoded()))));
+                        .forEach(other -> send(other, new RoutingInput.LinkStateIn(publish.encoded())));
             case RoutingEffect.CreateOrigin create ->
                 request(node, create.handle(), node, create.firstHop(), create.handshake(), 0);
             case RoutingEffect.ExtendOrigin extend ->
@@ -275,20 +291,20 @@ final class MiniMesh {
         if (hop == 0) {
             firstHops.put(handle, to);
         } else if (hop == 1 && dropsHalf.contains(number(firstHops.get(handle))) && extensions++ % 2 == 0) {
-            work.add(() -> give(origin, new RoutingInput.CircuitClosed(handle, CircuitEnd.DESTROYED_UNSPECIFIED, hop)));
+            send(origin, new RoutingInput.CircuitClosed(handle, CircuitEnd.DESTROYED_UNSPECIFIED, hop));
             return;
         }
-        if (dead.contains(target)) {
+        if (!hosts.get(target).isAlive()) {
             return;
         }
         if (refusing.contains(target)) {
-            work.add(() -> give(origin, new RoutingInput.CircuitClosed(handle, CircuitEnd.PROTOCOL, hop)));
+            send(origin, new RoutingInput.CircuitClosed(handle, CircuitEnd.PROTOCOL, hop));
             return;
         }
         long request = nextRequest++;
         asked.put(request, new Asked(origin, handle, hop));
         byte[] asItComes = hop == 0 ? handshake : onExtend.apply(handshake);
-        work.add(() -> give(target, new RoutingInput.CreateIn(request, id(from), asItComes, nowMillis)));
+        send(target, new RoutingInput.CreateIn(request, id(from), asItComes, nowMillis()));
     }
 
     private void answer(long request, byte[] keyMaterial, byte[] reply) {
@@ -297,11 +313,11 @@ final class MiniMesh {
             return;
         }
         relayKeys.computeIfAbsent(ask.handle, h -> new ArrayList<>()).add(keyMaterial);
-        work.add(() -> give(
+        send(
                 ask.origin,
                 ask.hop == 0
                         ? new RoutingInput.OriginCreated(ask.handle, reply)
-                        : new RoutingInput.OriginExtended(ask.handle, onExtended.apply(reply))));
+                        : new RoutingInput.OriginExtended(ask.handle, onExtended.apply(reply)));
     }
 
     private static byte[] noise(int length) {
@@ -313,12 +329,12 @@ final class MiniMesh {
     private void refuse(long request) {
         Asked ask = asked.remove(request);
         if (ask != null) {
-            work.add(() -> give(
+            send(
                     ask.origin,
                     new RoutingInput.CircuitClosed(
                             ask.handle,
                             ask.hop == 0 ? CircuitEnd.DESTROYED_PROTOCOL : CircuitEnd.EXTEND_FAILED_PROTOCOL,
-                            ask.hop)));
+                            ask.hop));
         }
     }
 
@@ -359,7 +375,7 @@ final class MiniMesh {
     }
 
     private int number(NodeId id) {
-        return cores.keySet().stream()
+        return loops.keySet().stream()
                 .filter(node -> id(node).equals(id))
                 .findFirst()
                 .orElseThrow();

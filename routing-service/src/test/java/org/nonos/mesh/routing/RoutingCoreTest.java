@@ -63,7 +63,7 @@ class RoutingCoreTest {
         for (int seed = 1; seed <= 12; seed++) {
             MiniMesh own = new MiniMesh(5, seed);
             int dead = 1 + seed % 3;
-            own.dead.add(dead);
+            own.kill(dead);
             own.give(0, new RoutingInput.Acquire(asker(1), id(4), Set.of()));
             own.pass(MiniMesh.LIMITS.acquireMillis());
             assertThat(own.lent(0)).as("seed " + seed).hasSize(1);
@@ -117,7 +117,7 @@ class RoutingCoreTest {
 
     @Test
     void aDeadDestinationFailsWithinTheStatedTime() {
-        mesh.dead.add(4);
+        mesh.kill(4);
         mesh.give(0, new RoutingInput.Acquire(asker(1), id(4), Set.of()));
         mesh.pass(MiniMesh.LIMITS.acquireMillis());
         assertThat(mesh.refusals(0)).containsExactly("build-failed");
@@ -170,10 +170,10 @@ class RoutingCoreTest {
 
     @Test
     void circuitsAndWaitersStayWithinTheirBounds() {
-        mesh.dead.add(1);
-        mesh.dead.add(2);
-        mesh.dead.add(3);
-        mesh.dead.add(4);
+        mesh.kill(1);
+        mesh.kill(2);
+        mesh.kill(3);
+        mesh.kill(4);
         for (int request = 1; request <= 1_000; request++) {
             mesh.give(0, new RoutingInput.Acquire(asker(request), id(1 + request % 4), Set.of()));
         }
@@ -203,7 +203,7 @@ class RoutingCoreTest {
     @Test
     void hostileLinkStatesChangeNothing() {
         int before = edges();
-        byte[] forged = LinkState.signed(MiniMesh.key(9), Long.MAX_VALUE, 1, mesh.nowMillis + 60_000, List.of())
+        byte[] forged = LinkState.signed(MiniMesh.key(9), Long.MAX_VALUE, 1, mesh.nowMillis() + 60_000, List.of())
                 .encode();
         forged[5] ^= 1;
         mesh.give(0, new RoutingInput.LinkStateIn(forged));
@@ -218,7 +218,7 @@ class RoutingCoreTest {
         mesh.give(
                 0,
                 new RoutingInput.LinkStateIn(
-                        LinkState.signed(MiniMesh.key(8), mesh.nowMillis, 1, mesh.nowMillis + 60_000, claims)
+                        LinkState.signed(MiniMesh.key(8), mesh.nowMillis(), 1, mesh.nowMillis() + 60_000, claims)
                                 .encode()));
         assertThat(edges()).isEqualTo(before);
         for (int request = 1; request <= 20; request++) {
@@ -230,7 +230,7 @@ class RoutingCoreTest {
     void unexpectedAndRandomAnswersNeverThrowNorFinishACircuit() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
-        mesh.dead.addAll(Set.of(1, 2, 3, 4));
+        mesh.kill(1, 2, 3, 4);
         mesh.give(0, new RoutingInput.Acquire(asker(1), id(4), Set.of()));
         long handle =
                 mesh.effects(0, RoutingEffect.CreateOrigin.class).getFirst().handle();
@@ -241,7 +241,7 @@ class RoutingCoreTest {
             mesh.give(0, new RoutingInput.OriginCreated(handle + random.nextInt(8), bytes));
             mesh.give(0, new RoutingInput.CircuitClosed(random.nextLong(), CircuitEnd.TIMEOUT, random.nextInt()));
             mesh.give(0, new RoutingInput.Release(random.nextLong(), ""));
-            mesh.give(0, new RoutingInput.CreateIn(random.nextLong(), id(1), bytes, mesh.nowMillis));
+            mesh.give(0, new RoutingInput.CreateIn(random.nextLong(), id(1), bytes, mesh.nowMillis()));
         }
         assertThat(mesh.effects(0, RoutingEffect.OriginReady.class))
                 .as("seed " + seed)
@@ -283,15 +283,15 @@ class RoutingCoreTest {
     void whileLinkStatesAreStillToComeARequestPrefersWaitingToAShortPath() {
         RoutingInput.Acquire request = new RoutingInput.Acquire(asker(1), id(4), Set.of());
         RoutingCore fresh = mesh.freshCore(0);
-        fresh.step(new RoutingInput.CircuitLineUp(), mesh.nowMillis);
+        fresh.step(new RoutingInput.CircuitLineUp(), mesh.nowMillis());
         for (int peer = 1; peer < 5; peer++) {
-            fresh.step(new RoutingInput.LinkUp(id(peer), "127.0.0.1:1"), mesh.nowMillis);
-            fresh.step(mesh.record(peer), mesh.nowMillis);
+            fresh.step(new RoutingInput.LinkUp(id(peer), "127.0.0.1:1"), mesh.nowMillis());
+            fresh.step(mesh.record(peer), mesh.nowMillis());
         }
-        assertThat(fresh.step(request, mesh.nowMillis)).isEmpty();
-        assertThat(fresh.step(new RoutingInput.Tick(), mesh.nowMillis + 2_750))
+        assertThat(fresh.step(request, mesh.nowMillis())).isEmpty();
+        assertThat(fresh.step(new RoutingInput.Tick(), mesh.nowMillis() + 2_750))
                 .noneMatch(RoutingEffect.CreateOrigin.class::isInstance);
-        assertThat(fresh.step(new RoutingInput.Tick(), mesh.nowMillis + 3_000))
+        assertThat(fresh.step(new RoutingInput.Tick(), mesh.nowMillis() + 3_000))
                 .anyMatch(RoutingEffect.CreateOrigin.class::isInstance);
     }
 
@@ -300,7 +300,7 @@ class RoutingCoreTest {
             value = CircuitEnd.class,
             names = {"NOT_LINKED", "LINK_CLOSED", "MEMORY_FULL", "CIRCUIT_ID_IN_USE"})
     void whatThisNodeItselfBrokeIsNobodysFault(CircuitEnd end) {
-        mesh.dead.addAll(Set.of(1, 2, 3, 4));
+        mesh.kill(1, 2, 3, 4);
         mesh.give(0, new RoutingInput.Acquire(asker(1), id(4), Set.of()));
         long handle =
                 mesh.effects(0, RoutingEffect.CreateOrigin.class).getFirst().handle();
@@ -311,7 +311,7 @@ class RoutingCoreTest {
 
     @Test
     void whoeverGoesWhileWaitingLeavesNothingBehind() {
-        mesh.dead.addAll(Set.of(1, 2, 3, 4));
+        mesh.kill(1, 2, 3, 4);
         mesh.give(0, new RoutingInput.Acquire(asker(1), id(4), Set.of()));
         mesh.give(0, new RoutingInput.AcquireCancelled(asker(1)));
         mesh.pass(20_000);
