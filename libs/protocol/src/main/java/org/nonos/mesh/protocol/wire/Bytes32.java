@@ -1,5 +1,8 @@
 package org.nonos.mesh.protocol.wire;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -7,12 +10,22 @@ import java.util.HexFormat;
 public final class Bytes32 implements Comparable<Bytes32> {
 
     public static final int LENGTH = 32;
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     public static final Bytes32 ZERO = new Bytes32(new byte[LENGTH]);
 
-    private final byte[] bytes;
+    // The key of nearly every table: as fields it is one object, and a look-up follows no pointer to compare it.
+    private final long first;
+    private final long second;
+    private final long third;
+    private final long fourth;
+    private final int hash;
 
     private Bytes32(byte[] bytes) {
-        this.bytes = bytes;
+        this.first = (long) LONGS.get(bytes, 0);
+        this.second = (long) LONGS.get(bytes, 8);
+        this.third = (long) LONGS.get(bytes, 16);
+        this.fourth = (long) LONGS.get(bytes, 24);
+        this.hash = Arrays.hashCode(bytes);
     }
 
     /** Copies; throws unless there are exactly 32 bytes. */
@@ -20,7 +33,7 @@ public final class Bytes32 implements Comparable<Bytes32> {
         if (bytes.length != LENGTH) {
             throw new IllegalArgumentException("needs 32 bytes, got " + bytes.length);
         }
-        return new Bytes32(bytes.clone());
+        return new Bytes32(bytes);
     }
 
     /** 64 hexadecimal digits, either case, and nothing else: what programs write. TypedId reads what people type. */
@@ -32,32 +45,54 @@ public final class Bytes32 implements Comparable<Bytes32> {
     }
 
     public byte[] toArray() {
-        return bytes.clone();
+        byte[] bytes = new byte[LENGTH];
+        LONGS.set(bytes, 0, first);
+        LONGS.set(bytes, 8, second);
+        LONGS.set(bytes, 16, third);
+        LONGS.set(bytes, 24, fourth);
+        return bytes;
     }
 
     public String hex() {
-        return HexFormat.of().formatHex(bytes);
+        return HexFormat.of().formatHex(toArray());
     }
 
     /** Byte {@code index} as a number from 0 to 255. */
     public int at(int index) {
-        return bytes[index] & 0xff;
+        if (index < 0 || index >= LENGTH) {
+            throw new ArrayIndexOutOfBoundsException(index);
+        }
+        return (int) (word(index / 8) >>> 56 - 8 * (index % 8)) & 0xff;
+    }
+
+    private long word(int index) {
+        return switch (index) {
+            case 0 -> first;
+            case 1 -> second;
+            case 2 -> third;
+            default -> fourth;
+        };
     }
 
     /** Unsigned, byte by byte. */
     @Override
     public int compareTo(Bytes32 other) {
-        return Arrays.compareUnsigned(bytes, other.bytes);
+        int at = first != other.first ? 0 : second != other.second ? 1 : third != other.third ? 2 : 3;
+        return Long.compareUnsigned(word(at), other.word(at));
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Bytes32 that && Arrays.equals(bytes, that.bytes);
+        return other instanceof Bytes32 that
+                && first == that.first
+                && second == that.second
+                && third == that.third
+                && fourth == that.fourth;
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(bytes);
+        return hash;
     }
 
     @Override

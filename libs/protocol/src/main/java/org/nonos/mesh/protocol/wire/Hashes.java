@@ -7,6 +7,9 @@ import java.security.NoSuchAlgorithmException;
 /** SHA-256 (FIPS 180-4), plain and domain-separated. */
 public final class Hashes {
 
+    /** Never used but to be copied, which is quicker than a search among the providers. */
+    private static final MessageDigest EMPTY = findSha256();
+
     private Hashes() {}
 
     public static Bytes32 sha256(byte[]... parts) {
@@ -32,6 +35,14 @@ public final class Hashes {
     }
 
     public static MessageDigest newSha256() {
+        try {
+            return (MessageDigest) EMPTY.clone();
+        } catch (CloneNotSupportedException e) {
+            return findSha256();
+        }
+    }
+
+    private static MessageDigest findSha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
