@@ -1,8 +1,12 @@
 package org.nonos.mesh.gossip;
 
 import java.util.Optional;
+import org.nonos.mesh.gossip.GossipEffect.Count;
+import org.nonos.mesh.gossip.GossipEffect.Counter;
+import org.nonos.mesh.gossip.GossipEffect.Refused;
+import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 
 /** Announcements that come in, and pulls that come in: both within a rate per peer. */
 final class Asking {
@@ -12,66 +16,96 @@ final class Asking {
     private static final int MAX_SERVED = 3;
     private static final long REPULL_BASE_MILLIS = 500;
 
-    private final KnownIds known;
+    private static final long UNSERVED_MILLIS = 5_000;
+
+    private final Agenda agenda;
     private final RecentItems recent;
-    private final Wants wants;
     private final Outboxes outboxes;
+    private final Announcements announcements;
+    private final Spread spread;
+    private final Conduct conduct;
     private final ItemIntake intake;
 
-    Asking(KnownIds known, RecentItems recent, Wants wants, Outboxes outboxes, ItemIntake intake) {
-        this.known = known;
+    Asking(
+            Agenda agenda,
+            RecentItems recent,
+            Outboxes outboxes,
+            Announcements announcements,
+            Spread spread,
+            Conduct conduct,
+            ItemIntake intake) {
+        this.agenda = agenda;
         this.recent = recent;
-        this.wants = wants;
         this.outboxes = outboxes;
+        this.announcements = announcements;
+        this.spread = spread;
+        this.conduct = conduct;
         this.intake = intake;
     }
 
-    void announced(PeerState peer, GossipFrame.Announce announce, Turn turn) {
-        if (peer.isMuted(turn.now())) {
-            turn.refuse("muted");
+    void announced(PeerState peer, GossipFrame.Announce announce, long now, Effects<GossipEffect> out) {
+        if (peer.isMuted(now)) {
+            out.add(new Refused("muted"));
             return;
         }
         for (long salted : announce.saltedIds()) {
-            if (peer.announcePacer.reserve(turn.now(), ANNOUNCED_IDS, 0) == Pacer.TOO_LONG) {
-                turn.refuse("announce-rate");
+            if (peer.announcePacer.reserve(now, ANNOUNCED_IDS, 0) == Pacer.TOO_LONG) {
+                out.add(new Refused("announce-rate"));
                 return;
             }
-            Optional<Bytes32> id = known.bySalted(salted);
-            if (id.isPresent()) {
-                intake.vouched(peer, id.get(), turn);
-            } else {
-                wants.announced(peer, salted, turn);
-            }
+            intake.announced(peer, salted, now, out);
         }
     }
 
-    void pulled(PeerState peer, GossipFrame.Pull pull, Turn turn) {
+    void pulled(PeerState peer, GossipFrame.Pull pull, long now, Effects<GossipEffect> out) {
         for (long salted : pull.saltedIds()) {
-            if (peer.pullPacer.reserve(turn.now(), PULLED_IDS, 0) == Pacer.TOO_LONG) {
-                turn.refuse("pull-rate");
+            if (peer.pullPacer.reserve(now, PULLED_IDS, 0) == Pacer.TOO_LONG) {
+                out.add(new Refused("pull-rate"));
                 return;
             }
-            PeerState.Announced announced = peer.announced.get(salted);
-            if (announced == null) {
-                peer.unknownPulls++;
-                turn.refuse("unknown-pull");
+            Optional<AnnouncedIds.Pulled> announced = peer.announced.pull(salted);
+            if (announced.isEmpty()) {
+                conduct.pulledUnknown(peer, now);
+                out.add(new Refused("unknown-pull"));
             } else {
-                serve(peer, announced, turn);
+                serve(peer, salted, announced.get(), now, out);
             }
         }
     }
 
     /** The same item goes to the same peer at most three times, each time later: eight bytes must not buy many. */
-    private void serve(PeerState peer, PeerState.Announced announced, Turn turn) {
-        Optional<TrackedItem> item = recent.find(announced.itemId);
+    private void serve(
+            PeerState peer, long salted, AnnouncedIds.Pulled announced, long now, Effects<GossipEffect> out) {
+        Optional<TrackedItem> item = recent.find(announced.ours);
         if (item.isEmpty()) {
-            turn.refuse("pull-too-late");
-        } else if (announced.served >= MAX_SERVED || turn.now() < announced.nextServeMillis) {
-            turn.refuse("pull-repeated");
+            out.add(new Refused("pull-too-late"));
+        } else if (announced.served >= MAX_SERVED || now < announced.nextServeMillis) {
+            out.add(new Refused("pull-repeated"));
         } else if (outboxes.queue(peer, item.get(), true)) {
-            announced.nextServeMillis = turn.now() + (REPULL_BASE_MILLIS << announced.served);
+            announced.nextServeMillis = now + (REPULL_BASE_MILLIS << announced.served);
             announced.served++;
-            turn.count(GossipEffect.Counter.PULLED, item.get().item.kind());
+            out.add(new Count(Counter.PULLED, item.get().item.kind(), 1));
+            spread.pulled(peer, item.get(), now);
+        } else {
+            announced.served++;
+            if (announced.served < MAX_SERVED) {
+                announceAgain(peer, salted, now);
+            }
+        }
+    }
+
+    /** The peer will have given up by the time that its queue has room. */
+    private void announceAgain(PeerState peer, long salted, long now) {
+        if (peer.unserved.isEmpty()) {
+            agenda.add(now + UNSERVED_MILLIS, (then, out) -> {
+                if (peer.linked) {
+                    announcements.send(peer, peer.unserved, then, out);
+                }
+                peer.unserved.clear();
+            });
+        }
+        if (peer.unserved.size() < GossipFrameCodec.MAX_IDS) {
+            peer.unserved.add(salted);
         }
     }
 }

@@ -19,7 +19,8 @@ final class ByteBudget {
         return tokens > 0;
     }
 
-    void spend(long bytes) {
+    void spend(long bytes, long nowMillis) {
+        refill(nowMillis);
         tokens -= bytes;
     }
 

@@ -1,76 +1,96 @@
 package org.nonos.mesh.gossip;
 
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 
 /**
- * Keeps the fastest in-links eager and asks the others to announce large items. Speed is how far behind the first word
- * of an item a peer's own word comes. While more than one pull in twenty stays unanswered, twice as many stay eager.
+ * Keeps the in-links eager that bring most items first, and asks the others to announce. While more than one pull in twenty
+ * stays unanswered, twice as many stay eager.
  */
 final class Choking {
 
-    private static final int MIN_SAMPLES = 4;
+    private static final int REVIEW_ITEMS = 32;
+    private static final long LEAST_REVIEW_MILLIS = 5_000;
 
-    /** A link that is eager now is counted a fifth faster than it is, so that equals do not swap all the time. */
-    private static final double INCUMBENT_FACTOR = 0.8;
-
-    /** Links without enough samples rank in the middle: behind proven fast ones, before slow ones. */
-    private static final double UNKNOWN_LAG_MILLIS = 150;
+    /** By so many items a link must be ahead of an eager one, so that equals do not swap all the time. */
+    private static final int INCUMBENT_LEAD = 3;
 
     private final GossipLimits limits;
+    private final Peers peers;
     private boolean distressed;
+    private int eager;
+    private int items;
+    private long nextReviewMillis = Long.MIN_VALUE;
 
-    Choking(GossipLimits limits) {
+    Choking(GossipLimits limits, Peers peers) {
         this.limits = limits;
+        this.peers = peers;
     }
 
-    /** A new link is eager until there are enough of them. */
-    void linkUp(PeerState peer, Collection<PeerState> all, Turn turn) {
-        long eager =
-                all.stream().filter(other -> other != peer && !other.chokedByUs).count();
-        if (eager >= target()) {
-            set(peer, true, turn);
+    /** A new link is eager until there are enough of them. The peer is told after its HELLO. */
+    void linkUp(PeerState peer) {
+        peer.chokedByUs = eager >= target();
+        eager += peer.chokedByUs ? 0 : 1;
+    }
+
+    void linkDown(PeerState peer, Effects<GossipEffect> out) {
+        if (!peer.chokedByUs) {
+            choose(out);
         }
     }
 
-    void review(Collection<PeerState> all, Turn turn) {
-        int answered = all.stream().mapToInt(peer -> peer.answered).sum();
-        int withheld = all.stream().mapToInt(peer -> peer.withheld).sum();
+    void told(PeerState peer, boolean chokesUs) {
+        peer.chokesUs = chokesUs;
+        peers.neighboursChanged();
+    }
+
+    void broughtFirst(PeerState peer, long now, Effects<GossipEffect> out) {
+        peer.lead++;
+        items++;
+        if (items >= REVIEW_ITEMS && now >= nextReviewMillis) {
+            items = 0;
+            nextReviewMillis = now + LEAST_REVIEW_MILLIS;
+            choose(out);
+            peers.all().forEach(each -> each.lead /= 2);
+        }
+    }
+
+    /** How recent pulls went, over all links. */
+    void pulls(int answered, int withheld, Effects<GossipEffect> out) {
+        boolean was = distressed;
         distressed = withheld * 20 > answered + withheld;
-        List<PeerState> fastest = all.stream()
-                .sorted(Comparator.comparingDouble(Choking::rank).thenComparingInt(peer -> peer.slot))
-                .limit(target())
-                .toList();
-        Set<PeerState> eager = new HashSet<>(fastest);
-        for (PeerState peer : all) {
-            if (peer.chokedByUs == eager.contains(peer)) {
-                set(peer, !eager.contains(peer), turn);
+        if (distressed != was) {
+            choose(out);
+        }
+    }
+
+    int eagerCount() {
+        return eager;
+    }
+
+    /** Among equals the older link wins: it is the likelier to stay. */
+    private void choose(Effects<GossipEffect> out) {
+        List<PeerState> ranked = new ArrayList<>(peers.all());
+        ranked.sort((a, b) -> Integer.compare(rank(b), rank(a)));
+        eager = Math.min(target(), ranked.size());
+        for (int place = 0; place < ranked.size(); place++) {
+            PeerState peer = ranked.get(place);
+            boolean choke = place >= eager;
+            if (peer.chokedByUs != choke) {
+                peer.chokedByUs = choke;
+                peers.neighboursChanged();
+                out.add(new GossipEffect.Send(peer.id, choke ? new GossipFrame.Choke() : new GossipFrame.Unchoke()));
             }
         }
     }
 
-    /** Says it again to a peer that has forgotten. */
-    void repeat(PeerState peer, Turn turn) {
-        if (peer.chokedByUs) {
-            set(peer, true, turn);
-        }
-    }
-
-    private static double rank(PeerState peer) {
-        double lag = peer.lagSamples < MIN_SAMPLES ? UNKNOWN_LAG_MILLIS : peer.lagMillis;
-        return peer.chokedByUs ? lag : lag * INCUMBENT_FACTOR;
+    private static int rank(PeerState peer) {
+        return peer.chokedByUs ? peer.lead : peer.lead + INCUMBENT_LEAD;
     }
 
     private int target() {
         return distressed ? 2 * limits.eagerLinks() : limits.eagerLinks();
-    }
-
-    private static void set(PeerState peer, boolean choke, Turn turn) {
-        peer.chokedByUs = choke;
-        turn.emit(new GossipEffect.Send(peer.id, choke ? new GossipFrame.Choke() : new GossipFrame.Unchoke()));
     }
 }

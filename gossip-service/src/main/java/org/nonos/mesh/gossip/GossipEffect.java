@@ -42,7 +42,12 @@ public sealed interface GossipEffect {
 
     /** Verified and on its way, under this id; or why not. */
     record Published(Ask<Decoded<Bytes32>> to, Decoded<Bytes32> answer)
-            implements GossipEffect, Answered<Decoded<Bytes32>> {}
+            implements GossipEffect, Answered<Decoded<Bytes32>> {
+
+        static Published refused(Ask<Decoded<Bytes32>> to, String reason) {
+            return new Published(to, Decoded.refused(reason, "not taken"));
+        }
+    }
 
     /** The gateway should tighten admission for the peer. */
     record Penalise(NodeId peer, String reason, int weight) implements GossipEffect {}
@@ -58,9 +63,15 @@ public sealed interface GossipEffect {
     record Count(Counter counter, GossipKind kind, int amount) implements GossipEffect {}
 
     /** Something that was not taken, and why; {@code reason} is one of a fixed few. */
-    record Refused(String reason) implements GossipEffect {}
+    record Refused(String reason) implements GossipEffect {
 
-    /** Every heartbeat: sizes for gauges and for the operator. */
+        /** An item that goes no further is counted by its reason and by its kind. */
+        static List<GossipEffect> item(String reason, GossipKind kind) {
+            return List.of(new Refused(reason), new Count(Counter.REFUSED, kind, 1));
+        }
+    }
+
+    /** Sizes for gauges and for the operator. */
     record Report(GossipReport report) implements GossipEffect {}
 
     /** What is counted per kind. */

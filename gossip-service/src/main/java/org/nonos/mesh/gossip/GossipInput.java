@@ -42,6 +42,9 @@ public sealed interface GossipInput {
     /** The time that {@link GossipEffect.Wake} asked for has come; harmless at any other time. */
     record Tick() implements GossipInput {}
 
+    /** Asks for a {@link GossipEffect.Report}. */
+    record ReportDue() implements GossipInput {}
+
     /** All links are gone at once: the gateway is not attached. */
     record Detached() implements GossipInput {}
 }

@@ -7,10 +7,10 @@ import org.nonos.mesh.protocol.gossip.GossipItem;
  * Every bound of the gossip layer. {@link #defaults} with the reasons beside each figure.
  *
  * @param peers links that gossip speaks on; more are ignored
- * @param meshPeers links to which accepted items are pushed or announced
+ * @param meshPeers places in the mesh view, and the most eager links over which a large item is pushed
  * @param eagerLinks in-links that stay eager; doubled while more than 5 % of pulls go unanswered
- * @param smallItemBytes payloads up to this are pushed without asking
- * @param smallPushPeers to how many mesh peers a small item is pushed; the others get its announcement
+ * @param smallItemBytes payloads up to this count as small
+ * @param smallPushPeers the most eager links over which a small item is pushed
  * @param seenPerLane ids remembered per lane, about 150 bytes each
  * @param seenMillis how long an id is remembered after it was last heard of
  * @param invalidIds ids of invalid items remembered
@@ -67,13 +67,23 @@ public record GossipLimits(
 
     public static final int TIERS = 8;
 
+    /** The lasting rate in one lane that the default tables are made for. */
+    private static final int ITEMS_PER_SECOND = 2;
+
+    private static final long RECENT_MILLIS = 1_800_000;
+
+    /** An id outlives the item at every peer that may still announce it, also at one that got it late. */
+    private static final long SEEN_MILLIS = 4 * RECENT_MILLIS;
+
+    private static final int CATCH_UP_ITEMS = WeightedLanes.LANES * Greetings.CATCH_UP_PER_LANE;
+
     public GossipLimits {
         between("peers", peers, 1, 1024);
         between("mesh-peers", meshPeers, 1, peers);
         between("eager-links", eagerLinks, 1, meshPeers);
         between("small-item-bytes", smallItemBytes, 0, GossipItem.MAX_PAYLOAD_BYTES);
         between("small-push-peers", smallPushPeers, 1, meshPeers);
-        between("seen-per-lane", seenPerLane, recentPerLane, 1 << 20);
+        between("seen-per-lane", seenPerLane, Math.min(recentPerLane, Greetings.CATCH_UP_PER_LANE), 1 << 20);
         between("seen-millis", seenMillis, 4 * recentMillis, 86_400_000);
         between("invalid-ids", invalidIds, 16, 1 << 20);
         between("recent-per-lane", recentPerLane, 1, 4 * GossipFrameCodec.MAX_IDS);
@@ -99,25 +109,25 @@ public record GossipLimits(
 
     public static GossipLimits defaults() {
         return new GossipLimits(
-                128, // the gateway's default cap on links
-                16, // with 3 eager links: eager flooding's latency at a third of its copies (measured, N = 1000)
-                3,
-                1024, // an announcement, a pull and their round trip cost more than such a payload
-                6, // each node then gets at most 6 copies on average, and a random 6-out graph stays connected
-                16_384, // two hours at two items a second and lane
-                7_200_000,
+                256, // the gateway's default cap on links
+                16, // twelve places for the trusted, four for anybody
+                3, // so two copies too many, and two of them may fail
+                1024, // manifests, holder records and named receipts
+                6, // twice as many as keep a node eager on average
+                entriesFor(SEEN_MILLIS),
+                SEEN_MILLIS,
                 8_192,
-                256, // what a joining peer catches up with; the rest is reconciliation's work
+                entriesFor(2 * Rounds.ROUND_MILLIS), // one half waits for its round, the other may be pulled
                 4L << 20,
-                1_800_000,
-                1_024, // a joining node's whole catch-up may wait
+                RECENT_MILLIS,
+                CATCH_UP_ITEMS, // a joining node's whole catch-up may wait
                 4L << 20,
                 32L << 20,
                 64, // keeps a proof-verifying pool busy without a second queue in it
                 10_000,
-                8_192,
-                1_024,
-                2_048, // two windows of four lanes' recent items
+                8 * CATCH_UP_ITEMS,
+                CATCH_UP_ITEMS,
+                WeightedLanes.LANES * entriesFor(AnnouncedIds.KEPT_MILLIS),
                 512L << 10,
                 32L << 20,
                 2L << 20,
@@ -132,6 +142,16 @@ public record GossipLimits(
     /** How long an item waits that a peer of this tier brings: 100 ms, doubling, to 12.8 s. */
     public long delayMillis(int tier) {
         return delayBaseMillis << tier;
+    }
+
+    /** No item is kept whose id is not. */
+    int keptPerLane() {
+        return Math.min(recentPerLane, seenPerLane);
+    }
+
+    /** Rate times lifetime, rounded up to a power of two. */
+    private static int entriesFor(long lifetimeMillis) {
+        return 2 * Integer.highestOneBit((int) (ITEMS_PER_SECOND * lifetimeMillis / 1000) - 1);
     }
 
     private static void between(String key, long value, long low, long high) {

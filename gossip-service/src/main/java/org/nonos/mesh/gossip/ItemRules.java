@@ -21,9 +21,9 @@ import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * All that gossip does differently for one kind of item. To add a kind: name it in {@link GossipKind}, with its number on the
- * wire and its lane; the compiler then asks for its rules in {@link #rulesOf}. Metrics, limits and spreading follow by themselves,
- * and the layers that want it subscribe to it.
+ * All that gossip does differently for one kind of item. To add a kind: name it in {@link GossipKind}, with its number, lane,
+ * spreading and recipient; the compiler then asks for its rules in {@link #rulesOf}. Metrics, limits and the subscription follow
+ * by themselves.
  *
  * @param verifier makes what verifies it; empty where this node cannot
  * @param costUnits what the verification of these bytes is expected to cost; 0 for signatures, which cost next to nothing

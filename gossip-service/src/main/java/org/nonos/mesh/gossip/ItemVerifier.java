@@ -1,5 +1,6 @@
 package org.nonos.mesh.gossip;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Verifies items of one kind. Pure, never throws for what the bytes say, may take a millisecond for each. */
@@ -11,6 +12,10 @@ public interface ItemVerifier {
 
     /** One verdict per payload, in order, the same as {@link #verify} gives; faster where the kind has a way. */
     default List<ItemVerdict> verifyAll(List<byte[]> payloads, long nowMillis) {
-        return payloads.stream().map(payload -> verify(payload, nowMillis)).toList();
+        List<ItemVerdict> verdicts = new ArrayList<>(payloads.size());
+        for (byte[] payload : payloads) {
+            verdicts.add(verify(payload, nowMillis));
+        }
+        return verdicts;
     }
 }

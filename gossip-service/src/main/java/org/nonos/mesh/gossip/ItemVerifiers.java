@@ -1,12 +1,12 @@
 package org.nonos.mesh.gossip;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nonos.mesh.proof.receipt.ReceiptLimits;
 import org.nonos.mesh.proof.receipt.ReceiptVerifier;
@@ -58,18 +58,22 @@ public final class ItemVerifiers {
     /** One verdict per item, in order; items of one kind are verified together. */
     public List<ItemVerdict> verifyAll(List<GossipItem> items, long nowMillis) {
         ItemVerdict[] verdicts = new ItemVerdict[items.size()];
-        for (GossipKind kind : GossipKind.values()) {
-            int[] places = IntStream.range(0, verdicts.length)
-                    .filter(place -> items.get(place).kind() == kind)
-                    .toArray();
-            List<ItemVerdict> ofKind = verifyKind(
-                    kind,
-                    Arrays.stream(places)
-                            .mapToObj(place -> items.get(place).payload())
-                            .toList(),
-                    nowMillis);
-            for (int i = 0; i < places.length; i++) {
-                verdicts[places[i]] = ofKind.get(i);
+        for (int first = 0; first < verdicts.length; first++) {
+            if (verdicts[first] != null) {
+                continue;
+            }
+            GossipKind kind = items.get(first).kind();
+            List<byte[]> payloads = new ArrayList<>();
+            for (GossipItem item : items) {
+                if (item.kind() == kind) {
+                    payloads.add(item.payload());
+                }
+            }
+            Iterator<ItemVerdict> ofKind = verifyKind(kind, payloads, nowMillis).iterator();
+            for (int place = first; place < verdicts.length; place++) {
+                if (items.get(place).kind() == kind) {
+                    verdicts[place] = ofKind.next();
+                }
             }
         }
         return List.of(verdicts);

@@ -73,10 +73,6 @@ final class KnownIds {
         return seen.stream().mapToInt(Map::size).sum();
     }
 
-    int saltedCount() {
-        return bySalted.size();
-    }
-
     private void put(Map<Bytes32, Entry> table, TrackedItem item, long nowMillis, int max) {
         table.put(item.id, new Entry(item.salted, nowMillis + limits.seenMillis()));
         bySalted.put(item.salted, item.id);

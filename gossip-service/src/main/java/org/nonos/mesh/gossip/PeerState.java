@@ -4,29 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** What we keep of one linked peer. */
 final class PeerState {
 
-    /** An announcement that the peer may answer with a pull. */
-    static final class Announced {
-        final Bytes32 itemId;
-        int served;
-        long nextServeMillis = Long.MIN_VALUE;
-
-        Announced(Bytes32 itemId) {
-            this.itemId = itemId;
-        }
-    }
-
     /** An item on its way out; one that the peer asked for goes even if it seems to have it. */
     record Outgoing(TrackedItem item, boolean asked) {}
-
-    /** An announcement that waits for the next frame. */
-    record Announcement(TrackedItem item, long salted) {}
 
     private static final int QUANTUM_BYTES = 4096;
     private static final int FIRST_PULL_WINDOW = 16;
@@ -41,16 +28,35 @@ final class PeerState {
     boolean linked = true;
     OptionalLong salt = OptionalLong.empty();
 
-    /** The peer wants announcements instead of large items. */
+    GossipFrame.Kinds kinds = GossipFrame.Kinds.ASSUMED;
+    boolean toldKinds;
+
+    /** Tells it of recent items, a while after its HELLO. */
+    Agenda.@Nullable Alarm catchUp;
+
+    /** Its draw for the mesh view. */
+    long lot;
+
+    /** For how many more urgent items it is a neighbour because it had to get one late from us. */
+    int dependence;
+
+    /** The peer wants announcements instead of items. */
     boolean chokesUs;
 
     /** We asked the peer for announcements. */
     boolean chokedByUs;
 
-    final Map<Long, Announced> announced;
+    final AnnouncedIds announced;
     private final Map<Long, Boolean> overduePulls;
-    final List<Announcement> toAnnounce = new ArrayList<>();
+    final List<TrackedItem> toAnnounce = new ArrayList<>();
     final List<Long> toPull = new ArrayList<>();
+
+    /** What it pulled while its queue was full. */
+    final List<Long> unserved = new ArrayList<>();
+
+    /** Whether {@link Outboxes} has it in its round. */
+    boolean draining;
+
     final WeightedLanes<Outgoing> queue =
             new WeightedLanes<>(QUANTUM_BYTES, outgoing -> outgoing.item().bytes());
     final ByteBudget budget;
@@ -67,29 +73,31 @@ final class PeerState {
     /** How many pulls may be open: one more for each answer in time, half for each that is late. */
     int pullWindow = FIRST_PULL_WINDOW;
 
-    /** Since the last heartbeats, halved at each: pulls answered, pulls not answered. */
-    int answered;
+    /** Pulls answered, and pulls not answered; both halve every five seconds. */
+    private int answered;
+
+    private long answeredPeriod = Long.MIN_VALUE / 2;
 
     int withheld;
     int mutes;
     long mutedUntilMillis = Long.MIN_VALUE;
 
-    /** Since the last heartbeat. */
+    /** Since the last review. */
     int repeats;
 
     int unknownPulls;
+
+    /** Valid items that it brought first, and that trust has not been told of. */
     int firstBrought;
 
-    /** How far behind the first word of an item this peer's is, averaged over about eight items. */
-    double lagMillis;
-
-    int lagSamples;
+    /** Items that it brought first, halved whenever eager links are chosen. */
+    int lead;
 
     PeerState(NodeId id, int slot, long rttMillis, GossipLimits limits) {
         this.id = id;
         this.slot = slot;
         this.rttMillis = rttMillis;
-        this.announced = new BoundedMap<>(limits.announcedPerPeer());
+        this.announced = new AnnouncedIds(limits.announcedPerPeer());
         this.overduePulls = new BoundedMap<>(limits.wantedPerPeer());
         this.budget = new ByteBudget(limits.sendBytesPerSecond());
     }
@@ -101,26 +109,32 @@ final class PeerState {
         overduePulls.put(salted, true);
     }
 
-    void answeredInTime() {
-        answered++;
+    void answeredInTime(long now) {
+        answered = answered(now) + 1;
         pullWindow = Math.min(MAX_PULL_WINDOW, pullWindow + 1);
     }
 
     /** What was overdue has come after all: slow is not the same as withheld. */
-    void answeredLate(long salted) {
+    void answeredLate(long salted, long now) {
         if (overduePulls.remove(salted) != null) {
             withheld = Math.max(0, withheld - 1);
-            answered++;
+            answered = answered(now) + 1;
         }
-    }
-
-    void sampleLag(long millis) {
-        double sample = Math.min(millis, 5_000);
-        lagMillis = lagSamples == 0 ? sample : lagMillis + (sample - lagMillis) / 8;
-        lagSamples++;
     }
 
     boolean isMuted(long nowMillis) {
         return nowMillis < mutedUntilMillis;
+    }
+
+    int answered(long now) {
+        long period = now / Conduct.REVIEW_MILLIS;
+        answered >>= Math.clamp(period - answeredPeriod, 0, Integer.SIZE - 1);
+        answeredPeriod = period;
+        return answered;
+    }
+
+    /** Whether it can read the item and, as far as we know, has neither it nor our word of it. */
+    boolean needs(TrackedItem item) {
+        return !item.knownBy.get(slot) && kinds.contains(item.item.kind());
     }
 }

@@ -3,30 +3,27 @@ package org.nonos.mesh.gossip;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nonos.mesh.protocol.gossip.SaltedIds;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** The linked peers, their slots, and which of them form our mesh. */
+/** The linked peers, their slots, and which of them are neighbours. */
 final class Peers {
 
+    /** Up to so many links, every one is told of every item at once. */
+    static final int FEW_LINKS = 8;
+
     private final GossipLimits limits;
-    private final TrustView trust;
-    private final long salt;
     private final Map<NodeId, PeerState> byId = new LinkedHashMap<>();
     private final BitSet slots = new BitSet();
-    private List<PeerState> mesh = List.of();
-    private boolean meshStale;
+    private final List<PeerState> neighbours = new ArrayList<>();
+    private boolean neighboursStale;
+    private long changes;
 
-    Peers(GossipLimits limits, TrustView trust, long salt) {
+    Peers(GossipLimits limits) {
         this.limits = limits;
-        this.trust = trust;
-        this.salt = salt;
     }
 
     /** Empty when there is no room for another. */
@@ -37,7 +34,8 @@ final class Peers {
         PeerState peer = new PeerState(id, slots.nextClearBit(0), rttMillis, limits);
         slots.set(peer.slot);
         byId.put(id, peer);
-        meshStale = true;
+        changes++;
+        neighboursStale = true;
         return Optional.of(peer);
     }
 
@@ -48,7 +46,8 @@ final class Peers {
         }
         peer.linked = false;
         slots.clear(peer.slot);
-        meshStale = true;
+        changes++;
+        neighboursStale = true;
         return Optional.of(peer);
     }
 
@@ -64,40 +63,35 @@ final class Peers {
         return byId.size();
     }
 
-    void tiersChanged() {
-        meshStale = true;
+    boolean areFew() {
+        return byId.size() <= FEW_LINKS;
     }
 
-    /**
-     * The peers that we spread to: all, or when there are too many the better trusted half of the tiers first, and
-     * among equals by a keyed hash, so that nobody outside can tell whom we choose.
-     */
-    List<PeerState> mesh() {
-        if (meshStale) {
-            List<PeerState> ranked = new ArrayList<>(byId.values());
-            if (ranked.size() > limits.meshPeers()) {
-                ranked.sort(Comparator.comparing((PeerState peer) -> !trust.isWellTrusted(peer.id))
-                        .thenComparingLong(peer -> SaltedIds.of(salt, peer.id.key())));
-                ranked = ranked.subList(0, limits.meshPeers());
+    /** How often a link has come or gone. */
+    long changes() {
+        return changes;
+    }
+
+    /** Whether the peer hears of items without waiting for a round: one of us keeps the other eager, or it depends on us. */
+    boolean isNeighbour(PeerState peer) {
+        return areFew() || !peer.chokesUs || !peer.chokedByUs || peer.dependence > 0;
+    }
+
+    /** To be called when something has changed that {@link #isNeighbour} reads. */
+    void neighboursChanged() {
+        neighboursStale = true;
+    }
+
+    List<PeerState> neighbours() {
+        if (neighboursStale) {
+            neighboursStale = false;
+            neighbours.clear();
+            for (PeerState peer : all()) {
+                if (isNeighbour(peer)) {
+                    neighbours.add(peer);
+                }
             }
-            mesh = List.copyOf(ranked);
-            meshStale = false;
         }
-        return mesh;
-    }
-
-    /** Mesh peers that lack the item, in an order that differs from item to item and from node to node. */
-    List<PeerState> lacking(TrackedItem item) {
-        List<PeerState> lacking = new ArrayList<>(mesh());
-        lacking.removeIf(peer -> item.knownBy.get(peer.slot));
-        lacking.sort(Comparator.comparingLong(peer -> rank(item.salted, peer.id.key())));
-        return lacking;
-    }
-
-    private static long rank(long itemSalted, Bytes32 peerKey) {
-        long mixed = itemSalted ^ ((long) peerKey.hashCode() * 0x9E3779B97F4A7C15L);
-        mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
-        mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
-        return mixed ^ (mixed >>> 31);
+        return neighbours;
     }
 }

@@ -4,19 +4,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Items that are not accepted yet, charged to the peer that brought them first, or to this node. */
 final class PendingItems {
 
     private final GossipLimits limits;
+    private final KnownIds known;
+    private final ToIntFunction<GossipItem> costUnits;
     private final LinkedHashMap<Bytes32, TrackedItem> items = new LinkedHashMap<>();
     private long bytes;
     private int ownCount;
     private long ownBytes;
 
-    PendingItems(GossipLimits limits) {
+    PendingItems(GossipLimits limits, KnownIds known, ToIntFunction<GossipItem> costUnits) {
+        this.known = known;
+        this.costUnits = costUnits;
         this.limits = limits;
     }
 
@@ -28,9 +34,29 @@ final class PendingItems {
                 && bytes + itemBytes <= limits.pendingBytes();
     }
 
-    void add(TrackedItem item) {
-        items.put(item.id, item);
-        charge(item, 1);
+    int costUnits(GossipItem item) {
+        return costUnits.applyAsInt(item);
+    }
+
+    TrackedItem track(GossipItem item, Bytes32 id, long salted, long heardMillis, @Nullable PeerState source) {
+        TrackedItem tracked = new TrackedItem(item, id, salted, heardMillis, costUnits(item), source);
+        items.put(id, tracked);
+        charge(tracked, 1);
+        known.addPending(tracked);
+        return tracked;
+    }
+
+    /** As if it had never come. */
+    void drop(TrackedItem item) {
+        remove(item);
+        known.forget(item);
+        item.phase = TrackedItem.Phase.DROPPED;
+    }
+
+    void linkDown(PeerState peer) {
+        if (peer.pendingCount > 0) {
+            notBegun(item -> item.bringers.equals(List.of(peer))).forEach(this::drop);
+        }
     }
 
     Optional<TrackedItem> find(Bytes32 id) {

@@ -1,64 +1,84 @@
 package org.nonos.mesh.gossip;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** Accepted items whose bytes are still at hand: answers to pulls, and what a joining peer catches up with. */
+/** Accepted items whose bytes are still at hand: for announcements, for pulls, and for a joining peer to catch up with. */
 final class RecentItems {
 
-    private record Kept(TrackedItem item, long sinceMillis) {}
-
     private final GossipLimits limits;
-    private final List<LinkedHashMap<Bytes32, Kept>> lanes = new ArrayList<>();
+    private final List<ArrayDeque<TrackedItem>> lanes = new ArrayList<>();
+    private final Map<Long, TrackedItem> bySalted = new HashMap<>();
     private final long[] bytes = new long[WeightedLanes.LANES];
+    private long sequence;
 
     RecentItems(GossipLimits limits) {
         this.limits = limits;
         for (int lane = 0; lane < WeightedLanes.LANES; lane++) {
-            lanes.add(new LinkedHashMap<>());
+            lanes.add(new ArrayDeque<>());
         }
     }
 
     void add(TrackedItem item, long nowMillis) {
         int lane = item.lane();
-        lanes.get(lane).put(item.id, new Kept(item, nowMillis));
+        item.acceptedMillis = nowMillis;
+        item.sequence = ++sequence;
+        lanes.get(lane).addLast(item);
+        bySalted.put(item.salted, item);
         bytes[lane] += item.bytes();
-        while (lanes.get(lane).size() > limits.recentPerLane() || bytes[lane] > limits.recentBytesPerLane()) {
+        while (lanes.get(lane).size() > limits.keptPerLane() || bytes[lane] > limits.recentBytesPerLane()) {
             removeEldest(lane);
         }
     }
 
-    Optional<TrackedItem> find(Bytes32 id) {
-        for (LinkedHashMap<Bytes32, Kept> lane : lanes) {
-            Kept kept = lane.get(id);
-            if (kept != null) {
-                return Optional.of(kept.item);
-            }
-        }
-        return Optional.empty();
+    /** By its id under our own salt. */
+    Optional<TrackedItem> find(long salted) {
+        return Optional.ofNullable(bySalted.get(salted));
     }
 
-    /** Lane by lane, oldest first. */
-    void forEach(Consumer<TrackedItem> action) {
-        lanes.forEach(lane -> lane.values().forEach(kept -> action.accept(kept.item)));
+    /** The number of the newest item; 0 before the first. */
+    long sequence() {
+        return sequence;
+    }
+
+    /** The newest items with a number above {@code after}: lane by lane, oldest first. */
+    List<TrackedItem> since(long after, int maxPerLane) {
+        List<TrackedItem> items = new ArrayList<>();
+        for (int lane = lanes.size() - 1; lane >= 0; lane--) {
+            Iterator<TrackedItem> newest = lanes.get(lane).descendingIterator();
+            for (int taken = 0; taken < maxPerLane && newest.hasNext(); taken++) {
+                TrackedItem item = newest.next();
+                if (item.sequence <= after) {
+                    break;
+                }
+                items.add(item);
+            }
+        }
+        Collections.reverse(items);
+        return items;
+    }
+
+    void clearSlot(int slot) {
+        lanes.forEach(lane -> lane.forEach(item -> item.knownBy.clear(slot)));
     }
 
     void expire(long nowMillis) {
         for (int lane = 0; lane < lanes.size(); lane++) {
             while (!lanes.get(lane).isEmpty()
-                    && lanes.get(lane).firstEntry().getValue().sinceMillis + limits.recentMillis() <= nowMillis) {
+                    && lanes.get(lane).getFirst().acceptedMillis + limits.recentMillis() <= nowMillis) {
                 removeEldest(lane);
             }
         }
     }
 
     int count() {
-        return lanes.stream().mapToInt(LinkedHashMap::size).sum();
+        return bySalted.size();
     }
 
     long bytes() {
@@ -66,8 +86,8 @@ final class RecentItems {
     }
 
     private void removeEldest(int lane) {
-        Iterator<Kept> eldest = lanes.get(lane).values().iterator();
-        bytes[lane] -= eldest.next().item.bytes();
-        eldest.remove();
+        TrackedItem eldest = lanes.get(lane).removeFirst();
+        bytes[lane] -= eldest.bytes();
+        bySalted.remove(eldest.salted, eldest);
     }
 }

@@ -15,7 +15,7 @@ final class RinglessItems {
     /** At most 170 kB of a peer, if all are slashing records. */
     static final int MAX_ITEMS = 32;
 
-    private final Deque<GossipItem> items = new ArrayDeque<>();
+    private final Deque<GossipItem> items = new ArrayDeque<>(0);
 
     /** An item that is kept is not kept twice; for a new one the oldest leaves. */
     void keep(GossipItem item) {

@@ -1,70 +1,125 @@
 package org.nonos.mesh.gossip;
 
+import java.util.ArrayList;
 import java.util.List;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.layer.GossipKind;
 
-/** Decides who gets an accepted item how: pushed, announced, announced again. */
+/** Decides who gets an accepted item how: pushed, announced at once, or left to {@link Rounds}. Own items go as others do. */
 final class Spread {
 
-    static final int MAX_ANNOUNCEMENTS = 3;
-    static final long REANNOUNCE_BASE_MILLIS = 5_000;
+    private static final int MAX_DEPENDENCE = 32;
+
+    /** A peer stays dependent while it pulls one in so many of the urgent items that it is told of. */
+    private static final int DEPENDENCE_PER_PULL = 3;
 
     private final GossipLimits limits;
     private final Peers peers;
+    private final MeshView view;
     private final Outboxes outboxes;
-    private final Agenda agenda;
+    private final Announcements announcements;
+    private final Rounds rounds;
+    private int nextPlace;
 
-    Spread(GossipLimits limits, Peers peers, Outboxes outboxes, Agenda agenda) {
+    Spread(
+            GossipLimits limits,
+            Peers peers,
+            MeshView view,
+            Outboxes outboxes,
+            Announcements announcements,
+            Rounds rounds) {
         this.limits = limits;
         this.peers = peers;
+        this.view = view;
         this.outboxes = outboxes;
-        this.agenda = agenda;
+        this.announcements = announcements;
+        this.rounds = rounds;
     }
 
-    /** First spreading: small items to a few peers, large ones to those that keep us eager, word of it to the others. */
-    void accepted(TrackedItem item, Turn turn) {
-        boolean small = item.item.payload().length <= limits.smallItemBytes();
-        int pushes = small ? limits.smallPushPeers() : limits.meshPeers();
-        List<PeerState> lacking = peers.lacking(item);
-        for (boolean choking : new boolean[] {false, true}) {
-            for (PeerState peer : lacking) {
-                if (peer.chokesUs != choking) {
-                    continue;
-                }
-                boolean push = pushes > 0 && (small || !choking);
-                if (push && outboxes.queue(peer, item, false)) {
-                    pushes--;
-                } else {
-                    outboxes.announce(peer, item, turn);
-                }
-            }
-        }
-        planReannouncement(item, turn);
-    }
-
-    /** The next announcement of an item to each peer that has shown no sign of having it, later each time. */
-    void reannounce(TrackedItem item, Turn turn) {
-        List<PeerState> lacking = peers.lacking(item);
-        if (lacking.isEmpty()) {
+    void accepted(TrackedItem item, long now, Effects<GossipEffect> out) {
+        if (peers.areFew()) {
+            toNeighbours(item, now);
             return;
         }
-        lacking.forEach(peer -> outboxes.announce(peer, item, turn));
-        planReannouncement(item, turn);
-    }
-
-    /** A peer is new, or has forgotten all: it hears of everything recent that it does not have. */
-    void catchUp(PeerState peer, RecentItems recent, Turn turn) {
-        recent.forEach(item -> {
-            if (!item.knownBy.get(peer.slot)) {
-                outboxes.announce(peer, item, turn);
-            }
-        });
-    }
-
-    private void planReannouncement(TrackedItem item, Turn turn) {
-        if (item.announcements < MAX_ANNOUNCEMENTS) {
-            long backOff = REANNOUNCE_BASE_MILLIS << item.announcements;
-            item.announcements++;
-            agenda.add(turn.now() + backOff, new Agenda.ReannounceDue(item.id));
+        if (item.isUrgent()) {
+            toNeighbours(item, now);
+            toView(item, now);
         }
+        rounds.add(item, now, out);
+    }
+
+    /** A peer that still lacks an urgent item when its pushes are over has no quicker way to it: the link is a bridge. */
+    void pulled(PeerState peer, TrackedItem item, long now) {
+        if (!item.isUrgent()) {
+            return;
+        }
+        if (now - item.acceptedMillis >= Rounds.SETTLE_MILLIS) {
+            peer.dependence = MAX_DEPENDENCE;
+            peers.neighboursChanged();
+        } else if (peer.dependence > 0) {
+            peer.dependence = Math.min(MAX_DEPENDENCE, peer.dependence + DEPENDENCE_PER_PULL);
+        }
+    }
+
+    private void toNeighbours(TrackedItem item, long now) {
+        int pushes = maxPushes(item);
+        for (PeerState peer : viewFirst(peers.neighbours(), pushes, now)) {
+            if (!peer.needs(item)) {
+                continue;
+            }
+            if (pushes > 0 && !peer.chokesUs && outboxes.queue(peer, item, false)) {
+                pushes--;
+            } else {
+                announcements.add(peer, item);
+            }
+            if (peer.dependence > 0 && --peer.dependence == 0) {
+                peers.neighboursChanged();
+            }
+        }
+    }
+
+    /** The order matters only where more peers want a push than get one. */
+    private List<PeerState> viewFirst(List<PeerState> neighbours, int pushes, long now) {
+        int eager = 0;
+        for (PeerState peer : neighbours) {
+            eager += peer.chokesUs ? 0 : 1;
+        }
+        if (eager <= pushes) {
+            return neighbours;
+        }
+        List<PeerState> ordered = new ArrayList<>(view.members(now));
+        ordered.removeIf(peer -> !peers.isNeighbour(peer));
+        List<PeerState> others = new ArrayList<>(neighbours);
+        others.removeAll(ordered);
+        ordered.addAll(others);
+        return ordered;
+    }
+
+    /** Members of the view take turns, so that items also travel off the eager links, and better ones can show. A small
+     * item is pushed though the member chokes us: announcement, pull and round trip would cost more. */
+    private void toView(TrackedItem item, long now) {
+        List<PeerState> members = view.members(now);
+        int left = isSmall(item) ? 1 : limits.eagerLinks();
+        for (int tried = 0; tried < members.size() && left > 0; tried++) {
+            nextPlace = (nextPlace + 1) % members.size();
+            PeerState peer = members.get(nextPlace);
+            if (!peers.isNeighbour(peer) && peer.needs(item)) {
+                if (!isSmall(item) || !outboxes.queue(peer, item, false)) {
+                    announcements.add(peer, item);
+                }
+                left--;
+            }
+        }
+    }
+
+    private int maxPushes(TrackedItem item) {
+        if (item.item.kind().spreading() == GossipKind.Spreading.ANNOUNCED) {
+            return 0;
+        }
+        return isSmall(item) ? limits.smallPushPeers() : limits.meshPeers();
+    }
+
+    private boolean isSmall(TrackedItem item) {
+        return item.item.payload().length <= limits.smallItemBytes();
     }
 }

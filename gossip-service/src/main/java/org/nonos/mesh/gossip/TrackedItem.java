@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.gossip.GossipItem;
+import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -19,7 +20,7 @@ final class TrackedItem {
         /** In the queue for a verifier. */
         QUEUED,
         VERIFYING,
-        /** Left the table before anyone began to verify it. */
+        /** Left the table without a verdict that lasts. */
         DROPPED,
         /** Found good; waits for its origin's tokens. */
         WAITING,
@@ -39,7 +40,7 @@ final class TrackedItem {
     /** Who brought it first; null when this node published it. */
     final @Nullable PeerState source;
 
-    /** Slots of peers that have the item, as far as we know. */
+    /** Slots of peers that have the item as far as we know, or were told of it. */
     final BitSet knownBy = new BitSet();
 
     final List<PeerState> bringers = new ArrayList<>(1);
@@ -53,7 +54,10 @@ final class TrackedItem {
     SourceClass standing = SourceClass.STRANGER;
 
     long releaseMillis;
-    int announcements;
+    long acceptedMillis;
+
+    /** Its number among the accepted items. */
+    long sequence;
 
     TrackedItem(GossipItem item, Bytes32 id, long salted, long heardMillis, int costUnits, @Nullable PeerState source) {
         this.item = item;
@@ -70,6 +74,10 @@ final class TrackedItem {
 
     int lane() {
         return item.lane();
+    }
+
+    boolean isUrgent() {
+        return item.kind().spreading() == GossipKind.Spreading.URGENT;
     }
 
     int bytes() {

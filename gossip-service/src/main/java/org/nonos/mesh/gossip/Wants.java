@@ -1,16 +1,19 @@
 package org.nonos.mesh.gossip;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gossip.GossipEffect.Refused;
+import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 
 /**
  * Announced items that we lack. An announcement is answered with a pull after a short silence, in case the item comes by
- * itself; when the pull is not answered in time, the next announcer is asked, later each time.
+ * itself, and at once where it comes over an eager link, on which it would have come. When
+ * the pull is not answered in time, the next announcer is asked, later each time.
  */
 final class Wants {
 
@@ -28,6 +31,7 @@ final class Wants {
     static final class Want {
         final PeerState owner;
         final long firstMillis;
+        final Agenda.Alarm due;
         final List<PeerState> announcers = new ArrayList<>(2);
         final List<PeerState> heardFrom = new ArrayList<>(2);
         int attempt;
@@ -35,10 +39,19 @@ final class Wants {
         @Nullable
         PeerState asked;
 
-        Want(PeerState owner, long firstMillis) {
+        Want(PeerState owner, long firstMillis, Agenda.Alarm due) {
+            this.due = due;
             this.owner = owner;
             this.firstMillis = firstMillis;
             add(owner);
+        }
+
+        void markAnnouncers(TrackedItem item) {
+            for (PeerState peer : heardFrom) {
+                if (peer.linked) {
+                    item.knownBy.set(peer.slot);
+                }
+            }
         }
 
         void add(PeerState peer) {
@@ -51,92 +64,105 @@ final class Wants {
 
     private final GossipLimits limits;
     private final Agenda agenda;
-    private final Map<Long, Want> bySalted = new LinkedHashMap<>();
+    private final Map<Long, Want> bySalted = new HashMap<>();
+    private final List<PeerState> toAsk = new ArrayList<>();
+    private final Conduct conduct;
 
-    Wants(GossipLimits limits, Agenda agenda) {
+    Wants(GossipLimits limits, Agenda agenda, Conduct conduct) {
+        this.conduct = conduct;
         this.limits = limits;
         this.agenda = agenda;
     }
 
-    void announced(PeerState peer, long salted, Turn turn) {
+    void announced(PeerState peer, long salted, long now, Effects<GossipEffect> out) {
         Want known = bySalted.get(salted);
         if (known != null) {
             known.add(peer);
         } else if (peer.wantedCount >= limits.wantedPerPeer() || bySalted.size() >= limits.wanted()) {
-            turn.refuse("wanted-full");
+            out.add(new Refused("wanted-full"));
         } else {
-            bySalted.put(salted, new Want(peer, turn.now()));
+            Want want = new Want(peer, now, agenda.alarm((then, _) -> pullDue(salted, then)));
+            bySalted.put(salted, want);
             peer.wantedCount++;
-            agenda.add(turn.now() + SILENCE_MILLIS, new Agenda.PullDue(salted, 0));
+            if (peer.chokedByUs) {
+                want.due.setBy(now + SILENCE_MILLIS);
+            } else {
+                ask(want, salted, now);
+            }
         }
     }
 
     /** The item is here, from whomever. */
-    Optional<Want> arrived(long salted, PeerState from) {
-        from.answeredLate(salted);
+    Optional<Want> arrived(long salted, PeerState from, long now) {
+        from.answeredLate(salted, now);
         Want want = bySalted.remove(salted);
         if (want == null) {
             return Optional.empty();
         }
         want.owner.wantedCount--;
+        want.due.cancel();
         PeerState asked = want.asked;
         if (asked != null) {
             asked.pullsInFlight--;
             if (asked == from) {
-                asked.answeredInTime();
+                asked.answeredInTime(now);
             }
         }
         return Optional.of(want);
     }
 
-    void pullDue(Agenda.PullDue due, Turn turn) {
-        Want want = bySalted.get(due.saltedId());
-        if (want == null || want.attempt != due.attempt()) {
+    private void pullDue(long salted, long now) {
+        Want want = bySalted.get(salted);
+        if (want == null) {
             return;
         }
         PeerState silent = want.asked;
         if (silent != null) {
-            silent.overdue(due.saltedId());
+            conduct.overdue(silent, salted, now);
             silent.pullsInFlight--;
             want.asked = null;
         }
-        want.announcers.removeIf(peer -> !peer.linked || peer.isMuted(turn.now()));
-        if (want.announcers.isEmpty() || turn.now() - want.firstMillis > MAX_AGE_MILLIS) {
-            bySalted.remove(due.saltedId());
+        want.announcers.removeIf(peer -> !peer.linked || peer.isMuted(now));
+        if (want.announcers.isEmpty() || now - want.firstMillis > MAX_AGE_MILLIS) {
+            bySalted.remove(salted);
             want.owner.wantedCount--;
             return;
         }
-        ask(want, due.saltedId(), turn);
+        ask(want, salted, now);
     }
 
-    private void ask(Want want, long salted, Turn turn) {
-        Optional<PeerState> free = want.announcers.stream()
-                .filter(peer -> peer.pullsInFlight < peer.pullWindow)
-                .findFirst();
-        if (free.isEmpty()) {
-            agenda.add(turn.now() + CROWDED_MILLIS, new Agenda.PullDue(salted, want.attempt));
-            return;
+    private void ask(Want want, long salted, long now) {
+        for (PeerState peer : want.announcers) {
+            if (peer.pullsInFlight < peer.pullWindow) {
+                pull(want, peer, salted, now);
+                return;
+            }
         }
-        PeerState peer = free.get();
+        want.due.setBy(now + CROWDED_MILLIS);
+    }
+
+    private void pull(Want want, PeerState peer, long salted, long now) {
         want.announcers.remove(peer);
         want.asked = peer;
         peer.pullsInFlight++;
+        if (peer.toPull.isEmpty()) {
+            toAsk.add(peer);
+        }
         peer.toPull.add(salted);
         long patience = want.announcers.isEmpty()
                 ? LAST_DEADLINE_MILLIS
                 : PULL_DEADLINE_MILLIS + 2 * peer.rttMillis << Math.min(want.attempt, 5);
         want.attempt++;
-        agenda.add(turn.now() + patience, new Agenda.PullDue(salted, want.attempt));
+        want.due.setBy(now + patience);
     }
 
-    /** Sends what this turn decided to pull, many ids to a frame. */
-    void flush(Iterable<PeerState> peers, Turn turn) {
-        for (PeerState peer : peers) {
-            for (List<Long> ids : Outboxes.chunks(peer.toPull)) {
-                turn.emit(new GossipEffect.Send(peer.id, new GossipFrame.Pull(ids)));
-            }
+    /** Sends what this step decided to pull; a window of pulls fits one frame. */
+    void flush(Effects<GossipEffect> out) {
+        for (PeerState peer : toAsk) {
+            out.add(new GossipEffect.Send(peer.id, new GossipFrame.Pull(peer.toPull)));
             peer.toPull.clear();
         }
+        toAsk.clear();
     }
 
     int count() {

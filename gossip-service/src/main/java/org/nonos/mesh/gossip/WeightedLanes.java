@@ -29,7 +29,7 @@ final class WeightedLanes<T> {
         this.quantum = quantum;
         this.cost = cost;
         for (int lane = 0; lane < LANES; lane++) {
-            queues.add(new ArrayDeque<>());
+            queues.add(new ArrayDeque<>(1));
         }
     }
 

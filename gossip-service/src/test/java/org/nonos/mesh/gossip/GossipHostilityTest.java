@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
+import org.nonos.mesh.protocol.gossip.SaltedIds;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -56,7 +57,7 @@ class GossipHostilityTest {
         network.link(near, source, 10);
         network.run(100);
         near.tell(new GossipInput.Tier(source.id, tier));
-        long start = network.now;
+        long start = network.now();
         Bytes32 id = network.publish(source, network.good(GossipKind.MANIFEST, 300, source));
         network.run(30_000);
         long expected = (100L << tier) + 10 + 2 * network.verifyMillis;
@@ -141,7 +142,7 @@ class GossipHostilityTest {
                 flooder.transmit(near.id, new GossipFrame.Push(items, 0));
             }
             network.run(1_000);
-            assertThat(near.report.pending()).isLessThanOrEqualTo(LIMITS.pendingPerPeer());
+            assertThat(near.report().pending()).isLessThanOrEqualTo(LIMITS.pendingPerPeer());
         }
         Pacer.Rate rate = Pacer.Rate.ofSource(7);
         assertThat(near.verifications).isLessThanOrEqualTo((int) (rate.burst() + 61 * rate.perSecond()));
@@ -158,7 +159,7 @@ class GossipHostilityTest {
         network.link(near, liar, 5);
         network.link(near, honest, 5);
         network.run(100);
-        liar.alive = false;
+        liar.host.kill();
         for (int second = 0; second < 30; second++) {
             List<Long> ids = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
@@ -166,7 +167,7 @@ class GossipHostilityTest {
             }
             liar.transmit(near.id, new GossipFrame.Announce(ids));
             network.run(1_000);
-            assertThat(near.report.wanted()).isLessThanOrEqualTo(LIMITS.wantedPerPeer());
+            assertThat(near.report().wanted()).isLessThanOrEqualTo(LIMITS.wantedPerPeer());
         }
         assertThat(near.penalties.get(liar.id)).isGreaterThanOrEqualTo(Conduct.WITHHOLDING_WEIGHT);
         assertThat(near.refusals).containsKeys("muted");
@@ -174,7 +175,7 @@ class GossipHostilityTest {
         network.run(5_000);
         assertThat(near.delivered).containsKey(id);
         network.run(60_000);
-        assertThat(near.report.wanted()).isZero();
+        assertThat(near.report().wanted()).isZero();
     }
 
     @Test
@@ -193,15 +194,18 @@ class GossipHostilityTest {
         assertThat(joining.penalties).isEmpty();
     }
 
-    @Test
-    void itemsArriveThoughFourInTenNodesAnnounceAndWithhold() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void itemsArriveThoughFourInTenNodesWithhold(boolean announcing) {
         GossipNetwork network = new GossipNetwork(6);
         network.add(50, LIMITS);
         network.linkRandomly(16, 10, 60);
         network.tierForAll(0);
         network.run(1_000);
         List<GossipNetwork.Node> honest = network.nodes.subList(0, 30);
-        network.nodes.subList(30, 50).forEach(node -> node.alive = false);
+        network.nodes
+                .subList(30, 50)
+                .forEach(node -> node.sends = (_, frame) -> announcing && !(frame instanceof GossipFrame.Push));
         List<Bytes32> ids = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             GossipNetwork.Node publisher = honest.get(network.random.nextInt(30));
@@ -287,9 +291,9 @@ class GossipHostilityTest {
         network.run(60_000);
         assertThat(near.delivered).isEmpty();
         assertThat(near.penalties.get(hostile.id)).isGreaterThan(Conduct.MALFORMED_WEIGHT);
-        assertThat(near.report.pending()).isZero();
-        assertThat(near.report.wanted()).isZero();
-        assertThat(near.report.queuedBytes()).isZero();
+        assertThat(near.report().pending()).isZero();
+        assertThat(near.report().wanted()).isZero();
+        assertThat(near.report().queuedBytes()).isZero();
     }
 
     @Test
@@ -345,10 +349,10 @@ class GossipHostilityTest {
         network.verifyMillis = 100_000;
         GossipNetwork.Node alone = network.add(LIMITS);
         network.publish(alone, network.good(GossipKind.MANIFEST, 100, alone));
-        network.run(LIMITS.verifyMillis() + GossipCore.HEARTBEAT_MILLIS);
+        network.run(LIMITS.verifyMillis());
         assertThat(alone.publishAnswers).singleElement().isInstanceOf(Decoded.Refused.class);
-        assertThat(alone.report.pending()).isZero();
-        assertThat(alone.report.verifying()).isZero();
+        assertThat(alone.report().pending()).isZero();
+        assertThat(alone.report().verifying()).isZero();
     }
 
     @Test
@@ -370,7 +374,7 @@ class GossipHostilityTest {
 
     private static long latency(
             GossipNetwork network, GossipNetwork.Node near, GossipNetwork.Node source, GossipKind kind) {
-        long start = network.now;
+        long start = network.now();
         Bytes32 id = network.publish(source, network.good(kind, 300, source));
         network.run(10_000);
         return near.delivered.get(id) - start;
@@ -378,7 +382,6 @@ class GossipHostilityTest {
 
     /** The salted id under which {@code near} announced its one item. */
     private static long announcedTo(GossipNetwork.Node greedy, GossipNetwork.Node near) {
-        return org.nonos.mesh.protocol.gossip.SaltedIds.of(
-                greedy.salt, near.delivered.keySet().iterator().next());
+        return SaltedIds.of(greedy.salt, near.delivered.keySet().iterator().next());
     }
 }

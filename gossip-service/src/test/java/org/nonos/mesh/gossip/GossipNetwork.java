@@ -1,7 +1,6 @@
 package org.nonos.mesh.gossip;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,9 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
@@ -19,10 +18,15 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.simulation.SimulatedHost;
+import org.nonos.mesh.simulation.SimulatedLoop;
+import org.nonos.mesh.simulation.SimulatedWire;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /**
- * Many cores in one thread under virtual time. Links have a latency each and keep order; verifiers answer after a
- * fixed time. An item is valid unless its payload begins with {@link #BAD}; its origin is the node that the next four
+ * Gossip cores on the simulator's engine. Verifiers answer after a
+ * fixed time. An item is valid unless its payload begins with {@link #BAD}; its origin is the node that the next two
  * bytes name.
  */
 final class GossipNetwork {
@@ -31,14 +35,12 @@ final class GossipNetwork {
     static final byte GOOD = 'v';
     static final byte RINGED = 'r';
 
-    private record Event(long atMillis, long order, Runnable action) {}
-
     record Delivery(int node, Bytes32 itemId, long atMillis) {}
 
     final Random random;
     final List<Node> nodes = new ArrayList<>();
     final List<Delivery> deliveries = new ArrayList<>();
-    long now = 1_000_000;
+
     long verifyMillis = 1;
 
     /** What receipts are said to cost, and how long a batch of them takes; one after the other unless a test says. */
@@ -53,9 +55,7 @@ final class GossipNetwork {
     }
 
     private final Map<NodeId, Node> byId = new HashMap<>();
-    private final PriorityQueue<Event> events =
-            new PriorityQueue<>(Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::order));
-    private long order;
+    private final VirtualTime time = new VirtualTime();
 
     GossipNetwork(long seed) {
         System.out.println("seed " + seed);
@@ -66,8 +66,9 @@ final class GossipNetwork {
         final int index;
         final NodeId id;
         final long salt;
-        final GossipCore core;
-        final Map<NodeId, Long> latencies = new LinkedHashMap<>();
+        final SimulatedHost host = new SimulatedHost(time, 0);
+        private final SimulatedLoop<GossipInput, GossipEffect> loop;
+        private final Map<NodeId, SimulatedWire> wires = new HashMap<>();
         final Map<Bytes32, Long> delivered = new LinkedHashMap<>();
         final Map<String, Integer> refusals = new HashMap<>();
         final Map<NodeId, Integer> penalties = new HashMap<>();
@@ -79,32 +80,47 @@ final class GossipNetwork {
         int duplicates;
         int received;
         int forwarded;
-        boolean alive = true;
+        int steps;
+
+        /** Sees each frame of its core; those that it turns down are not sent. */
+        BiPredicate<NodeId, GossipFrame> sends = (_, _) -> true;
 
         /** While false, items that begin with {@link #RINGED} are of a ring that this node does not know. */
         boolean knowsRing;
 
-        GossipReport report = GossipReport.EMPTY;
-        private final Map<NodeId, Long> lastArrival = new HashMap<>();
+        private GossipReport report = GossipReport.EMPTY;
 
         Node(int index, GossipLimits limits) {
             this.index = index;
             byte[] key = new byte[32];
             random.nextBytes(key);
             this.id = NodeId.of(key);
-            this.salt = random.nextLong();
-            this.core = new GossipCore(limits, GossipNetwork.this::costUnits, salt);
+            long secret = random.nextLong();
+            this.salt = new Salts(secret).own();
+            this.loop = new SimulatedLoop<>(
+                    new GossipCore(limits, GossipNetwork.this::costUnits, secret),
+                    new SimulatedDisk(0),
+                    host.start(),
+                    this::carryOut);
+        }
+
+        GossipReport report() {
+            tell(new GossipInput.ReportDue());
+            return report;
         }
 
         void tell(GossipInput input) {
-            if (alive) {
-                core.step(input, now).forEach(this::carryOut);
-            }
+            steps++;
+            loop.tell(input);
         }
 
         private void carryOut(GossipEffect effect) {
             switch (effect) {
-                case GossipEffect.Send(NodeId peer, GossipFrame frame) -> transmit(peer, frame);
+                case GossipEffect.Send(NodeId peer, GossipFrame frame) -> {
+                    if (sends.test(peer, frame)) {
+                        transmit(peer, frame);
+                    }
+                }
                 case GossipEffect.Verify verify -> {
                     verifications += verify.tasks().size();
                     verify.tasks().forEach(task -> verified.add(task.itemId()));
@@ -113,22 +129,23 @@ final class GossipNetwork {
                             .toList();
                     long millis = verify.costly() ? model.millis(verify, verdicts) : verifyMillis;
                     workMillis += verify.costly() ? millis : 0;
-                    at(now + millis, () -> tell(new GossipInput.Verdicts(verify.batch(), verdicts)));
+                    time.afterMillis(millis, () -> tell(new GossipInput.Verdicts(verify.batch(), verdicts)));
                 }
                 case GossipEffect.Deliver delivery -> {
-                    if (delivered.put(delivery.itemId(), now) != null) {
+                    if (delivered.put(delivery.itemId(), now()) != null) {
                         throw new AssertionError("delivered twice on node " + index);
                     }
                     if (!verified.contains(delivery.itemId())) {
                         throw new AssertionError("delivered without verification on node " + index);
                     }
-                    deliveries.add(new Delivery(index, delivery.itemId(), now));
+                    deliveries.add(new Delivery(index, delivery.itemId(), now()));
                 }
                 case GossipEffect.Published answer -> answer.deliver();
                 case GossipEffect.Penalise(NodeId peer, String _, int weight) ->
                     penalties.merge(peer, weight, Integer::sum);
                 case GossipEffect.Observe observation -> observations.add(observation);
-                case GossipEffect.Wake(long delayMillis) -> at(now + delayMillis, () -> tell(new GossipInput.Tick()));
+                case GossipEffect.Wake(long delayMillis) ->
+                    time.afterMillis(delayMillis, () -> tell(new GossipInput.Tick()));
                 case GossipEffect.Count(var counter, GossipKind _, int amount) -> {
                     switch (counter) {
                         case DUPLICATE -> duplicates += amount;
@@ -148,18 +165,10 @@ final class GossipNetwork {
         }
 
         void sendRaw(NodeId peer, int message, byte[] payload) {
-            Long latency = latencies.get(peer);
-            if (latency == null) {
-                return;
+            SimulatedWire wire = wires.get(peer);
+            if (wire != null) {
+                wire.send(payload.length, () -> byId.get(peer).tell(new GossipInput.FrameIn(id, message, payload)));
             }
-            long arrival = Math.max(now + latency, lastArrival.getOrDefault(peer, 0L));
-            lastArrival.put(peer, arrival);
-            Node target = byId.get(peer);
-            at(arrival, () -> {
-                if (target.latencies.containsKey(id)) {
-                    target.tell(new GossipInput.FrameIn(id, message, payload));
-                }
-            });
         }
     }
 
@@ -182,9 +191,9 @@ final class GossipNetwork {
             link(nodes.get(i), nodes.get((i + 1) % nodes.size()), latency(minLatency, maxLatency));
         }
         for (Node node : nodes) {
-            for (int tries = 0; node.latencies.size() < degree && tries < 100; tries++) {
+            for (int tries = 0; node.wires.size() < degree && tries < 100; tries++) {
                 Node other = nodes.get(random.nextInt(nodes.size()));
-                if (other != node && other.latencies.size() < degree + 2) {
+                if (other != node && other.wires.size() < degree + 2) {
                     link(node, other, latency(minLatency, maxLatency));
                 }
             }
@@ -196,18 +205,19 @@ final class GossipNetwork {
     }
 
     void link(Node a, Node b, long latencyMillis) {
-        if (a == b || a.latencies.containsKey(b.id)) {
+        if (a == b || a.wires.containsKey(b.id)) {
             return;
         }
-        a.latencies.put(b.id, latencyMillis);
-        b.latencies.put(a.id, latencyMillis);
+        a.wires.put(b.id, new SimulatedWire(time, () -> 1_000 * latencyMillis));
+        b.wires.put(a.id, new SimulatedWire(time, () -> 1_000 * latencyMillis));
         a.tell(new GossipInput.LinkUp(b.id, 2_000 * latencyMillis));
         b.tell(new GossipInput.LinkUp(a.id, 2_000 * latencyMillis));
     }
 
     void unlink(Node a, Node b) {
-        if (a.latencies.remove(b.id) != null) {
-            b.latencies.remove(a.id);
+        if (a.wires.containsKey(b.id)) {
+            a.wires.remove(b.id).cut();
+            b.wires.remove(a.id).cut();
             a.tell(new GossipInput.LinkDown(b.id));
             b.tell(new GossipInput.LinkDown(a.id));
         }
@@ -254,18 +264,12 @@ final class GossipNetwork {
         return item.kind() == GossipKind.RECEIPT ? receiptUnits : 0;
     }
 
-    void at(long atMillis, Runnable action) {
-        events.add(new Event(Math.max(now, atMillis), order++, action));
+    long now() {
+        return time.nowMillis();
     }
 
     void run(long millis) {
-        long end = now + millis;
-        while (!events.isEmpty() && events.peek().atMillis <= end) {
-            Event event = events.poll();
-            now = event.atMillis;
-            event.action.run();
-        }
-        now = end;
+        time.passMillis(millis);
     }
 
     /** How many of the nodes have the item. */

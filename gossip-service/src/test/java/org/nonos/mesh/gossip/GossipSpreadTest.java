@@ -37,7 +37,7 @@ class GossipSpreadTest {
         assertThat(network.deliveries).hasSize(ITEMS * count);
         double copies = duplicatesPerDelivery(network);
         System.out.println(count + " nodes, small items: duplicates per delivery " + copies);
-        assertThat(copies).isLessThanOrEqualTo(LIMITS.smallPushPeers());
+        assertThat(copies).isLessThanOrEqualTo(2.3);
     }
 
     @Test
@@ -51,7 +51,7 @@ class GossipSpreadTest {
         for (int i = 0; i < ITEMS; i++) {
             GossipNetwork.Node publisher = network.nodes.get(network.random.nextInt(100));
             Bytes32 id = network.publish(publisher, network.good(GossipKind.MANIFEST, 8_000, publisher));
-            since.put(id, network.now);
+            since.put(id, network.now());
             network.run(500);
         }
         network.run(15_000);
@@ -61,7 +61,7 @@ class GossipSpreadTest {
         System.out.println("large items: duplicates per delivery " + copies + ", p50 "
                 + GossipNetwork.percentile(latencies, 0.5) + " ms, p99 "
                 + GossipNetwork.percentile(latencies, 0.99) + " ms");
-        assertThat(copies).isLessThanOrEqualTo(LIMITS.eagerLinks());
+        assertThat(copies).isLessThanOrEqualTo(2.3);
     }
 
     @Test
@@ -115,14 +115,14 @@ class GossipSpreadTest {
         assertThat(flooded.bulkP99).as("the links were really full").isGreaterThan(4 * flooded.receiptP99);
     }
 
-    /** Links of 15 kB/s for gossip; five receipts a second, and bulk at {@code factor} times their rate. */
+    /** Links of 10 kB/s for gossip; five receipts a second, and bulk at {@code factor} times their rate. */
     private static final class Flood {
         final long receiptP99;
         final long bulkP99;
 
         Flood(int factor) {
             GossipNetwork network = new GossipNetwork(99);
-            network.add(20, GossipLimitsFixture.withSendRate(15_000));
+            network.add(20, GossipLimitsFixture.withSendRate(10_000));
             network.linkRandomly(8, 10, 60);
             network.tierForAll(0);
             network.run(1_000);
@@ -130,10 +130,11 @@ class GossipSpreadTest {
             Map<Bytes32, Long> bulk = new HashMap<>();
             for (int tick = 0; tick < 60; tick++) {
                 GossipNetwork.Node publisher = network.nodes.get(network.random.nextInt(20));
-                receipts.put(network.publish(publisher, network.good(GossipKind.RECEIPT, 500, publisher)), network.now);
+                receipts.put(
+                        network.publish(publisher, network.good(GossipKind.RECEIPT, 500, publisher)), network.now());
                 for (int i = 0; i < factor; i++) {
                     GossipNetwork.Node flooder = network.nodes.get(network.random.nextInt(20));
-                    bulk.put(network.publish(flooder, network.good(GossipKind.LINK_STATE, 900, flooder)), network.now);
+                    bulk.put(network.publish(flooder, network.good(GossipKind.HOLDER, 900, flooder)), network.now());
                 }
                 network.run(200);
             }

@@ -101,7 +101,7 @@ class PacingTest {
         long sent = 0;
         for (long now = 0; now <= 10_000; now++) {
             while (budget.open(now)) {
-                budget.spend(700);
+                budget.spend(700, now);
                 sent += 700;
             }
             assertThat(budget.waitMillis(now)).isPositive();

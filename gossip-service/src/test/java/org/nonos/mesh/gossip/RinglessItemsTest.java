@@ -38,7 +38,7 @@ class RinglessItemsTest {
         assertThat(near.delivered).as("another ring came").isEmpty();
 
         near.knowsRing = true;
-        long known = network.now;
+        long known = network.now();
         near.tell(new GossipInput.RingsChanged());
         network.run(1_000);
 

@@ -190,7 +190,7 @@ class VerificationFloodTest {
 
         Bytes32 publishFrom(GossipNetwork.Node peer) {
             GossipItem item = network.good(GossipKind.RECEIPT, 300, peer);
-            published.put(item.id(), network.now);
+            published.put(item.id(), network.now());
             if (peer == near) {
                 network.publish(near, item);
             } else {

@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /** {@link GossipLimits} as configuration keys {@code mesh.gossip.limits.*}; meanings and ranges are there. */
 public record GossipLimitSettings(
-        @DefaultValue("128") int peers,
+        @DefaultValue("256") int peers,
         @DefaultValue("16") int meshPeers,
         @DefaultValue("3") int eagerLinks,
         @DefaultValue("1024") int smallItemBytes,
@@ -15,7 +15,7 @@ public record GossipLimitSettings(
         @DefaultValue("16384") int seenPerLane,
         @DefaultValue("7200000") long seenMillis,
         @DefaultValue("8192") int invalidIds,
-        @DefaultValue("256") int recentPerLane,
+        @DefaultValue("1024") int recentPerLane,
         @DefaultValue("4194304") long recentBytesPerLane,
         @DefaultValue("1800000") long recentMillis,
         @DefaultValue("1024") int pendingPerPeer,

@@ -49,7 +49,7 @@ final class GossipMetrics {
         gauge(registry, "mesh.gossip.pending", "bytes", "Items not accepted yet", GossipReport::pendingBytes);
         gauge(registry, "mesh.gossip.recent", "bytes", "Items kept for pulls", GossipReport::recentBytes);
         gauge(registry, "mesh.gossip.peers", "", "Linked peers", GossipReport::peers);
-        gauge(registry, "mesh.gossip.mesh.peers", "", "Peers that items are spread to", GossipReport::meshPeers);
+        gauge(registry, "mesh.gossip.mesh.peers", "", "Peers in the mesh view", GossipReport::meshPeers);
         gauge(registry, "mesh.gossip.eager.links", "", "In-links that are not choked", GossipReport::eagerPeers);
         gauge(registry, "mesh.gossip.fast.peers", "", "Peers in the fast lane", GossipReport::fastPeers);
         gauge(registry, "mesh.gossip.verifying", "", "Verdicts waited for", GossipReport::verifying);

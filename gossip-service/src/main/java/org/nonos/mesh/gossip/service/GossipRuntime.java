@@ -33,6 +33,7 @@ final class GossipRuntime implements AutoCloseable {
     /** Longer than an item may wait for its verdict, which then is "undecided". */
     private static final long PUBLISH_MARGIN_MILLIS = 5_000;
 
+    private static final long REPORT_MILLIS = 5_000;
     private static final long SLOW_SUBSCRIBER_SHOWN_MILLIS = 300_000;
 
     private final LongSupplier clock;
@@ -57,12 +58,12 @@ final class GossipRuntime implements AutoCloseable {
             VerificationMetrics verificationMetrics,
             Refusals refusals,
             LongSupplier clock,
-            long salt) {
+            long secret) {
         this.clock = clock;
         this.metrics = metrics;
         this.refusals = refusals;
         this.findings = new Findings();
-        GossipCore core = new GossipCore(properties.limits().toLimits(), ItemVerifiers::costUnits, salt);
+        GossipCore core = new GossipCore(properties.limits().toLimits(), ItemVerifiers::costUnits, secret);
         this.loop = new LayerLoop<>(
                 Layer.GOSSIP.id(),
                 new CoreLoop<>(Layer.GOSSIP.id(), core, clock, this::carryOut, null, findings, properties.inputQueue()),
@@ -91,6 +92,7 @@ final class GossipRuntime implements AutoCloseable {
 
     GossipRuntime start() {
         loop.start();
+        loop.repeat(new GossipInput.ReportDue(), REPORT_MILLIS);
         return this;
     }
 

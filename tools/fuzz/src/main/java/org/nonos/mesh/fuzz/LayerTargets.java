@@ -50,6 +50,7 @@ final class LayerTargets {
                                 0)),
                         gossip(new GossipFrame.Announce(List.of(1L, -1L, 7L))),
                         gossip(new GossipFrame.Pull(List.of(7L))),
+                        gossip(GossipFrame.Kinds.KNOWN),
                         gossip(new GossipFrame.Choke()),
                         gossip(new GossipFrame.Unchoke()));
     }

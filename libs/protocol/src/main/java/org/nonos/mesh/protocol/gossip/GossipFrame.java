@@ -1,6 +1,8 @@
 package org.nonos.mesh.protocol.gossip;
 
+import java.util.Arrays;
 import java.util.List;
+import org.nonos.mesh.protocol.layer.GossipKind;
 
 /** The frames of layer GOSSIP between two linked peers. {@link GossipFrameCodec} writes and reads them. */
 public sealed interface GossipFrame {
@@ -70,7 +72,7 @@ public sealed interface GossipFrame {
         }
     }
 
-    /** Asks the receiver to announce items above the small size instead of pushing them. */
+    /** Asks the receiver to announce items instead of pushing them. */
     record Choke() implements GossipFrame {
         public static final int MESSAGE = 5;
 
@@ -83,6 +85,33 @@ public sealed interface GossipFrame {
     /** Takes {@link Choke} back. */
     record Unchoke() implements GossipFrame {
         public static final int MESSAGE = 6;
+
+        @Override
+        public int message() {
+            return MESSAGE;
+        }
+    }
+
+    /**
+     * The kinds that the sender can read. An announcement does not name the kind, so a node that is told of an item that it
+     * cannot read pulls it, skips the answer, and takes the announcer for one that withholds.
+     *
+     * @param bits bit n stands for the kind with the number n
+     */
+    record Kinds(long bits) implements GossipFrame {
+        public static final int MESSAGE = 7;
+
+        /** Of a peer that does not say: 1 to 8. */
+        public static final Kinds ASSUMED = new Kinds(0x1fe);
+
+        /** Of this version. */
+        public static final Kinds KNOWN = new Kinds(Arrays.stream(GossipKind.values())
+                .mapToLong(kind -> 1L << kind.wireNumber())
+                .sum());
+
+        public boolean contains(GossipKind kind) {
+            return (bits >>> kind.wireNumber() & 1) == 1;
+        }
 
         @Override
         public int message() {

@@ -33,6 +33,8 @@ public final class GossipFrameCodec {
             case GossipFrame.Push push -> encodeItems(push.items());
             case GossipFrame.Announce announce -> encodeIds(announce.saltedIds());
             case GossipFrame.Pull pull -> encodeIds(pull.saltedIds());
+            case GossipFrame.Kinds(long bits) ->
+                new ByteWriter(Long.BYTES).i64(bits).toArray();
             case GossipFrame.Choke _, GossipFrame.Unchoke _ -> new byte[0];
         };
     }
@@ -53,6 +55,10 @@ public final class GossipFrameCodec {
             }
             case GossipFrame.Choke.MESSAGE -> reader.finish(GossipFrame.Choke::new);
             case GossipFrame.Unchoke.MESSAGE -> reader.finish(GossipFrame.Unchoke::new);
+            case GossipFrame.Kinds.MESSAGE -> {
+                long bits = reader.i64();
+                yield reader.finish(() -> new GossipFrame.Kinds(bits));
+            }
             default -> Decoded.refused(UNKNOWN_MESSAGE, "gossip message " + message);
         };
     }
@@ -70,8 +76,11 @@ public final class GossipFrameCodec {
         if (items.isEmpty() || items.size() > MAX_ITEMS) {
             throw new IllegalArgumentException("a push has 1 to " + MAX_ITEMS + " items, got " + items.size());
         }
-        ByteWriter writer =
-                new ByteWriter(items.stream().mapToInt(GossipItem::encodedBytes).sum());
+        int bytes = 0;
+        for (GossipItem item : items) {
+            bytes += item.encodedBytes();
+        }
+        ByteWriter writer = new ByteWriter(bytes);
         for (GossipItem item : items) {
             writer.u8(item.kind().wireNumber()).u32(item.payload().length).bytes(item.payload());
         }

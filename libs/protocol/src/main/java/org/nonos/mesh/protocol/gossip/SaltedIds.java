@@ -1,5 +1,8 @@
 package org.nonos.mesh.protocol.gossip;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -22,5 +25,19 @@ public final class SaltedIds {
         return new ByteReader(Hashes.domain("gossip-salted-id", saltBytes, itemId.toArray())
                         .toArray())
                 .i64();
+    }
+
+    /** Gives what {@link SaltedIds#of} gives, from one digest and one buffer. For one thread. */
+    public static final class Hasher {
+        private static final byte[] DOMAIN = "nonos-mesh-v1/gossip-salted-id\0".getBytes(StandardCharsets.US_ASCII);
+
+        private final MessageDigest digest = Hashes.newSha256();
+        private final ByteBuffer input =
+                ByteBuffer.allocate(DOMAIN.length + BYTES + Bytes32.LENGTH).put(DOMAIN);
+
+        public long of(long salt, Bytes32 itemId) {
+            input.putLong(DOMAIN.length, salt).put(DOMAIN.length + BYTES, itemId.toArray());
+            return ByteBuffer.wrap(digest.digest(input.array())).getLong();
+        }
     }
 }

@@ -1,28 +1,55 @@
 package org.nonos.mesh.protocol.layer;
 
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * What gossip carries. The lane says how soon it goes out: lane 0 first. Everything else that differs from kind to kind
- * stands in {@code ItemRules} of the gossip layer.
+ * What gossip carries: the number on the wire, the lane (0 goes out first), how it is spread, and the layer that gets it. Its
+ * verifier needs the proof library, and so stands in {@code ItemRules} of the gossip layer, which does not compile without it.
  */
 public enum GossipKind {
-    RECEIPT(1, 0),
-    MANIFEST(2, 1),
-    EVIDENCE(3, 2),
-    OPERATOR_EVENT(4, 2),
-    LINK_STATE(5, 3),
-    HOLDER(6, 3),
-    RING(7, 1),
-    SLASHING(8, 0),
-    ROLL_LINE(9, 3);
+    RECEIPT(1, 0, Spreading.URGENT, Layer.STATE),
+    MANIFEST(2, 1, Spreading.URGENT, Layer.STATE),
+    EVIDENCE(3, 2, Spreading.DEFERRABLE, Layer.TRUST),
+    OPERATOR_EVENT(4, 2, Spreading.URGENT, Layer.GATEWAY),
+    LINK_STATE(5, 3, Spreading.DEFERRABLE, Layer.ROUTING),
+    HOLDER(6, 3, Spreading.URGENT, Layer.STATE),
+    RING(7, 1, Spreading.URGENT, Layer.TRUST),
+    SLASHING(8, 0, Spreading.URGENT, Layer.TRUST),
+    ROLL_LINE(9, 3, Spreading.ANNOUNCED, Layer.ROUTING);
+
+    /** How items of a kind are passed on. */
+    public enum Spreading {
+        /** At once: somebody waits for it. */
+        URGENT,
+        /** At once by a node with few links; one with many collects them and announces them together. */
+        DEFERRABLE,
+        /** As {@link #DEFERRABLE}, but never sent unless a peer asks. */
+        ANNOUNCED
+    }
 
     private final int wireNumber;
     private final int lane;
+    private final Spreading spreading;
+    private final Layer recipient;
 
-    GossipKind(int wireNumber, int lane) {
+    GossipKind(int wireNumber, int lane, Spreading spreading, Layer recipient) {
         this.wireNumber = wireNumber;
         this.lane = lane;
+        this.spreading = spreading;
+        this.recipient = recipient;
+    }
+
+    /** The kinds that a layer gets. */
+    public static Set<GossipKind> deliveredTo(Layer layer) {
+        Set<GossipKind> kinds = EnumSet.allOf(GossipKind.class);
+        kinds.removeIf(kind -> kind.recipient != layer);
+        return kinds;
+    }
+
+    public Spreading spreading() {
+        return spreading;
     }
 
     public int wireNumber() {

@@ -30,6 +30,7 @@ class GossipWireTest {
         assertBytes(new GossipFrame.Pull(List.of(7L)), 4, "0000000000000007");
         assertBytes(new GossipFrame.Choke(), 5, "");
         assertBytes(new GossipFrame.Unchoke(), 6, "");
+        assertBytes(GossipFrame.Kinds.ASSUMED, 7, "00000000000001fe");
     }
 
     @Test
@@ -48,6 +49,22 @@ class GossipWireTest {
                 .bytes(ITEM.payload())
                 .toArray();
         return org.nonos.mesh.protocol.wire.Hashes.sha256(all).hex();
+    }
+
+    @Test
+    void aHasherGivesTheSameSaltedIdsEachTimeItIsUsed() {
+        SaltedIds.Hasher hasher = new SaltedIds.Hasher();
+        for (long salt : new long[] {5, -1, 5}) {
+            assertThat(hasher.of(salt, ITEM.id())).isEqualTo(SaltedIds.of(salt, ITEM.id()));
+        }
+    }
+
+    @Test
+    void everyKindHasABitOfItsOwn() {
+        assertThat(GossipKind.values())
+                .extracting(GossipKind::wireNumber)
+                .doesNotHaveDuplicates()
+                .allMatch(number -> number < Long.SIZE);
     }
 
     @Test
@@ -76,6 +93,7 @@ class GossipWireTest {
         assertRefused(3, new byte[0], "bad-id-list");
         assertRefused(3, new byte[9], "bad-id-list");
         assertRefused(1, new byte[] {0, 0, 0, 0, 0, 0, 0, 0, 2}, "bad-flag");
+        assertRefused(7, new byte[9], "trailing-bytes");
         assertRefused(5, new byte[1], "trailing-bytes");
         assertRefused(99, new byte[0], GossipFrameCodec.UNKNOWN_MESSAGE);
     }
