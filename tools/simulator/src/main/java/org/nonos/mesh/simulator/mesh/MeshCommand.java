@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -119,7 +120,7 @@ public final class MeshCommand implements Callable<Integer> {
         boolean small = nodes < MeshSettings.LARGE_FROM_NODES;
         MeshSettings settings = new MeshSettings(
                 new ProofCycles(ProofCycles.DEFAULT_LENGTH_MILLIS),
-                60_000,
+                small ? GatewayLimits.PADDING_HIGH_MILLIS : 0,
                 fault,
                 Objects.requireNonNullElse(cryptography, small ? Cryptography.REAL : Cryptography.STAND_IN));
         return new RunPlan(nodes, millis, seed, nat, loss, publishMillis, settings, scenario());

@@ -11,7 +11,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * What all nodes of a simulated mesh have in common.
  *
  * @param cycles of the realm
- * @param paddingMillis for how long a link is idle before it is filled
+ * @param paddingMillis for how long a link is idle before it is filled; 0: never
  * @param fault planted in some node
  * @param rings all that any node has made, by root: making one takes milliseconds
  * @param verdicts of all nodes, where they have {@link Cryptography#STAND_IN}
