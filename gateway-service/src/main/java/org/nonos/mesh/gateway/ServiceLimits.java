@@ -13,7 +13,7 @@ package org.nonos.mesh.gateway;
  * @param sharedCircuitIdleMillis how long such a circuit waits for the next connection of the same program
  * @param maxDescriptors of other nodes' services kept here; 8 KiB each at most
  * @param maxIntroductions services for which this node is an introduction point
- * @param maxRendezvous meetings that wait or run at this node
+ * @param maxRendezvous rendezvous that wait or run at this node
  */
 public record ServiceLimits(
         int maxServices,

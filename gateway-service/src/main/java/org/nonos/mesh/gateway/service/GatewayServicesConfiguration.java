@@ -29,7 +29,7 @@ class GatewayServicesConfiguration {
 
     /** After the identity: the folder is then locked and checked. */
     @Bean
-    ExposeHandler gatewayServiceDesk(
+    ExposeHandler gatewayExposeHandler(
             IdentityCustody gatewayIdentity,
             OnionServices gatewayOnionServices,
             GatewayProperties properties,
@@ -105,20 +105,20 @@ class GatewayServicesConfiguration {
     ServicesLifecycle gatewayServicesLifecycle(
             GatewayProperties properties,
             GatewayOutside gatewayOutside,
-            ExposeHandler gatewayServiceDesk,
+            ExposeHandler gatewayExposeHandler,
             SharedCircuits gatewaySharedCircuits,
             OnionServices gatewayOnionServices,
             SocksServer gatewaySocks,
             Findings gatewayFindings,
             MeterRegistry registry) {
-        gatewayOutside.connect(gatewayServiceDesk);
+        gatewayOutside.connect(gatewayExposeHandler);
         Gauge.builder(
                         "mesh.gateway.services",
-                        gatewayServiceDesk,
-                        desk -> desk.all().size())
+                        gatewayExposeHandler,
+                        handler -> handler.all().size())
                 .description("Services that this node exposes")
                 .register(registry);
-        Gauge.builder("mesh.gateway.services.connections", gatewayServiceDesk, ExposeHandler::connections)
+        Gauge.builder("mesh.gateway.services.connections", gatewayExposeHandler, ExposeHandler::connections)
                 .description("Streams of far nodes joined with local services")
                 .register(registry);
         Gauge.builder("mesh.gateway.socks.connections", gatewaySocks, SocksServer::connections)
@@ -133,8 +133,11 @@ class GatewayServicesConfiguration {
         Gauge.builder("mesh.gateway.introductions", gatewayOnionServices, OnionServices::servicesIntroduced)
                 .description("Services for which this node is an introduction point")
                 .register(registry);
-        Gauge.builder("mesh.gateway.meetings", gatewayOnionServices, OnionServices::meetings)
-                .description("Clients that wait for their service at this node, or have met it")
+        Gauge.builder("mesh.gateway.rendezvous", gatewayOnionServices, OnionServices::rendezvous)
+                .description("Clients that wait for their service at this node, or are joined with it")
+                .register(registry);
+        Gauge.builder("mesh.gateway.meetings", gatewayOnionServices, OnionServices::rendezvous)
+                .description("Deprecated name of mesh_gateway_rendezvous")
                 .register(registry);
         return new ServicesLifecycle(
                 properties, gatewaySharedCircuits, gatewayOnionServices, gatewaySocks, gatewayFindings);

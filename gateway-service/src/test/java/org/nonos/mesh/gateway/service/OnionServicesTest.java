@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,6 +14,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -128,22 +130,22 @@ class OnionServicesTest {
         }
     }
 
-    private ExposeHandler desk(int number) {
+    private ExposeHandler services(int number) {
         return node[number].context.getBean(ExposeHandler.class);
     }
 
     /** Exposes the echo, and waits until it can be reached. */
     private ExposeHandler.View expose(int at, List<Bytes32> clients) {
-        if (!(desk(at).add(false, 80, echo.getLocalPort(), clients)
+        if (!(services(at).add(false, 80, echo.getLocalPort(), clients)
                 instanceof Decoded.Ok<ExposeHandler.View>(ExposeHandler.View added))) {
             throw new AssertionError("not exposed");
         }
         TestGateway.await(
-                "introduction points and keepers",
-                () -> desk(at).all().stream()
+                "introduction points and directories",
+                () -> services(at).all().stream()
                         .anyMatch(view -> view.address().equals(added.address())
                                 && view.introductionPoints() == 3
-                                && view.keepers() == NODES));
+                                && view.directories() == NODES));
         return added;
     }
 
@@ -180,12 +182,12 @@ class OnionServicesTest {
                     .as("a port that it does not have")
                     .isEqualTo(5);
         }
-        int keepers = 0;
+        int directories = 0;
         for (TestGateway gateway : node) {
-            keepers += gateway.context.getBean(OnionServices.class).descriptorsKept() > 0 ? 1 : 0;
+            directories += gateway.context.getBean(OnionServices.class).descriptorsKept() > 0 ? 1 : 0;
         }
-        assertThat(keepers).isEqualTo(NODES);
-        assertThat(desk(4).remove(service.service().id())).isTrue();
+        assertThat(directories).isEqualTo(NODES);
+        assertThat(services(4).remove(service.service().id())).isTrue();
         try (Socket socket = socks(1)) {
             assertThat(connect(socket, service.address(), 80))
                     .as("its introduction points have gone")
@@ -202,13 +204,13 @@ class OnionServicesTest {
                 java.util.concurrent.locks.LockSupport.parkNanos(200_000_000);
                 routing[0].destroyAll();
                 java.util.concurrent.locks.LockSupport.parkNanos(500_000_000);
-                // That to the meeting: the introduction points stay.
+                // That to the rendezvous: the introduction points stay.
                 routing[2].destroyNewest();
             });
             EchoCheck.assertEchoes(socket, 10_000_000, 10_000_000);
             breaks.join();
         }
-        assertThat(desk(2).remove(service.service().id())).isTrue();
+        assertThat(services(2).remove(service.service().id())).isTrue();
     }
 
     @Test
@@ -222,7 +224,8 @@ class OnionServicesTest {
                 ServiceAddress.parse(first.address()).asOptional().orElseThrow();
         Bytes32 key =
                 node[1].context.getBean(OnionServices.class).clientKey(address).publicKey();
-        assertThat(desk(3).clients(first.service().id(), List.of(key)).isOk()).isTrue();
+        assertThat(services(3).clients(first.service().id(), List.of(key)).isOk())
+                .isTrue();
         TestGateway.await("published anew", () -> {
             try (Socket socket = socks(1)) {
                 boolean reached = connect(socket, first.address(), 80) == 0;
@@ -237,6 +240,30 @@ class OnionServicesTest {
         try (Socket socket = socks(2)) {
             assertThat(connect(socket, first.address(), 80)).as("another node").isEqualTo(4);
         }
+    }
+
+    @Test
+    void deprecatedNamesSayWhatTheNewOnesSay() throws Exception {
+        ExposeHandler.View service = expose(1, List.of());
+        assertThat(node[1].call("GET", "services", "").body()).contains("\"directories\":5", "\"keepers\":5");
+        try (Socket socket = socks(0)) {
+            assertThat(connect(socket, service.address(), 80)).isZero();
+            TestGateway.await(
+                    "both gauges",
+                    () -> sum("mesh.gateway.rendezvous") > 0
+                            && sum("mesh.gateway.meetings") == sum("mesh.gateway.rendezvous"));
+        }
+        assertThat(services(1).remove(service.service().id())).isTrue();
+    }
+
+    private long sum(String gauge) {
+        return Arrays.stream(node)
+                .mapToLong(one -> (long) one.context
+                        .getBean(MeterRegistry.class)
+                        .get(gauge)
+                        .gauge()
+                        .value())
+                .sum();
     }
 
     private static byte[] stranger() {

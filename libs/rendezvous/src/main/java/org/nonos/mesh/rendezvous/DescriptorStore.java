@@ -10,7 +10,7 @@ import org.nonos.mesh.protocol.onionservice.ServiceDescriptor;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * Descriptors that this node keeps for the mesh: verified, the newest of each key, until they expire. A full shelf
+ * Descriptors that this node keeps for the mesh: verified, the newest of each key, until they expire. A full store
  * refuses; it never lets a newcomer push out what someone relies on.
  */
 public final class DescriptorStore {
@@ -23,7 +23,7 @@ public final class DescriptorStore {
     }
 
     /**
-     * @param mine whether a blinded key lies near this node on the ring, so that nobody fills the shelf from anywhere
+     * @param mine whether a blinded key lies near this node on the ring, so that nobody fills the store from anywhere
      * @return refused with a code to be counted
      */
     public Decoded<ServiceDescriptor> put(byte[] encoded, Predicate<NodeId> mine, long nowMillis) {

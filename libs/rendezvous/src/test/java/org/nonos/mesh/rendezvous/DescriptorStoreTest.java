@@ -20,7 +20,7 @@ class DescriptorStoreTest {
     private static final long NOW = 1_800_000_000_000L;
 
     private final Random random = new Random(2);
-    private final DescriptorStore shelf = new DescriptorStore(2);
+    private final DescriptorStore store = new DescriptorStore(2);
 
     private ServiceDescriptor descriptor(int service, long revision, long expires) {
         byte[] seed = new byte[32];
@@ -37,7 +37,7 @@ class DescriptorStoreTest {
     }
 
     private String put(ServiceDescriptor descriptor) {
-        return shelf.put(descriptor.encoded(), key -> true, NOW).refusalCode();
+        return store.put(descriptor.encoded(), key -> true, NOW).refusalCode();
     }
 
     @Test
@@ -51,8 +51,8 @@ class DescriptorStoreTest {
         assertThat(put(descriptor(1, 6, NOW + 2_000)))
                 .as("another of that revision")
                 .isEqualTo("descriptor-old");
-        assertThat(shelf.get(young.blindedKey(), NOW).orElseThrow().revision()).isEqualTo(6);
-        assertThat(shelf.size()).isEqualTo(1);
+        assertThat(store.get(young.blindedKey(), NOW).orElseThrow().revision()).isEqualTo(6);
+        assertThat(store.size()).isEqualTo(1);
     }
 
     @Test
@@ -61,16 +61,16 @@ class DescriptorStoreTest {
         assertThat(put(descriptor(2, 1, NOW + 9_000))).isEmpty();
         ServiceDescriptor third = descriptor(3, 1, NOW + 9_000);
         assertThat(put(third)).isEqualTo("descriptor-shelf-full");
-        assertThat(shelf.put(third.encoded(), key -> true, NOW + 1_000).isOk()).isTrue();
-        assertThat(shelf.size()).isEqualTo(2);
+        assertThat(store.put(third.encoded(), key -> true, NOW + 1_000).isOk()).isTrue();
+        assertThat(store.size()).isEqualTo(2);
     }
 
     @Test
     void whatHasExpiredIsNeitherTakenNorGiven() {
         ServiceDescriptor descriptor = descriptor(1, 1, NOW + 1_000);
         assertThat(put(descriptor)).isEmpty();
-        assertThat(shelf.get(descriptor.blindedKey(), NOW + 999)).isPresent();
-        assertThat(shelf.get(descriptor.blindedKey(), NOW + 1_000)).isEmpty();
+        assertThat(store.get(descriptor.blindedKey(), NOW + 999)).isPresent();
+        assertThat(store.get(descriptor.blindedKey(), NOW + 1_000)).isEmpty();
         assertThat(put(descriptor(2, 1, NOW))).isEqualTo("descriptor-expired");
         assertThat(put(descriptor(2, 1, NOW + ServiceDescriptor.MAX_LIFE_MILLIS + 1)))
                 .isEqualTo("descriptor-expired");
@@ -79,16 +79,16 @@ class DescriptorStoreTest {
     @Test
     void whatOthersAreToKeepAndWhatIsForgedIsRefused() {
         ServiceDescriptor descriptor = descriptor(1, 1, NOW + 1_000);
-        assertThat(shelf.put(descriptor.encoded(), key -> false, NOW).refusalCode())
+        assertThat(store.put(descriptor.encoded(), key -> false, NOW).refusalCode())
                 .isEqualTo("descriptor-elsewhere");
         byte[] forged = descriptor.encoded();
         forged[100] ^= 1;
-        assertThat(shelf.put(forged, key -> true, NOW).refusalCode()).isEqualTo("bad-signature");
+        assertThat(store.put(forged, key -> true, NOW).refusalCode()).isEqualTo("bad-signature");
     }
 
     @Test
     void aPublicationIsDueForWhoHasNotHeardAndAnewWhenPointsChange() {
-        PublicationTable book = new PublicationTable();
+        PublicationTable table = new PublicationTable();
         List<NodeId> nodes = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
             byte[] id = new byte[32];
@@ -96,21 +96,21 @@ class DescriptorStoreTest {
             nodes.add(NodeId.of(id));
         }
         ServicePeriod period = ServicePeriod.at(NOW);
-        assertThat(book.renew(Set.of(nodes.get(0)), NOW)).isTrue();
-        assertThat(book.revision()).isEqualTo(NOW);
-        book.taken(period, nodes.get(1), book.revision());
-        assertThat(book.due(period, nodes)).containsExactly(nodes.get(0), nodes.get(2));
-        assertThat(book.renew(Set.of(nodes.get(0)), NOW + PublicationTable.AGAIN_MILLIS - 1))
+        assertThat(table.renew(Set.of(nodes.get(0)), NOW)).isTrue();
+        assertThat(table.revision()).isEqualTo(NOW);
+        table.taken(period, nodes.get(1), table.revision());
+        assertThat(table.due(period, nodes)).containsExactly(nodes.get(0), nodes.get(2));
+        assertThat(table.renew(Set.of(nodes.get(0)), NOW + PublicationTable.AGAIN_MILLIS - 1))
                 .isFalse();
-        assertThat(book.renew(Set.of(nodes.get(2)), NOW)).as("other points").isTrue();
-        assertThat(book.revision()).as("also when the clock stands").isEqualTo(NOW + 1);
-        assertThat(book.due(period, nodes)).isEqualTo(nodes);
-        book.taken(period, nodes.get(1), NOW);
-        assertThat(book.kept(period)).as("an answer to the old one").isZero();
-        assertThat(book.renew(Set.of(nodes.get(2)), NOW + PublicationTable.AGAIN_MILLIS))
+        assertThat(table.renew(Set.of(nodes.get(2)), NOW)).as("other points").isTrue();
+        assertThat(table.revision()).as("also when the clock stands").isEqualTo(NOW + 1);
+        assertThat(table.due(period, nodes)).isEqualTo(nodes);
+        table.taken(period, nodes.get(1), NOW);
+        assertThat(table.kept(period)).as("an answer to the old one").isZero();
+        assertThat(table.renew(Set.of(nodes.get(2)), NOW + PublicationTable.AGAIN_MILLIS))
                 .as("an hour later")
                 .isTrue();
-        assertThat(book.renew(Set.of(nodes.get(2)), NOW - PublicationTable.AGAIN_MILLIS))
+        assertThat(table.renew(Set.of(nodes.get(2)), NOW - PublicationTable.AGAIN_MILLIS))
                 .as("after the clock was set back")
                 .isTrue();
     }

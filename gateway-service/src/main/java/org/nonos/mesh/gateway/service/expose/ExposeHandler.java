@@ -22,7 +22,7 @@ public final class ExposeHandler implements StreamServices {
     private static final int ID_BYTES = 8;
 
     private final NodeId self;
-    private final ExposedServiceStore book;
+    private final ExposedServiceStore store;
     private final ServiceLimits limits;
     private final LocalTarget targets;
     private final OnionServices hidden;
@@ -33,14 +33,14 @@ public final class ExposeHandler implements StreamServices {
      *
      * @param address what callers name
      * @param introductionPoints that stand now; 0 for a service at the node's own address
-     * @param keepers nodes that keep its descriptor
+     * @param directories nodes that keep its descriptor
      */
-    public record View(ExposedService service, String address, int introductionPoints, int keepers) {}
+    public record View(ExposedService service, String address, int introductionPoints, int directories) {}
 
     private ExposeHandler(
-            OnionServices hidden, ExposedServiceStore book, ServiceLimits limits, RandomGenerator random) {
+            OnionServices hidden, ExposedServiceStore store, ServiceLimits limits, RandomGenerator random) {
         this.self = hidden.self();
-        this.book = book;
+        this.store = store;
         this.limits = limits;
         this.targets = hidden.targets();
         this.hidden = hidden;
@@ -49,13 +49,13 @@ public final class ExposeHandler implements StreamServices {
 
     /** @throws org.nonos.mesh.kit.health.OperatorError when the services kept in the folder cannot be read */
     public static ExposeHandler open(Path folder, OnionServices hidden, ServiceLimits limits, RandomGenerator random) {
-        ExposedServiceStore book = new ExposedServiceStore(folder);
-        book.all().forEach(hidden::host);
-        return new ExposeHandler(hidden, book, limits, random);
+        ExposedServiceStore store = new ExposedServiceStore(folder);
+        store.all().forEach(hidden::host);
+        return new ExposeHandler(hidden, store, limits, random);
     }
 
     public List<View> all() {
-        return book.all().stream().map(this::view).toList();
+        return store.all().stream().map(this::view).toList();
     }
 
     private View view(ExposedService service) {
@@ -64,7 +64,7 @@ public final class ExposeHandler implements StreamServices {
 
     /** Refused with a code and a sentence for the operator. */
     public synchronized Decoded<View> add(boolean atNode, int port, int targetPort, List<Bytes32> clients) {
-        List<ExposedService> known = book.all();
+        List<ExposedService> known = store.all();
         if (known.size() >= limits.maxServices()) {
             return Decoded.refused("too-many-services", "This node exposes as many services as it may.");
         }
@@ -75,7 +75,7 @@ public final class ExposeHandler implements StreamServices {
         random.nextBytes(id);
         return ExposedService.of(HexFormat.of().formatHex(id), atNode, port, targetPort, clients)
                 .then(service -> {
-                    book.add(service);
+                    store.add(service);
                     hidden.host(service);
                     return Decoded.ok(view(service));
                 });
@@ -83,13 +83,13 @@ public final class ExposeHandler implements StreamServices {
 
     /** Names who may know of a service from now on; the address stays. */
     public synchronized Decoded<View> clients(String id, List<Bytes32> clients) {
-        return book.all().stream()
+        return store.all().stream()
                 .filter(service -> service.id().equals(id))
                 .findFirst()
                 .map(old -> ExposedService.of(id, old.atNode(), old.port(), old.targetPort(), clients))
                 .orElse(Decoded.refused("no-such-service", "This node exposes no service of that id."))
                 .then(service -> {
-                    book.add(service);
+                    store.add(service);
                     hidden.remove(id);
                     hidden.host(service);
                     return Decoded.ok(view(service));
@@ -97,7 +97,7 @@ public final class ExposeHandler implements StreamServices {
     }
 
     public synchronized boolean remove(String id) {
-        boolean known = book.remove(id);
+        boolean known = store.remove(id);
         hidden.remove(id);
         return known;
     }
@@ -108,7 +108,7 @@ public final class ExposeHandler implements StreamServices {
 
     @Override
     public @Nullable Consumer<MeshStream> find(String service) {
-        for (ExposedService exposed : book.all()) {
+        for (ExposedService exposed : store.all()) {
             if (exposed.atNode() && service.equals(ServiceGreeting.nodeService(exposed.port()))) {
                 return stream -> targets.open(stream, exposed.id(), exposed.targetPort());
             }

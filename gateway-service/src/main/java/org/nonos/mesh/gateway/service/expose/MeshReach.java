@@ -68,7 +68,7 @@ public final class MeshReach implements SocksServer.Reach {
         }
     }
 
-    /** Each leg is a meeting of its own; those of different places are at different nodes, where there are some. */
+    /** Each leg is a rendezvous of its own; those of different places are at different nodes, where there are some. */
     private final class ToHidden implements LegSource {
         private final ServiceAddress address;
         private final int port;

@@ -133,7 +133,7 @@ public final class OnionServices implements AutoCloseable {
         return relay.figures().introductions();
     }
 
-    public int meetings() {
+    public int rendezvous() {
         return relay.figures().rendezvous();
     }
 

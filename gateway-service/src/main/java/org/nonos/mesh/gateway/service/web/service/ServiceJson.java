@@ -6,7 +6,11 @@ import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
-/** A service that this node exposes. */
+/**
+ * A service that this node exposes.
+ *
+ * @param keepers deprecated name of {@code directories}
+ */
 record ServiceJson(
         String id,
         String address,
@@ -16,6 +20,7 @@ record ServiceJson(
         List<String> clients,
         String state,
         int introductionPoints,
+        int directories,
         int keepers) {
 
     static ServiceJson of(ExposeHandler.View view) {
@@ -28,14 +33,15 @@ record ServiceJson(
                 view.service().clients().stream().map(Bytes32::hex).toList(),
                 state(view),
                 view.introductionPoints(),
-                view.keepers());
+                view.directories(),
+                view.directories());
     }
 
     private static String state(ExposeHandler.View view) {
         if (view.service().atNode()) {
             return "public";
         }
-        return view.introductionPoints() > 0 && view.keepers() > 0 ? "reachable" : "starting";
+        return view.introductionPoints() > 0 && view.directories() > 0 ? "reachable" : "starting";
     }
 
     /** What came of a change, or why there was none. */

@@ -1,0 +1,341 @@
+package org.nonos.mesh.rendezvous;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.onionservice.ClientKey;
+import org.nonos.mesh.protocol.onionservice.DescriptorRing;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rendezvous.ConnectResult.Connected;
+import org.nonos.mesh.rendezvous.HostEffect.Purpose;
+import org.nonos.mesh.rendezvous.HostEffect.Reachability;
+import org.nonos.mesh.rendezvous.RendezvousMesh.Node;
+import org.nonos.mesh.rendezvous.RendezvousMesh.Sent;
+import org.nonos.mesh.rendezvous.ServiceRequest.Await;
+import org.nonos.mesh.rendezvous.ServiceRequest.Establish;
+import org.nonos.mesh.rendezvous.ServiceRequest.Fetch;
+import org.nonos.mesh.rendezvous.ServiceRequest.Introduce;
+import org.nonos.mesh.rendezvous.ServiceRequest.Join;
+import org.nonos.mesh.rendezvous.ServiceRequest.Publish;
+
+/** Service, client and relays together, with real cryptography, in virtual time. */
+class RendezvousMeshTest {
+
+    private static final String ID = "0123456789abcdef";
+    private static final long MINUTE = 60_000;
+    private static final long PATIENCE_MILLIS = 30_000;
+
+    private final RendezvousMesh mesh = new RendezvousMesh(20_261_225, 10);
+    private final Node server = mesh.nodes.getFirst();
+    private final Node caller = mesh.nodes.getLast();
+    private final IdentityKey key = ServiceKeys.ofService(server.identity, service());
+    private final ServiceAddress address = ServiceKeys.address(key);
+    private final ClientKey callerKey = ServiceKeys.ofClient(caller.identity, address);
+    private final List<ConnectResult> results = new ArrayList<>();
+    private long tookMillis;
+
+    private static ExposedService service(Bytes32... clients) {
+        return new ExposedService(ID, false, 80, 8080, List.of(clients));
+    }
+
+    private void expose(Bytes32... clients) {
+        server.host.loop.tell(new HostInput.Expose(service(clients), key));
+        mesh.time.passMillis(4_000);
+    }
+
+    private void beginToConnect(int port, String isolation, Set<NodeId> avoid) {
+        long fromMillis = mesh.time.nowMillis();
+        caller.client.loop.tell(
+                new ClientInput.Connect(address, callerKey, port, isolation, avoid, PATIENCE_MILLIS, result -> {
+                    tookMillis = mesh.time.nowMillis() - fromMillis;
+                    return results.add(result);
+                }));
+    }
+
+    /** Whatever happens, there is one answer, in time, and no stream is left behind. */
+    private ConnectResult connect(int port, String isolation, Set<NodeId> avoid) {
+        beginToConnect(port, isolation, avoid);
+        mesh.time.passMillis(PATIENCE_MILLIS + RendezvousMesh.TICK_MILLIS);
+        assertThat(results).hasSize(1);
+        assertThat(caller.client.streamsHeld()).isZero();
+        return results.removeFirst();
+    }
+
+    private ConnectResult connect() {
+        return connect(80, "program", Set.of());
+    }
+
+    private void assertConnects() {
+        assertThat(connect()).isInstanceOf(Connected.class);
+    }
+
+    private void assertFails(EndReason reason, String words) {
+        assertThat(connect()).isInstanceOfSatisfying(RequestFailure.class, failure -> {
+            assertThat(failure.reason()).isEqualTo(reason);
+            assertThat(failure.sentence()).contains(words);
+        });
+    }
+
+    private List<NodeId> asked(Class<? extends ServiceRequest> kind) {
+        return mesh.sent(kind).stream().map(sent -> sent.route().node()).toList();
+    }
+
+    private static boolean opens(SealedRecords from, SealedRecords to) {
+        byte[] record = from.seal(new byte[] {7}, 0, 1);
+        return to.open(Arrays.copyOfRange(record, 2, record.length)).isOk();
+    }
+
+    @Test
+    void clientAndServiceAgreeOnAKeyForEachDirection() {
+        expose();
+        assertThat(server.reachability.getLast()).isEqualTo(new Reachability(ID, 3, DescriptorRing.DIRECTORIES));
+        assertThat(asked(Establish.class)).hasSize(3).doesNotHaveDuplicates().doesNotContain(server.id);
+        assertThat(connect()).isInstanceOfSatisfying(Connected.class, client -> {
+            RecordKeys service = server.served.getLast().keys();
+            assertThat(opens(client.keys().sending(), service.receiving())).isTrue();
+            assertThat(opens(service.sending(), client.keys().receiving())).isTrue();
+            assertThat(opens(service.sending(), service.receiving())).isFalse();
+        });
+    }
+
+    @Test
+    void thePortSaysWhatTheClientComesFor() {
+        expose();
+        List.of(80, ServiceGreeting.JOIN_PORT, 81).forEach(port -> connect(port, "program", Set.of()));
+        assertThat(server.served)
+                .extracting(HostEffect.Serve::purpose)
+                .containsExactly(Purpose.CONNECTION, Purpose.FURTHER_LEG, Purpose.UNKNOWN_PORT);
+    }
+
+    @Test
+    void whatWasFoundServesOneProgramForFiveMinutes() {
+        expose();
+        assertConnects();
+        mesh.sent.clear();
+        assertConnects();
+        assertThat(mesh.sent(Fetch.class)).isEmpty();
+        assertThat(tookMillis)
+                .as("await, introduce, join and reply: two ways each")
+                .isEqualTo(8 * RendezvousMesh.TRAVEL_MILLIS);
+        connect(80, "another", Set.of());
+        assertThat(mesh.sent(Fetch.class)).isNotEmpty();
+        mesh.time.passMillis(4 * MINUTE);
+        mesh.sent.clear();
+        assertConnects();
+        assertThat(mesh.sent(Fetch.class)).isNotEmpty();
+    }
+
+    @Test
+    void stagesAndProgramsShareNoCircuitAndNoRendezvousIsAtAnIntroductionPoint() {
+        expose();
+        for (int i = 0; i < 12; i++) {
+            connect(80, "program" + i, Set.of(server.id));
+        }
+        assertThat(mesh.sent)
+                .extracting(sent -> sent.route().node() + sent.route().isolation())
+                .doesNotHaveDuplicates();
+        assertThat(asked(Await.class)).hasSize(12).doesNotContainAnyElementsOf(asked(Establish.class));
+        assertThat(mesh.sent(Await.class)).allMatch(sent -> sent.route().avoid().equals(Set.of(server.id)));
+    }
+
+    @Test
+    void pointsAreRenewedWithTheirKeysAndWithoutAGap() {
+        expose();
+        server.reachability.clear();
+        mesh.time.passMillis(9 * MINUTE);
+        assertThat(mesh.sent(Establish.class)).hasSize(9);
+        assertThat(mesh.sent(Establish.class).stream().map(Sent::request).distinct())
+                .hasSize(3);
+        assertThat(mesh.sent(Publish.class)).hasSize(DescriptorRing.DIRECTORIES);
+        assertThat(server.reachability).isEmpty();
+        assertThat(server.host.streamsHeld()).isEqualTo(3);
+    }
+
+    @Test
+    void aPointWhoseRenewalFailsGoesOnServing() {
+        expose();
+        mesh.lost = sent -> sent.request() instanceof Establish;
+        mesh.time.passMillis(6 * MINUTE);
+        assertThat(mesh.sent(Establish.class)).hasSizeGreaterThan(6);
+        assertConnects();
+    }
+
+    @Test
+    void lostPointsAreReplacedAndAClientThatKnewThemLooksAgain() {
+        expose();
+        assertConnects();
+        mesh.sent(Establish.class).forEach(sent -> sent.stream().cut());
+        assertThat(server.reachability.getLast().introductionPoints()).isZero();
+        mesh.time.passMillis(4_000);
+        mesh.sent.clear();
+        assertConnects();
+        assertThat(mesh.sent(Introduce.class))
+                .as("three that have gone, and a new one")
+                .hasSize(4);
+    }
+
+    @Test
+    void silentNodesAreAskedOnceARound() {
+        mesh.nodes.subList(1, 7).forEach(node -> node.machine.kill());
+        expose();
+        mesh.time.passMillis(3 * MINUTE);
+        assertThat(asked(Establish.class)).hasSizeGreaterThan(3).doesNotHaveDuplicates();
+        assertThat(server.reachability.getLast().introductionPoints()).isEqualTo(3);
+    }
+
+    @Test
+    void directoriesThatMissedADescriptorOrAreNewGetIt() {
+        mesh.lost = sent -> sent.request() instanceof Publish;
+        expose();
+        mesh.lost = sent -> false;
+        mesh.sent.clear();
+        mesh.time.passMillis(MINUTE);
+        assertThat(asked(Publish.class)).hasSize(DescriptorRing.DIRECTORIES);
+        mesh.grow(30);
+        mesh.time.passMillis(MINUTE);
+        assertThat(asked(Publish.class))
+                .hasSizeGreaterThan(DescriptorRing.DIRECTORIES)
+                .doesNotHaveDuplicates();
+        assertConnects();
+    }
+
+    @Test
+    void aServiceIsReachedEveryHourAcrossAChangeOfPeriod() {
+        caller.machine.moveClock(2 * MINUTE);
+        expose();
+        for (int hour = 0; hour < 16; hour++) {
+            mesh.time.passMillis(59 * MINUTE);
+            assertConnects();
+        }
+    }
+
+    @Test
+    void onlyNamedClientsAreLetIn() {
+        expose(callerKey.publicKey());
+        assertConnects();
+        expose(ServiceKeys.ofClient(server.identity, address).publicKey());
+        assertFails(EndReason.FAILED, "only clients whose keys it knows");
+    }
+
+    @Test
+    void aServiceWithdrawnAtAnyMomentLeavesNothingBehind() {
+        for (long millis = 2_000; millis <= 3_200; millis += RendezvousMesh.TRAVEL_MILLIS) {
+            server.host.loop.tell(new HostInput.Expose(service(), key));
+            mesh.time.passMillis(millis);
+            server.host.loop.tell(new HostInput.Withdraw(ID));
+            assertThat(server.host.streamsHeld()).isZero();
+            mesh.sent.clear();
+            mesh.time.passMillis(MINUTE - millis);
+            assertThat(mesh.sent).isEmpty();
+        }
+        assertFails(EndReason.FAILED, "no introduction point passes on");
+    }
+
+    @Test
+    void silenceAtAnyStageEndsWhenTimeIsOver() {
+        expose();
+        for (Class<?> stage : List.of(Await.class, Introduce.class, Join.class)) {
+            mesh.lost = sent -> stage.isInstance(sent.request());
+            assertFails(EndReason.TIMEOUT, "no answer in time");
+            assertThat(tookMillis).isGreaterThanOrEqualTo(PATIENCE_MILLIS);
+            assertThat(server.host.streamsHeld()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void aRepeatedOrDamagedIntroductionCostsNoCircuit() {
+        expose();
+        mesh.passedOn = frame -> List.of(new byte[0], new byte[frame.length], frame, frame);
+        assertConnects();
+        assertThat(mesh.sent(Join.class)).hasSize(1);
+    }
+
+    @Test
+    void anOldIntroductionIsNotAnswered() {
+        expose();
+        caller.machine.moveClock(-7 * MINUTE);
+        assertFails(EndReason.TIMEOUT, "no answer in time");
+        assertThat(mesh.sent(Join.class)).isEmpty();
+    }
+
+    @Test
+    void anAlteredReplyIsNotTakenForTheService() {
+        expose();
+        mesh.joinedFrames = frame -> {
+            frame[frame.length - 1] ^= 1;
+            return frame;
+        };
+        assertFails(EndReason.PROTOCOL, "was not the service");
+    }
+
+    @Test
+    void aServiceHasABoundedNumberOfRendezvousUnderWay() {
+        expose();
+        assertConnects();
+        mesh.sent.clear();
+        mesh.lost = sent -> sent.request() instanceof Join;
+        for (int i = 0; i <= IntroductionHandler.MAX_JOINING; i++) {
+            beginToConnect(80, "program", Set.of());
+        }
+        mesh.time.passMillis(MINUTE);
+        assertThat(mesh.sent(Join.class)).hasSize(IntroductionHandler.MAX_JOINING);
+        mesh.lost = sent -> false;
+        results.clear();
+        assertConnects();
+    }
+
+    @Test
+    void aClientMakesABoundedNumberOfConnections() {
+        expose();
+        assertConnects();
+        mesh.lost = sent -> true;
+        for (int i = 0; i <= ClientCore.MAX_CONNECTING; i++) {
+            beginToConnect(80, "program", Set.of());
+        }
+        assertThat(results).singleElement().hasFieldOrPropertyWithValue("reason", EndReason.RESOURCE_LIMIT);
+    }
+
+    @Test
+    void nodesWithoutServicesNeedHardlyATick() {
+        assertFails(EndReason.FAILED, "no such service");
+        long before = mesh.time.planned();
+        mesh.time.passMillis(60 * MINUTE);
+        assertThat(mesh.time.planned() - before).isLessThan(10L * mesh.nodes.size());
+    }
+
+    @Test
+    void leavingOutIdleTicksChangesNothing() {
+        RendezvousMeshTest ticked = new RendezvousMeshTest();
+        ticked.tickAlways();
+        assertThat(story()).hasSizeGreaterThan(15).isEqualTo(ticked.story());
+    }
+
+    private void tickAlways() {
+        for (Node node : mesh.nodes) {
+            node.relay.loop.tell(new RelayInput.Tick());
+            node.host.loop.tell(new HostInput.Tick());
+            node.client.loop.tell(new ClientInput.Tick());
+        }
+        mesh.time.afterMillis(RendezvousMesh.TICK_MILLIS, this::tickAlways);
+    }
+
+    private List<String> story() {
+        mesh.time.passMillis(MINUTE + 10);
+        expose();
+        assertConnects();
+        mesh.lost = sent -> sent.request() instanceof Fetch;
+        connect(80, "another", Set.of());
+        return mesh.sent.stream()
+                .map(sent -> sent.atMillis() + " " + sent.route()
+                        + Arrays.hashCode(sent.request().encode()))
+                .toList();
+    }
+}
