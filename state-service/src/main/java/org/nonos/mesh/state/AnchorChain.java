@@ -54,6 +54,10 @@ final class AnchorChain {
         return clock > current || clock < current - SLIGHT_CYCLES;
     }
 
+    long millisLeft(long nowMillis) {
+        return isOver(nowMillis) ? 0 : cycles.startMillis(current + 1) - nowMillis;
+    }
+
     /** Closes the current cycle with these roots, and goes to the cycle of {@code nowMillis}. */
     Optional<ClosedCycle> turn(RootsFrame roots, long nowMillis) {
         if (!isOver(nowMillis)) {

@@ -41,6 +41,14 @@ final class Catalogue {
     private final TreeMap<Bytes32, Long> held = new TreeMap<>();
     private long holdChanges;
 
+    /** No manifest in the tree was last offered before this cycle, unless a capsule has lost its last offer since. */
+    private long oldestOfferCycle = Long.MAX_VALUE;
+
+    private long seenOffersLost;
+
+    /** No offer of this node's ends before this cycle. */
+    private long firstOfferEndCycle = Long.MAX_VALUE;
+
     /** Capsules that somebody works on, and how many do. */
     private final Map<Bytes32, Integer> inUse = new HashMap<>();
 
@@ -79,8 +87,11 @@ final class Catalogue {
     }
 
     private boolean isOver(Manifest manifest, long currentCycle) {
-        long last = Math.max(manifest.description().publishedCycle(), holders.offeredUntil(manifest.capsuleId()));
-        return last < currentCycle - manifestCycles;
+        return lastOffered(manifest) < currentCycle - manifestCycles;
+    }
+
+    private long lastOffered(Manifest manifest) {
+        return Math.max(manifest.description().publishedCycle(), holders.offeredUntil(manifest.capsuleId()));
     }
 
     private boolean isNeededHere(Manifest manifest) {
@@ -98,6 +109,7 @@ final class Catalogue {
     }
 
     private void share(Manifest manifest, List<Write> writes) {
+        oldestOfferCycle = Math.min(oldestOfferCycle, lastOffered(manifest));
         Optional<Manifest> next = manifests.share(manifest);
         receipts.count(manifest);
         next.ifPresent(other -> {
@@ -117,10 +129,8 @@ final class Catalogue {
 
     /** Ends what is over in this cycle. */
     void expire(long currentCycle, List<Write> writes) {
-        for (Manifest manifest : manifests.all()) {
-            if (isOver(manifest, currentCycle)) {
-                end(manifest, writes);
-            }
+        if (oldestOfferCycle < currentCycle - manifestCycles || seenOffersLost != holders.lastOffersLost()) {
+            endManifests(currentCycle, writes);
         }
         for (Manifest manifest : manifests.notShared()) {
             if (!isOver(manifest, currentCycle)) {
@@ -132,6 +142,18 @@ final class Catalogue {
         }
         receipts.expire(currentCycle, writes);
         holders.expire(currentCycle, writes);
+    }
+
+    private void endManifests(long currentCycle, List<Write> writes) {
+        oldestOfferCycle = Long.MAX_VALUE;
+        seenOffersLost = holders.lastOffersLost();
+        for (Manifest manifest : manifests.all()) {
+            if (isOver(manifest, currentCycle)) {
+                end(manifest, writes);
+            } else {
+                oldestOfferCycle = Math.min(oldestOfferCycle, lastOffered(manifest));
+            }
+        }
     }
 
     /** An offer of somebody who holds a capsule, or of this node. */
@@ -162,6 +184,7 @@ final class Catalogue {
     void hold(Bytes32 capsuleId, long offeredUntilCycle, List<Write> writes) {
         held.put(capsuleId, offeredUntilCycle);
         holdChanges++;
+        firstOfferEndCycle = Math.min(firstOfferEndCycle, offeredUntilCycle);
         writes.add(Tables.held(capsuleId, offeredUntilCycle));
     }
 
@@ -180,6 +203,11 @@ final class Catalogue {
         return held.containsKey(capsuleId);
     }
 
+    /** Whether this node has offered it since it came to hold it. */
+    boolean wasOffered(Bytes32 capsuleId) {
+        return held.getOrDefault(capsuleId, 0L) > 0;
+    }
+
     /** While a capsule is fetched or its content checked, its manifest stays; until {@link #release}. */
     void use(Bytes32 capsuleId) {
         inUse.merge(capsuleId, 1, Integer::sum);
@@ -191,11 +219,18 @@ final class Catalogue {
 
     /** Held capsules whose offer ends before the cycle, at most {@code most}. */
     List<Bytes32> offersEndingBefore(long cycle, int most) {
-        return held.entrySet().stream()
+        if (firstOfferEndCycle >= cycle) {
+            return List.of();
+        }
+        List<Bytes32> ending = held.entrySet().stream()
                 .filter(entry -> entry.getValue() < cycle)
                 .limit(most)
                 .map(Map.Entry::getKey)
                 .toList();
+        if (ending.isEmpty()) {
+            firstOfferEndCycle = held.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+        }
+        return ending;
     }
 
     @Nullable
@@ -223,6 +258,11 @@ final class Catalogue {
         byte[] first = ByteBuffer.allocate(Bytes32.LENGTH).putLong(start).array();
         Bytes32 next = keys.ceiling(Bytes32.of(first));
         return next != null && PrefixTree.startOf(next) == start;
+    }
+
+    /** Grows with each change of a tree; costs no hash. */
+    long changes() {
+        return running.changes() + manifests.tree().changes() + receipts.tree().changes();
     }
 
     RootsFrame roots(long cycle) {

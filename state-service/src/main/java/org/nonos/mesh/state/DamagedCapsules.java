@@ -45,4 +45,8 @@ final class DamagedCapsules {
             out.add(new Condition(Trouble.CHUNK_DAMAGED, false));
         }
     }
+
+    boolean isIdle() {
+        return capsules.isEmpty();
+    }
 }

@@ -69,6 +69,13 @@ final class DeclinedRecords {
         }
     }
 
+    /** When the next one is forgotten. */
+    long dueMillis() {
+        return declined.isEmpty()
+                ? Long.MAX_VALUE
+                : declined.values().iterator().next() + HOLDS_MILLIS;
+    }
+
     /** Grows whenever something may be asked for again. */
     long forgotten() {
         return forgotten;

@@ -93,11 +93,15 @@ final class FoundContent {
         tell(out);
     }
 
+    boolean isIdle() {
+        return checking != null
+                || waiting.isEmpty()
+                || fruitlessManifests == catalogue.manifests().learned();
+    }
+
     /** Has the next capsule checked, if none is being checked. */
     void tick(Effects<StateEffect> out) {
-        if (checking != null
-                || waiting.isEmpty()
-                || fruitlessManifests == catalogue.manifests().learned()) {
+        if (isIdle()) {
             return;
         }
         Bytes32 first = wanted;

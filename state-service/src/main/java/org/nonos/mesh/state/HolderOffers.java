@@ -12,8 +12,14 @@ import org.nonos.mesh.state.StateEffect.Gossip;
 import org.nonos.mesh.state.StateEffect.Persist;
 import org.nonos.mesh.state.StateEffect.SignHolder;
 
-/** This node's offers to serve what it holds, each renewed when half of its lease is over. */
+/**
+ * This node's offers to serve what it holds, each renewed half a lease before its end. Every renewal goes to every node, so
+ * among many capsules it is for several leases; who has missed it asks when it matters ({@link OfferLookup}).
+ */
 final class HolderOffers {
+
+    static final int MANY_CAPSULES = 64;
+    static final int LONG_LEASES = 7;
 
     private static final int RENEWALS_PER_TICK = 8;
 
@@ -49,9 +55,20 @@ final class HolderOffers {
         }
         for (Bytes32 capsuleId : due) {
             if (signing.add(capsuleId)) {
-                out.add(new SignHolder(capsuleId, cycle, cycle + leaseCycles));
+                out.add(new SignHolder(capsuleId, cycle, cycle + spanCycles(capsuleId)));
             }
         }
+    }
+
+    boolean isIdle() {
+        return signing.isIdle() && cycles.current() == quietCycle && catalogue.holdChanges() == quietChanges;
+    }
+
+    /** A first offer is short: many who fetch do not stay. */
+    private long spanCycles(Bytes32 capsuleId) {
+        boolean lasting =
+                catalogue.wasOffered(capsuleId) && catalogue.manifests().size() >= MANY_CAPSULES;
+        return lasting ? Math.min(Holder.MAX_SPAN_CYCLES, (long) LONG_LEASES * leaseCycles) : leaseCycles;
     }
 
     /** Signed as it was asked for: from now on others may count on it. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -38,6 +39,11 @@ final class HolderTable {
     /** Capsules with offers and without a manifest, the longest known first. */
     private final Set<Bytes32> early = new LinkedHashSet<>();
 
+    /** All offers but those that are over and stay as the last of their capsule. */
+    private final TreeSet<Holder> ending = new TreeSet<>(FIRST_TO_END.thenComparing(Holder::capsuleId));
+
+    private long lastOffersLost;
+
     HolderTable(Limits limits, long cyclesPerDay) {
         this.most = limits.maxHolders();
         this.mostPerCapsule = limits.maxHoldersPerCapsule();
@@ -58,9 +64,11 @@ final class HolderTable {
         }
         if (known != null) {
             share.remove(capsuleId, known);
+            ending.remove(known);
         }
         offers.put(offer.holder(), offer);
         share.add(capsuleId, offer);
+        ending.addAll(offers.values());
         writes.add(Tables.holder(offer));
         if (!isCapsuleKnown) {
             early.add(capsuleId);
@@ -110,9 +118,10 @@ final class HolderTable {
         }
         if (offers.isEmpty()) {
             byCapsule.remove(capsuleId);
-            early.remove(capsuleId);
+            lastOffersLost += early.remove(capsuleId) ? 0 : 1;
         }
         share.remove(capsuleId, offer);
+        ending.remove(offer);
         writes.add(Tables.noHolder(offer));
     }
 
@@ -121,20 +130,23 @@ final class HolderTable {
         if (isKnown) {
             early.remove(capsuleId);
         } else if (byCapsule.containsKey(capsuleId)) {
+            ending.addAll(of(capsuleId));
             early.add(capsuleId);
         }
     }
 
     void expire(long currentCycle, List<Write> writes) {
-        for (Bytes32 capsuleId : List.copyOf(byCapsule.keySet())) {
-            Holder last = last(capsuleId);
-            boolean keepsLast = !early.contains(capsuleId);
-            for (Holder offer : List.copyOf(of(capsuleId))) {
-                if (offer.untilCycle() < currentCycle && !(keepsLast && offer.equals(last))) {
-                    remove(offer, writes);
-                }
+        while (!ending.isEmpty() && ending.first().untilCycle() < currentCycle) {
+            Holder offer = ending.removeFirst();
+            if (early.contains(offer.capsuleId()) || !offer.equals(last(offer.capsuleId()))) {
+                remove(offer, writes);
             }
         }
+    }
+
+    /** How often the only offer of a known capsule has given way. */
+    long lastOffersLost() {
+        return lastOffersLost;
     }
 
     private Holder last(Bytes32 capsuleId) {

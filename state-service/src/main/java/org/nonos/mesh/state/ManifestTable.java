@@ -28,6 +28,7 @@ final class ManifestTable {
     private final TreeMap<Bytes32, StoredManifest> known = new TreeMap<>();
     private final FairShare<NodeId, Manifest> shared = new FairShare<>(OLDEST_FIRST);
     private final PrefixTree tree = new PrefixTree("manifests");
+    private final TreeMap<Bytes32, Manifest> notShared = new TreeMap<>();
     private long learned;
 
     ManifestTable(int mostShared) {
@@ -38,6 +39,7 @@ final class ManifestTable {
     void put(StoredManifest stored) {
         if (known.put(stored.manifest().capsuleId(), stored) == null) {
             learned++;
+            notShared.put(stored.manifest().capsuleId(), stored.manifest());
         }
     }
 
@@ -45,6 +47,7 @@ final class ManifestTable {
     void remove(Manifest manifest) {
         unshare(manifest);
         known.remove(manifest.capsuleId());
+        notShared.remove(manifest.capsuleId());
     }
 
     /** Puts a known manifest into the tree; answers with the one that gives way for it, which may be itself. */
@@ -53,6 +56,7 @@ final class ManifestTable {
             return Optional.empty();
         }
         tree.put(manifest.capsuleId(), Bytes32.ZERO);
+        notShared.remove(manifest.capsuleId());
         Manifest next = shared.size() > mostShared ? shared.next() : null;
         if (next != null) {
             unshare(next);
@@ -62,7 +66,11 @@ final class ManifestTable {
 
     /** Leaves it known; false when it was not in the tree. */
     boolean unshare(Manifest manifest) {
-        return shared.remove(manifest.description().publisher(), manifest) && tree.remove(manifest.capsuleId());
+        if (!shared.remove(manifest.description().publisher(), manifest)) {
+            return false;
+        }
+        notShared.put(manifest.capsuleId(), manifest);
+        return tree.remove(manifest.capsuleId());
     }
 
     boolean isShared(Manifest manifest) {
@@ -93,6 +101,13 @@ final class ManifestTable {
         return capsuleId.map(last -> known.tailMap(last, false)).orElse(known).values();
     }
 
+    /** The first from this place on, in the circle of capsule ids. */
+    Optional<Manifest> next(Bytes32 place) {
+        return Optional.ofNullable(known.ceilingEntry(place))
+                .or(() -> Optional.ofNullable(known.firstEntry()))
+                .map(entry -> entry.getValue().manifest());
+    }
+
     List<Manifest> all() {
         List<Manifest> all = new ArrayList<>(known.size());
         known.values().forEach(stored -> all.add(stored.manifest()));
@@ -101,9 +116,7 @@ final class ManifestTable {
 
     /** Those that only this node keeps. */
     List<Manifest> notShared() {
-        return known.size() == shared.size()
-                ? List.of()
-                : all().stream().filter(manifest -> !isShared(manifest)).toList();
+        return List.copyOf(notShared.values());
     }
 
     PrefixTree tree() {

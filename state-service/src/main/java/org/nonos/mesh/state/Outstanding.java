@@ -14,7 +14,7 @@ final class Outstanding {
     private static final long RETRY_MILLIS = 10_000;
 
     private final Set<Bytes32> capsules = new TreeSet<>();
-    private long forgetAtMillis = Long.MIN_VALUE;
+    private long forgetAtMillis = Long.MAX_VALUE;
 
     /** False when it was asked for already. */
     boolean add(Bytes32 capsuleId) {
@@ -29,10 +29,16 @@ final class Outstanding {
         return Collections.unmodifiableSet(capsules);
     }
 
+    boolean isIdle() {
+        return capsules.isEmpty() && forgetAtMillis == Long.MAX_VALUE;
+    }
+
     void tick(long nowMillis) {
-        if (nowMillis >= forgetAtMillis) {
+        if (capsules.isEmpty() || nowMillis >= forgetAtMillis) {
             capsules.clear();
-            forgetAtMillis = nowMillis + RETRY_MILLIS;
+            forgetAtMillis = Long.MAX_VALUE;
+        } else {
+            forgetAtMillis = Math.min(forgetAtMillis, nowMillis + RETRY_MILLIS);
         }
     }
 }

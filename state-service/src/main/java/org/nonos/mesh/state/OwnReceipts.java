@@ -34,12 +34,19 @@ final class OwnReceipts {
      * forgotten, and each node has its own opinion of them.
      */
     void tick(long nowMillis, Effects<StateEffect> out) {
+        if (isIdle()) {
+            return;
+        }
         receipts.unattested(attesting.all(), ATTESTATIONS_PER_TICK).forEach(capsuleId -> {
             attesting.add(capsuleId);
             out.add(new IssuePublished(
                     capsuleId, cycles.current(), cycles.last().anchor()));
         });
         attesting.tick(nowMillis);
+    }
+
+    boolean isIdle() {
+        return !receipts.hasUnattested() && attesting.isIdle();
     }
 
     /** One that the core has asked for. */

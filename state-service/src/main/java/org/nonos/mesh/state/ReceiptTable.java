@@ -44,6 +44,12 @@ final class ReceiptTable {
     /** What this node has published, and has no receipt for under its name. */
     private final TreeSet<Bytes32> unattested = new TreeSet<>();
 
+    /** All but those that have expired and were found to stay for their manifest. */
+    private final TreeSet<ReceiptFacts> expiring = new TreeSet<>(FIRST_TO_EXPIRE);
+
+    /** Those that are kept outside the tree. */
+    private final TreeSet<ReceiptFacts> outside = new TreeSet<>(FIRST_TO_EXPIRE);
+
     /** @param manifests not changed here */
     ReceiptTable(NodeId self, int most, ManifestTable manifests) {
         this.self = self;
@@ -105,7 +111,12 @@ final class ReceiptTable {
         if (RequiredProofs.isSignedFor(receipt.kindNumber()) && required.isSettledBy(receipt)) {
             unattested.remove(receipt.capsuleId());
         }
+        if (required.isSettledBy(receipt)) {
+            // Others that stayed in its place may be needless now.
+            expiring.addAll(of(receipt.capsuleId()));
+        }
         receipts.put(receipt.id(), receipt);
+        expiring.add(receipt);
         slots.add(receipt);
         byCapsule
                 .computeIfAbsent(receipt.capsuleId(), c -> new LinkedHashSet<>())
@@ -113,12 +124,15 @@ final class ReceiptTable {
         writes.add(Tables.receipt(receipt));
         if (receipt.expiresCycle() >= currentCycle) {
             putIntoTree(receipt, writes);
+        } else {
+            outside.add(receipt);
         }
         return receipts.containsKey(receipt.id()) ? Outcome.NEW : Outcome.GIVES_WAY;
     }
 
     private void putIntoTree(ReceiptFacts receipt, List<Write> writes) {
         tree.put(receipt.id(), Bytes32.ZERO);
+        outside.remove(receipt);
         count(receipt);
         for (ReceiptFacts next = others.next(); next != null && others.size() > most; next = others.next()) {
             takeFromTree(next);
@@ -130,6 +144,7 @@ final class ReceiptTable {
 
     private void takeFromTree(ReceiptFacts receipt) {
         tree.remove(receipt.id());
+        outside.add(receipt);
         others.remove(receipt.capsuleId(), receipt);
     }
 
@@ -158,20 +173,29 @@ final class ReceiptTable {
      * it does, for whoever fetches the capsule later; the others go. Where the clock was set back they may be pending again.
      */
     void expire(long currentCycle, List<Write> writes) {
-        for (ReceiptFacts receipt : List.copyOf(receipts.values())) {
-            if (receipt.expiresCycle() < currentCycle) {
-                takeFromTree(receipt);
-                if (!isRequired(receipt) || required.isNeedless(receipt)) {
-                    forget(receipt, writes);
-                }
-            } else if (!tree.contains(receipt.id())) {
-                putIntoTree(receipt, writes);
+        while (!expiring.isEmpty() && expiring.first().expiresCycle() < currentCycle) {
+            ReceiptFacts receipt = expiring.removeFirst();
+            takeFromTree(receipt);
+            if (!isRequired(receipt) || required.isNeedless(receipt)) {
+                forget(receipt, writes);
             }
+        }
+        if (outside.isEmpty() || outside.last().expiresCycle() < currentCycle) {
+            return;
+        }
+        List<ReceiptFacts> pending = outside.descendingSet().stream()
+                .takeWhile(receipt -> receipt.expiresCycle() >= currentCycle)
+                .toList();
+        for (ReceiptFacts receipt : pending) {
+            expiring.add(receipt);
+            putIntoTree(receipt, writes);
         }
     }
 
     private void forget(ReceiptFacts receipt, List<Write> writes) {
         receipts.remove(receipt.id());
+        expiring.remove(receipt);
+        outside.remove(receipt);
         slots.remove(receipt);
         Set<Bytes32> siblings = byCapsule.get(receipt.capsuleId());
         if (siblings != null) {
@@ -217,6 +241,10 @@ final class ReceiptTable {
                 .filter(capsuleId -> !without.contains(capsuleId))
                 .limit(count)
                 .toList();
+    }
+
+    boolean hasUnattested() {
+        return !unattested.isEmpty();
     }
 
     List<ReceiptFacts> of(Bytes32 capsuleId) {

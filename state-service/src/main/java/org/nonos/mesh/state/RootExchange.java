@@ -1,6 +1,7 @@
 package org.nonos.mesh.state;
 
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +23,10 @@ import org.nonos.mesh.state.message.RootsFrame;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
 import org.nonos.mesh.state.sketch.SketchKey;
 
-/** Tells linked peers this node's roots, hears theirs, and starts a walk where a difference stands for a while. */
+/**
+ * Tells linked peers this node's roots, hears theirs, and reconciles where a difference stands for a while. Among many peers
+ * roots are told rarely, so they count as of the moment in which they came: a later change here makes no peer differ.
+ */
 final class RootExchange implements Reconciliation.Listener {
 
     /** Peers announce at most this often; more is refused. */
@@ -37,7 +41,16 @@ final class RootExchange implements Reconciliation.Listener {
     private final RandomGenerator random;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
     private final RootAnnouncer announcer;
+    private final RecentRoots recent = new RecentRoots();
+    private final ReconciliationPace pace = new ReconciliationPace();
+
+    /** Peers whose last roots differed, and have not been looked into; who has waited longest comes first. */
+    private final Map<NodeId, Peer> unexplained = new LinkedHashMap<>();
+
     private int running;
+    private long dueMillis = Long.MIN_VALUE;
+    private long seenChanges;
+    private long seenCycle;
 
     RootExchange(
             Catalogue catalogue,
@@ -71,6 +84,10 @@ final class RootExchange implements Reconciliation.Listener {
         /** Reconciliations in a row that found nothing to take. */
         int vain;
 
+        /** Its roots when the last one began. */
+        @Nullable
+        RootsFrame askedAbout;
+
         /** What there was before the last one. */
         @Nullable
         Situation before;
@@ -96,17 +113,40 @@ final class RootExchange implements Reconciliation.Listener {
 
     void linkUp(NodeId peer, long nowMillis, Effects<StateEffect> out) {
         peers.computeIfAbsent(peer, p -> new Peer());
+        wakeIfFewPeers();
         announcer.linkUp(peer, ours(), nowMillis, out);
     }
 
     void linkDown(NodeId peer) {
         announcer.linkDown(peer);
         peers.remove(peer);
+        unexplained.remove(peer);
+        wakeIfFewPeers();
     }
 
     void linksLost() {
         announcer.linksLost();
         peers.clear();
+        unexplained.clear();
+    }
+
+    private void wakeIfFewPeers() {
+        if (!announcer.hasManyPeers()) {
+            wake();
+        }
+    }
+
+    private void wake() {
+        dueMillis = Long.MIN_VALUE;
+    }
+
+    /** When {@link #tick} has something to do. */
+    long dueMillis() {
+        return seenChanges == changes() && seenCycle == cycles.current() ? dueMillis : Long.MIN_VALUE;
+    }
+
+    private long changes() {
+        return parts.catalogue().changes() + parts.intake().declined().forgotten();
     }
 
     boolean isLinked(NodeId peer) {
@@ -136,7 +176,19 @@ final class RootExchange implements Reconciliation.Listener {
         boolean agreedBefore = peer.agreed;
         peer.roots = roots;
         peer.heardAtMillis = nowMillis;
-        settle(peer, ours(), nowMillis);
+        RootsFrame ours = ours();
+        if (announcer.hasManyPeers()) {
+            peer.differs = unexplained.containsKey(from);
+            announcer.answer(from, ours, roots.sharesWith(ours), nowMillis, out);
+        }
+        settle(peer, ours, nowMillis);
+        if (peer.agreed || Math.abs(roots.cycle() - ours.cycle()) > 1) {
+            unexplained.remove(from);
+            wakeIfFewPeers();
+        } else {
+            unexplained.put(from, peer);
+            wake();
+        }
         if (peer.agreed != agreedBefore) {
             out.add(new Notify(
                     peer.agreed ? "roots-agree" : "roots-differ",
@@ -158,22 +210,36 @@ final class RootExchange implements Reconciliation.Listener {
     }
 
     void tick(long nowMillis, Effects<StateEffect> out) {
-        RootsFrame ours = ours();
-        peers.values().forEach(peer -> settle(peer, ours, nowMillis));
-        announcer.tick(ours, peer -> Objects.requireNonNull(peers.get(peer)).agreed, nowMillis, out);
-        for (Map.Entry<NodeId, Peer> entry : peers.entrySet()) {
-            Peer peer = entry.getValue();
-            if (running < parts.limits().maxReconciliations() && isDue(peer, nowMillis)) {
-                peer.reconciling = true;
-                running++;
-                reconcile(entry.getKey(), peer, nowMillis, out);
-            }
+        if (nowMillis < dueMillis()) {
+            return;
         }
+        seenChanges = changes();
+        seenCycle = cycles.current();
+        RootsFrame ours = ours();
+        recent.update(ours);
+        Map<NodeId, Peer> compared = announcer.hasManyPeers() ? unexplained : peers;
+        compared.values().forEach(peer -> settle(peer, ours, nowMillis));
+        unexplained.values().removeIf(peer -> !mayHaveMore(peer));
+        dueMillis = announcer.tick(ours, peer -> Objects.requireNonNull(peers.get(peer)).agreed, nowMillis, out);
+        compared.forEach((id, peer) -> {
+            long atMillis = reconcileAtMillis(peer);
+            if (atMillis <= nowMillis) {
+                reconcile(id, peer, nowMillis, out);
+            } else {
+                dueMillis = Math.min(dueMillis, atMillis);
+            }
+        });
     }
 
     /** By sketches, and by a walk when they found nothing: that finds whatever there is. */
     private void reconcile(NodeId id, Peer peer, long nowMillis, Effects<StateEffect> out) {
         RootsFrame theirs = Objects.requireNonNull(peer.roots);
+        peer.reconciling = true;
+        peer.askedAbout = theirs;
+        running++;
+        if (announcer.hasManyPeers()) {
+            pace.begun(nowMillis);
+        }
         peer.before = situation(theirs);
         SketchKey key = peer.vain % 2 == 0 ? new SketchKey(random.nextLong(), random.nextLong()) : null;
         new Reconciliation(id, parts, differing(theirs), key, nowMillis).start(out);
@@ -191,25 +257,45 @@ final class RootExchange implements Reconciliation.Listener {
         return trees;
     }
 
-    private boolean isDue(Peer peer, long nowMillis) {
+    private boolean mayHaveMore(Peer peer) {
         RootsFrame theirs = peer.roots;
         return theirs != null
-                && theirs.cycle() == cycles.current()
                 && !peer.agreed
-                && !peer.reconciling
-                && nowMillis - peer.differsSinceMillis >= parts.timing().reconcileDelayMillis()
-                && nowMillis >= peer.notBeforeMillis
+                && !recent.contains(theirs, cycles.current())
                 && !situation(theirs).equals(peer.settled);
+    }
+
+    private long reconcileAtMillis(Peer peer) {
+        if (peer.reconciling || running >= parts.limits().maxReconciliations() || !mayHaveMore(peer)) {
+            return Long.MAX_VALUE;
+        }
+        long atMillis = peer.differsSinceMillis + parts.timing().reconcileDelayMillis();
+        if (announcer.hasManyPeers()) {
+            atMillis = Math.max(atMillis + parts.timing().rootsChangedMillis(), pace.notBeforeMillis());
+        } else if (Objects.requireNonNull(peer.roots).cycle() != cycles.current()) {
+            return Long.MAX_VALUE;
+        }
+        return Math.max(atMillis, peer.notBeforeMillis);
+    }
+
+    /** The peer waits behind the others, if there is a reason to ask it again. */
+    private void ended(NodeId id, Peer peer, boolean again) {
+        peer.reconciling = false;
+        if (unexplained.remove(id) != null && (again || !Objects.equals(peer.roots, peer.askedAbout))) {
+            unexplained.put(id, peer);
+        }
     }
 
     @Override
     public void reconciled(NodeId from, int learned, long nowMillis, Effects<StateEffect> out) {
         running--;
+        wake();
+        pace.ended(learned);
         out.add(new Counted(Happening.RECONCILED, 1));
         out.add(new Counted(Happening.RECORD_RECONCILED, learned));
         Peer peer = peers.get(from);
         if (peer != null) {
-            peer.reconciling = false;
+            ended(from, peer, learned > 0);
             peer.vain = learned > 0 ? 0 : peer.vain + 1;
             peer.settled = peer.vain >= 2 ? peer.before : null;
             long least = parts.timing().reconcileRetryMillis();
@@ -217,6 +303,7 @@ final class RootExchange implements Reconciliation.Listener {
             peer.notBeforeMillis = nowMillis + jittered(peer.pauseMillis);
         }
         if (learned > 0) {
+            announcer.learned();
             out.add(new Notify(
                     "reconciled", Map.of("peer", from.onionAddress().text(), "records", Integer.toString(learned))));
         }
@@ -225,10 +312,11 @@ final class RootExchange implements Reconciliation.Listener {
     @Override
     public void failed(NodeId from, String reason, long nowMillis, Effects<StateEffect> out) {
         running--;
+        wake();
         out.add(new Counted(Happening.RECONCILE_FAILED, 1));
         Peer peer = peers.get(from);
         if (peer != null) {
-            peer.reconciling = false;
+            ended(from, peer, peer.pauseMillis < LONGEST_VAIN_PAUSE_MILLIS);
             peer.pauseMillis =
                     Math.clamp(peer.pauseMillis * 2, parts.timing().reconcileRetryMillis(), LONGEST_PAUSE_MILLIS);
             peer.notBeforeMillis = nowMillis + jittered(peer.pauseMillis);
@@ -241,7 +329,8 @@ final class RootExchange implements Reconciliation.Listener {
                 .map(entry -> new PeerRoots(
                         entry.getKey(),
                         Objects.requireNonNull(entry.getValue().roots),
-                        Objects.requireNonNull(entry.getValue().roots).sharesWith(ours()),
+                        Objects.requireNonNull(entry.getValue().roots).sharesWith(ours())
+                                || (announcer.hasManyPeers() && entry.getValue().agreed),
                         time.of(entry.getValue().heardAtMillis)))
                 .toList();
     }

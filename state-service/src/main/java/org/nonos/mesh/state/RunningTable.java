@@ -48,4 +48,8 @@ final class RunningTable {
     Bytes32 root() {
         return tree.root();
     }
+
+    long changes() {
+        return tree.changes();
+    }
 }

@@ -160,6 +160,20 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         transfers.settle(out);
     }
 
+    @Override
+    public long idleMillis(Clocks clocks) {
+        boolean idle = hasBegun
+                && sessions.open() == 0
+                && foundContent.isIdle()
+                && transfers.isIdle()
+                && damaged.isIdle()
+                && offers.isIdle()
+                && ownReceipts.isIdle();
+        long nowMillis = clocks.steadyMillis();
+        long dueMillis = idle ? Math.min(exchange.dueMillis(), intake.declined().dueMillis()) : nowMillis;
+        return Math.clamp(dueMillis, nowMillis, nowMillis + cycles.millisLeft(clocks.wallMillis())) - nowMillis;
+    }
+
     /** Much may have ended while the node did not run. */
     private void begin(Effects<StateEffect> out) {
         if (!hasBegun) {
@@ -189,7 +203,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             out.add(new Counted(Happening.CYCLE_CLOSED, 1));
             out.add(new Condition(Trouble.RECEIPTS_FULL, catalogue.receipts().isFull()));
             Set<Bytes32> served = responder.takeServed();
-            if (timing.seededReceipts()) {
+            if (timing.seededReceipts() && !served.isEmpty()) {
                 served.stream()
                         .sorted()
                         .limit(SEEDED_PER_CYCLE)

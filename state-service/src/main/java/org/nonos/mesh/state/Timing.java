@@ -13,7 +13,7 @@ package org.nonos.mesh.state;
  * @param replyMillis how long the far node may stay silent while something is asked of it, after its first answer
  * @param fetchRetryMillis first pause after all holders failed; doubles to 30 seconds
  * @param fetchRounds how often all holders are tried before a fetch fails
- * @param holderLeaseCycles how long an offer to serve stands; renewed at half of it
+ * @param holderLeaseCycles how long a first offer to serve stands; see {@link HolderOffers}
  * @param seededReceipts whether serving a capsule makes a receipt, at most one per capsule and cycle
  */
 public record Timing(

@@ -43,6 +43,7 @@ final class TransferLegs {
     private int opened;
     private int fruitlessAttempts;
     private int emptyRounds;
+    private int lookups;
     private boolean crowded;
     private boolean unopened;
     private long attemptAtMillis = Long.MIN_VALUE;
@@ -74,6 +75,12 @@ final class TransferLegs {
         Set<NodeId> holders = holders();
         if (live().isEmpty() && roundsOver(holders) >= parts.timing().fetchRounds()) {
             return false;
+        }
+        if (live().isEmpty()
+                && roundsOver(holders) > 0
+                && lookups < parts.timing().fetchRounds()) {
+            lookups++;
+            OfferLookup.start(manifest.capsuleId(), holders, parts, nowMillis, out);
         }
         pause(nowMillis);
         if (holders.isEmpty()) {

@@ -103,7 +103,14 @@ final class Transfers {
         Reply<TransferInfo> ignored = fetch(capsuleId, FetchOptions.DEFAULT, nowMillis, out);
     }
 
+    boolean isIdle() {
+        return live.isEmpty() && padding.isEmpty() && toResume.isEmpty();
+    }
+
     void tick(long nowMillis, Effects<StateEffect> out) {
+        if (isIdle()) {
+            return;
+        }
         toResume.forEach(info -> resume(info, nowMillis));
         toResume.clear();
         List<Transfer> first = live.values().stream()
@@ -176,6 +183,9 @@ final class Transfers {
 
     /** Moves failed transfers to the history. */
     void settle(Effects<StateEffect> out) {
+        if (live.isEmpty()) {
+            return;
+        }
         for (Transfer transfer : List.copyOf(live.values())) {
             if (transfer.state() == TransferState.FAILED) {
                 TransferInfo info = transfer.info();

@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh.Node;
+import org.nonos.mesh.state.message.StreamCodec;
+import org.nonos.mesh.state.message.StreamMessage;
 
 class FetchTest {
 
@@ -89,8 +91,11 @@ class FetchTest {
         honest.step(fetch(id));
         other.run(20_000);
         liar.liar = message -> {
-            if (message.length > ShardLayout.CHUNK_BYTES) {
-                message[10_000] ^= 1;
+            // In the shard itself: a bit of the padding would be refused before the shard is looked at.
+            if (StreamCodec.decode(message).asOptional().orElseThrow()
+                    instanceof StreamMessage.Shard(int request, var others, var path, byte[] shard, int _)) {
+                shard[0] ^= 1;
+                return StreamCodec.encode(new StreamMessage.Shard(request, others, path, shard, message.length));
             }
             return message;
         };

@@ -25,6 +25,7 @@ public final class PrefixTree {
     private final String name;
     private Node root = new BucketNode();
     private @Nullable Bytes32 rootHash;
+    private long changes;
 
     /** @param name goes into every hash, so that no node of one tree can pass for another's */
     public PrefixTree(String name) {
@@ -37,6 +38,7 @@ public final class PrefixTree {
             return false;
         }
         root = put(root, 0, key, value);
+        changes++;
         rootHash = null;
         return true;
     }
@@ -47,6 +49,7 @@ public final class PrefixTree {
             return false;
         }
         root = remove(root, 0, key);
+        changes++;
         rootHash = null;
         return true;
     }
@@ -69,6 +72,11 @@ public final class PrefixTree {
 
     public int size() {
         return root.size();
+    }
+
+    /** How often its content has changed. */
+    public long changes() {
+        return changes;
     }
 
     /** Hash over the number of keys and the topmost node. */
