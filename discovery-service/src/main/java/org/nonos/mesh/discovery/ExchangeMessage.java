@@ -63,14 +63,14 @@ public sealed interface ExchangeMessage {
     }
 
     /** One line of a summary. */
-    record Line(NodeId node, long sequence) {}
+    record RecordVersion(NodeId node, long sequence) {}
 
     /**
      * Which records the sender holds, and how new: {@code complete u8, count u16, (node id, sequence u63)*}.
      *
      * @param complete nothing is left out, so what is not listed the sender does not have
      */
-    record Summary(boolean complete, List<Line> lines) implements ExchangeMessage {
+    record Summary(boolean complete, List<RecordVersion> lines) implements ExchangeMessage {
         @Override
         public int number() {
             return SUMMARY;
@@ -149,10 +149,10 @@ public sealed interface ExchangeMessage {
         if (complete > 1) {
             in.fail("bad-flag", "complete is 0 or 1");
         }
-        List<Line> lines = new ArrayList<>();
+        List<RecordVersion> lines = new ArrayList<>();
         int count = atMost(in, in.u16(), MAX_SUMMARY);
         for (int i = 0; i < count && !in.failed(); i++) {
-            lines.add(new Line(new NodeId(in.bytes32()), in.u63()));
+            lines.add(new RecordVersion(new NodeId(in.bytes32()), in.u63()));
         }
         return in.finish(() -> new Summary(complete == 1, lines));
     }

@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.discovery.ExchangeMessage.Item;
-import org.nonos.mesh.discovery.ExchangeMessage.Line;
 import org.nonos.mesh.discovery.ExchangeMessage.RecordRequest;
+import org.nonos.mesh.discovery.ExchangeMessage.RecordVersion;
 import org.nonos.mesh.discovery.ExchangeMessage.Records;
 import org.nonos.mesh.discovery.ExchangeMessage.Summary;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
@@ -64,7 +64,7 @@ final class RecordExchange {
                 complete,
                 all.stream()
                         .limit(ExchangeMessage.MAX_SUMMARY)
-                        .map(node -> new Line(node.id, node.recordSequence()))
+                        .map(node -> new RecordVersion(node.id, node.recordSequence()))
                         .toList());
     }
 
@@ -83,7 +83,7 @@ final class RecordExchange {
         List<Item> items = new ArrayList<>();
         some(offered, MAX_ANSWERED_RECORDS).forEach(node -> add(items, node));
         List<NodeId> lacking = new ArrayList<>();
-        for (Line line : theirs.lines()) {
+        for (RecordVersion line : theirs.lines()) {
             KnownNode ours = table.get(line.node());
             boolean lack = ours == null || ours.recordSequence() < line.sequence();
             if (lack && !line.node().equals(self)) {

@@ -16,13 +16,13 @@ import org.nonos.mesh.protocol.identity.NodeId;
  */
 final class FairQueue {
 
-    private static final class Line {
+    private static final class Backlog {
         final Optional<NodeId> peer;
         final ArrayDeque<TrackedItem> items = new ArrayDeque<>();
         long deficitUnits;
         boolean served;
 
-        Line(Optional<NodeId> peer) {
+        Backlog(Optional<NodeId> peer) {
             this.peer = peer;
         }
     }
@@ -30,15 +30,15 @@ final class FairQueue {
     /** Eight proofs from a ring of 64, or one from a ring of 1,024: what one turn of a peer costs the others. */
     static final int QUANTUM_UNITS = 40;
 
-    private final Map<Optional<NodeId>, Line> lines = new HashMap<>();
-    private final ArrayDeque<Line> round = new ArrayDeque<>();
+    private final Map<Optional<NodeId>, Backlog> backlogs = new HashMap<>();
+    private final ArrayDeque<Backlog> round = new ArrayDeque<>();
 
     void add(Optional<NodeId> peer, TrackedItem item) {
-        Line line = lines.computeIfAbsent(peer, Line::new);
-        if (line.items.isEmpty()) {
-            round.addLast(line);
+        Backlog backlog = backlogs.computeIfAbsent(peer, Backlog::new);
+        if (backlog.items.isEmpty()) {
+            round.addLast(backlog);
         }
-        line.items.addLast(item);
+        backlog.items.addLast(item);
     }
 
     /**
@@ -50,11 +50,11 @@ final class FairQueue {
     List<TrackedItem> take(int most, boolean ofOnePeer) {
         List<TrackedItem> batch = new ArrayList<>();
         while (batch.size() < most) {
-            Line line = nextLine();
-            if (line == null) {
+            Backlog backlog = nextBacklog();
+            if (backlog == null) {
                 break;
             }
-            boolean taken = serve(line, most, batch);
+            boolean taken = serve(backlog, most, batch);
             if (taken && ofOnePeer) {
                 break;
             }
@@ -62,47 +62,47 @@ final class FairQueue {
         return batch;
     }
 
-    /** Gives the line at the front its turn, or the rest of it; true when it brought something. */
-    private boolean serve(Line line, int most, List<TrackedItem> batch) {
+    /** Gives the backlog at the front its turn, or the rest of it; true when it brought something. */
+    private boolean serve(Backlog backlog, int most, List<TrackedItem> batch) {
         int before = batch.size();
-        if (!line.served) {
-            line.deficitUnits += QUANTUM_UNITS;
-            line.served = true;
+        if (!backlog.served) {
+            backlog.deficitUnits += QUANTUM_UNITS;
+            backlog.served = true;
         }
-        for (TrackedItem head = head(line);
-                head != null && batch.size() < most && head.costUnits <= line.deficitUnits;
-                head = head(line)) {
-            line.items.removeFirst();
-            line.deficitUnits -= head.costUnits;
+        for (TrackedItem head = head(backlog);
+                head != null && batch.size() < most && head.costUnits <= backlog.deficitUnits;
+                head = head(backlog)) {
+            backlog.items.removeFirst();
+            backlog.deficitUnits -= head.costUnits;
             head.phase = TrackedItem.Phase.VERIFYING;
             batch.add(head);
         }
-        TrackedItem left = head(line);
-        if (left == null || left.costUnits > line.deficitUnits) {
-            line.served = false;
+        TrackedItem left = head(backlog);
+        if (left == null || left.costUnits > backlog.deficitUnits) {
+            backlog.served = false;
             round.removeFirst();
-            round.addLast(line);
+            round.addLast(backlog);
         }
         return batch.size() > before;
     }
 
-    /** The line whose turn it is; lines with nothing left go, and take no deficit along. */
-    private @Nullable Line nextLine() {
+    /** The backlog whose turn it is; backlogs with nothing left go, and take no deficit along. */
+    private @Nullable Backlog nextBacklog() {
         while (!round.isEmpty()) {
-            Line line = round.getFirst();
-            if (head(line) != null) {
-                return line;
+            Backlog backlog = round.getFirst();
+            if (head(backlog) != null) {
+                return backlog;
             }
             round.removeFirst();
-            lines.remove(line.peer);
+            backlogs.remove(backlog.peer);
         }
         return null;
     }
 
-    private static @Nullable TrackedItem head(Line line) {
-        while (!line.items.isEmpty() && line.items.getFirst().phase != TrackedItem.Phase.QUEUED) {
-            line.items.removeFirst();
+    private static @Nullable TrackedItem head(Backlog backlog) {
+        while (!backlog.items.isEmpty() && backlog.items.getFirst().phase != TrackedItem.Phase.QUEUED) {
+            backlog.items.removeFirst();
         }
-        return line.items.peekFirst();
+        return backlog.items.peekFirst();
     }
 }

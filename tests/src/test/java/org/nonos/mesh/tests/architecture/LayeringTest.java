@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.List;
@@ -22,7 +23,7 @@ class LayeringTest {
     private static final List<String> LAYERS = List.of("discovery", "trust", "routing", "gossip", "state", "gateway");
 
     /** Protocol code: the layers without their shells, and the plain libraries. */
-    private static final DescribedPredicate<JavaClass> PLAIN = describe("protocol code", type -> {
+    static final DescribedPredicate<JavaClass> PLAIN = describe("protocol code", type -> {
         String name = type.getPackageName();
         boolean library = name.startsWith("org.nonos.mesh.protocol")
                 || name.startsWith("org.nonos.mesh.onion")
@@ -55,6 +56,12 @@ class LayeringTest {
                     "org.slf4j..",
                     "org.nonos.mesh.kit..",
                     "org.nonos.mesh.local.."));
+
+    @ArchTest
+    static final ArchTests SHELLS = ArchTests.in(ShellRules.class);
+
+    @ArchTest
+    static final ArchTests NAMES = ArchTests.in(NamingRules.class);
 
     /** Address literals are values; everything else in java.net does IO or names. */
     @ArchTest

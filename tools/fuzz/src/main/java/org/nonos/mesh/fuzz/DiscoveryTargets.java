@@ -112,7 +112,10 @@ final class DiscoveryTargets {
                 new ExchangeMessage.Item(plain.encode(), List.of())));
         ExchangeMessage request = new ExchangeMessage.RecordRequest(List.of(Samples.OTHER, Samples.KEY.nodeId()));
         ExchangeMessage summary = new ExchangeMessage.Summary(
-                true, List.of(new ExchangeMessage.Line(Samples.OTHER, 5), new ExchangeMessage.Line(FACTS.nodeId(), 7)));
+                true,
+                List.of(
+                        new ExchangeMessage.RecordVersion(Samples.OTHER, 5),
+                        new ExchangeMessage.RecordVersion(FACTS.nodeId(), 7)));
         ExchangeMessage observed = new ExchangeMessage.Observed("192.0.2.9");
         return Target.<ExchangeMessage>of(
                         "discovery-exchange",
