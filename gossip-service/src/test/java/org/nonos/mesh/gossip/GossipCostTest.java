@@ -44,21 +44,20 @@ class GossipCostTest {
 
     @Test
     void twoHundredItemsAnHourTakeFewSteps() {
-        int perHour = 170;
+
         for (int hour = 1; hour < HOURS; hour++) {
-            hour(perHour);
+            hour();
         }
         long before = steps();
         long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        hour(perHour);
+        hour();
         nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - nanos;
         long steps = (steps() - before) / NODES;
         network.run(HOUR_MILLIS);
         List<Long> quick = network.latencies(urgent.keySet(), urgent);
         List<Long> slow = network.latencies(deferred.keySet(), deferred);
         System.out.printf(
-                "30 urgent and %d other items an hour: %d steps and %.1f ms a node; urgent at most %d ms; others p50 %d s, at most %d s%n",
-                perHour,
+                "30 urgent and 170 other items an hour: %d steps and %.1f ms a node; urgent at most %d ms; others p50 %d s, at most %d s%n",
                 steps,
                 nanos / 1e6 / NODES,
                 quick.getLast(),
@@ -94,8 +93,8 @@ class GossipCostTest {
 
     @Test
     void trustHearsOfEveryFirstDeliveryInFewObservations() {
-        hour(170);
-        hour(170);
+        hour();
+        hour();
         network.run(HOUR_MILLIS);
         List<GossipEffect.Observe> all = network.nodes.stream()
                 .flatMap(node -> node.observations.stream())
@@ -104,9 +103,9 @@ class GossipCostTest {
         assertThat(all.size() / NODES).isLessThan(100);
     }
 
-    private void hour(int others) {
+    private void hour() {
         List<GossipKind> kinds = new ArrayList<>(Collections.nCopies(30, GossipKind.HOLDER));
-        kinds.addAll(Collections.nCopies(others, GossipKind.ROLL_LINE));
+        kinds.addAll(Collections.nCopies(170, GossipKind.ROLL_LINE));
         Collections.shuffle(kinds, network.random);
         for (GossipKind kind : kinds) {
             publish(kind, kind == GossipKind.HOLDER ? urgent : deferred);

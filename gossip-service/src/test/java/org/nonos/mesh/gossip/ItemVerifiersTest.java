@@ -3,6 +3,7 @@ package org.nonos.mesh.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
 import org.nonos.mesh.kit.groth16.MemberProofs;
@@ -233,7 +235,7 @@ class ItemVerifiersTest {
     }
 
     private static ReceiptIssuer.Wish wish(int capsule) {
-        Bytes32 what = Bytes32.of(java.util.Arrays.copyOf(new byte[] {(byte) capsule}, 32));
+        Bytes32 what = Bytes32.of(Arrays.copyOf(new byte[] {(byte) capsule}, 32));
         return new ReceiptIssuer.Wish(ReceiptKind.PUBLISHED, what, CYCLE, 10, Bytes32.ZERO);
     }
 
@@ -252,7 +254,7 @@ class ItemVerifiersTest {
 
     /** All in one slot. */
     private static Receipt unnamed(int capsule) {
-        Bytes32 what = Bytes32.of(java.util.Arrays.copyOf(new byte[] {(byte) capsule}, 32));
+        Bytes32 what = Bytes32.of(Arrays.copyOf(new byte[] {(byte) capsule}, 32));
         Attestation said = new Attestation(REALM, ReceiptKind.RELAYED, what, CYCLE, CYCLE + 10, Bytes32.ZERO);
         Statement statement = PROVER.state(said, RING, 5, MEMBER);
         return new Receipt(
@@ -309,8 +311,7 @@ class ItemVerifiersTest {
                 GossipKind.EVIDENCE,
                 Evidence.sign(new EvidenceStatement(key, CYCLE, CYCLE, 1, 3, 0), KEY)
                         .encode());
-        List<NodeId> members =
-                java.util.stream.Stream.of(KEY.nodeId(), OTHER).sorted().toList();
+        List<NodeId> members = Stream.of(KEY.nodeId(), OTHER).sorted().toList();
         items.put(
                 GossipKind.RING,
                 RingRecord.sign(new RingStatement(KEY.nodeId(), 7, 1, Bytes32.ZERO, 0, Bytes32.ZERO, members), KEY)

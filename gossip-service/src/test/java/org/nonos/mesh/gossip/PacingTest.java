@@ -3,6 +3,7 @@ package org.nonos.mesh.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -90,7 +91,7 @@ class PacingTest {
         while (!lanes.isEmpty()) {
             served.add(lanes.poll().orElseThrow());
         }
-        assertThat(served).hasSize(30).isSortedAccordingTo(java.util.Comparator.reverseOrder());
+        assertThat(served).hasSize(30).isSortedAccordingTo(Comparator.reverseOrder());
         assertThat(lanes.bytes()).isZero();
         assertThat(lanes.poll()).isEmpty();
     }

@@ -31,20 +31,11 @@ final class GossipRpc extends GossipGrpc.GossipImplBase {
 
     @Override
     public void publish(GossipItem request, StreamObserver<PublishResponse> observer) {
-        Optional<GossipKind> kind = GossipKind.ofWireNumber(request.getKindValue());
-        int bytes = request.getPayload().size();
-        if (kind.isEmpty()) {
-            refuse(observer, "unknown-kind");
-        } else if (bytes == 0 || bytes > org.nonos.mesh.protocol.gossip.GossipItem.MAX_PAYLOAD_BYTES) {
-            refuse(observer, "bad-item-size");
-        } else {
-            runtime.publish(new org.nonos.mesh.protocol.gossip.GossipItem(
-                            kind.get(), request.getPayload().toByteArray()))
-                    .thenAccept(answer -> {
-                        observer.onNext(answer(answer));
-                        observer.onCompleted();
-                    });
-        }
+        runtime.publish(request.getKindValue(), request.getPayload().toByteArray())
+                .thenAccept(answer -> {
+                    observer.onNext(answer(answer));
+                    observer.onCompleted();
+                });
     }
 
     @Override
@@ -97,10 +88,5 @@ final class GossipRpc extends GossipGrpc.GossipImplBase {
             case Decoded.Refused<Bytes32>(String reason, String _) ->
                 PublishResponse.newBuilder().setRefused(reason).build();
         };
-    }
-
-    private static void refuse(StreamObserver<PublishResponse> observer, String reason) {
-        observer.onNext(PublishResponse.newBuilder().setRefused(reason).build());
-        observer.onCompleted();
     }
 }

@@ -113,7 +113,15 @@ final class GossipRuntime implements AutoCloseable {
     }
 
     /** The item's id once it is verified and on its way, or why it is not; never fails. */
-    CompletableFuture<Decoded<Bytes32>> publish(GossipItem item) {
+    CompletableFuture<Decoded<Bytes32>> publish(int kindNumber, byte[] payload) {
+        Optional<GossipKind> kind = GossipKind.ofWireNumber(kindNumber);
+        if (kind.isEmpty()) {
+            return CompletableFuture.completedFuture(Decoded.refused("unknown-kind", "kind " + kindNumber));
+        }
+        if (payload.length == 0 || payload.length > GossipItem.MAX_PAYLOAD_BYTES) {
+            return CompletableFuture.completedFuture(Decoded.refused("bad-item-size", payload.length + " bytes"));
+        }
+        GossipItem item = new GossipItem(kind.get(), payload);
         return loop.<Decoded<Bytes32>>ask(ask -> new GossipInput.Publish(item, ask), publishPatienceMillis)
                 .exceptionally(tooMuch -> Decoded.refused("overloaded", "gossip has too much to do"));
     }

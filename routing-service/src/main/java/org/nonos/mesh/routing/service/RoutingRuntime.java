@@ -284,7 +284,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
 
     private Watch<GossipItem> gossiped() {
         return gossip.subscribe(
-                Set.of(GossipKind.LINK_STATE, GossipKind.ROLL_LINE),
+                GossipKind.deliveredTo(Layer.ROUTING),
                 (kind, item) -> give(
                         kind == GossipKind.ROLL_LINE
                                 ? new RoutingInput.RollLineIn(item.getPayload().toByteArray())

@@ -83,8 +83,7 @@ final class StateRuntime implements GatewayListener, AutoCloseable {
         this.metrics = new StateMetrics(registry);
         this.refusals = new Refusals(registry, Layer.STATE.id());
         this.gateway = new GatewayAttachment(Layer.STATE, channels, this);
-        this.gossip = new GossipClient(channels)
-                .subscribe(Set.of(GossipKind.MANIFEST, GossipKind.RECEIPT, GossipKind.HOLDER), this::onGossip);
+        this.gossip = new GossipClient(channels).subscribe(GossipKind.deliveredTo(Layer.STATE), this::onGossip);
         findings.waitingForGateway(true);
         receipts.problem().ifPresent(findings::proofsUnavailable);
         this.gauges = new StateGauges(() -> engine, storage);

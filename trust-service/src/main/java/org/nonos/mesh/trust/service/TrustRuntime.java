@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -109,7 +108,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         this.gateway = new GatewayAttachment(Layer.TRUST, channels, new TrustGatewayListener(this::tell, findings));
         this.gossip = new GossipClient(channels);
         this.gossiped = gossip.subscribe(
-                Set.of(GossipKind.EVIDENCE, GossipKind.RING, GossipKind.SLASHING),
+                GossipKind.deliveredTo(Layer.TRUST),
                 (kind, item) -> gossiped(kind, item.getPayload().toByteArray()));
         this.proofKeys = new ProofKeySubscription(channels, this::tell);
         this.slashing = proofs.map(Proofs::slashing);
