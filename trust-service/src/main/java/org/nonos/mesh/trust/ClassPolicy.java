@@ -63,6 +63,10 @@ public enum ClassPolicy {
         return reach;
     }
 
+    boolean condemns() {
+        return reach == Reach.CONDEMNS;
+    }
+
     /** How far losses of a class reach; each includes those before it. */
     public enum Reach {
         /** No score from this class. */

@@ -50,11 +50,13 @@ final class EvidenceIntake {
     }
 
     /** Of this node's own: others are to hear it. */
-    void signed(EvidenceStatement statement, byte[] signature, Clocks now, Step out) {
+    void signed(EvidenceStatement statement, byte[] signature, boolean gossiped, Clocks now, Step out) {
         Evidence piece = Evidence.of(statement, signature).asOptional().orElse(null);
         if (piece == null) {
             out.refused("own-signature-bad");
-        } else if (witness.stated(statement, now.wallMillis(), out) && accept(new EvidenceSlot.Held(piece), now, out)) {
+        } else if (witness.stated(statement, now.wallMillis(), out)
+                && accept(new EvidenceSlot.Held(piece), now, out)
+                && gossiped) {
             out.add(new TrustEffect.Publish(piece.encode()));
         }
     }

@@ -1,24 +1,18 @@
 package org.nonos.mesh.trust;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 
 /**
- * Decides which observations of our own become evidence, and when.
- *
- * <p>A new negative is stated in the next tick. Positives are stated when they have grown by a quarter since the last
- * statement, once a cycle at most, so that a long good record costs a number of statements that grows with its
- * logarithm; whatever has changed is stated after {@value #QUIET_CYCLES} cycles. In all at most so many per cycle.
+ * Has the observations signed that {@link StatementRules} finds worth it, at most so many per cycle.
  *
  * <p>Each run states things in windows of its own, and none in the cycle in which it began. So whatever an earlier run has
  * stated is of earlier windows and cannot be contradicted, even if it was forgotten, because an older copy of the data
@@ -26,102 +20,135 @@ import org.nonos.mesh.protocol.trust.EvidenceStatement;
  */
 final class EvidencePublisher {
 
-    static final int QUIET_CYCLES = 60;
-
     private final int maxPerCycle;
     private final Calendar calendar;
-    private final Set<EvidenceKey> inFlight = new HashSet<>();
+    private final OwnObservations observations;
+    private final StatementRules rules;
+    private final Pace pace;
+
+    /** What is being signed, and whether gossip is to carry it. */
+    private final Map<EvidenceKey, Boolean> inFlight = new HashMap<>();
+
     private long countedCycle = Long.MIN_VALUE;
     private int spent;
     private long beganInCycle;
     private @Nullable Long clockAheadMillis;
+    private long seenChanges = -1;
+    private boolean waitsForCycle;
+    private long batchedAtMillis;
+
+    /** The part of the time between batches that the next one waits: a random one after a start, then all. */
+    private double batchWait;
 
     /** @param wallMillis when this run began */
-    EvidencePublisher(int maxPerCycle, Calendar calendar, long wallMillis) {
+    EvidencePublisher(
+            int maxPerCycle,
+            Calendar calendar,
+            OwnObservations observations,
+            StatementRules rules,
+            Pace pace,
+            RandomGenerator random,
+            long wallMillis) {
         this.maxPerCycle = maxPerCycle;
         this.calendar = calendar;
+        this.observations = observations;
+        this.rules = rules;
+        this.pace = pace;
+        this.batchWait = random.nextDouble();
         this.beganInCycle = calendar.cycle(wallMillis);
     }
 
-    void tick(Self self, OwnObservations observations, Clocks now, Step out) {
-        noticeClock(now);
-        NodeId me = self.id();
-        if (me != null) {
-            due(me, observations, calendar.cycle(now.wallMillis()))
-                    .forEach(statement -> out.add(new TrustEffect.Sign(statement)));
+    long idleMillis(Clocks now) {
+        if (clockAheadMillis == null || hasLeapt(now) || seenChanges != changes()) {
+            return 0;
         }
+        if (pace.isSmall() || waitsForCycle) {
+            return calendar.cycle(now.wallMillis()) == countedCycle
+                    ? calendar.cycles().millisToNext(now.wallMillis())
+                    : 0;
+        }
+        return batchAtMillis() - now.steadyMillis();
     }
 
-    /** When the time of day was set by much, what was stated until now counts as an earlier run's. */
-    private void noticeClock(Clocks now) {
-        long aheadMillis = now.wallMillis() - now.steadyMillis();
-        Long before = clockAheadMillis;
-        if (before != null && Math.abs(aheadMillis - before) > calendar.leapMillis()) {
-            beganInCycle = calendar.cycle(now.wallMillis());
-        }
-        clockAheadMillis = aheadMillis;
+    private long changes() {
+        return pace.isSmall() ? observations.changes() : observations.offences();
     }
 
-    private record Due(EvidenceKey key, Aggregate.Tally tally) {
-        boolean urgent() {
-            return tally.negatives() > tally.publishedNegatives();
-        }
+    private long batchAtMillis() {
+        return batchedAtMillis + (long) (batchWait * pace.batchMillis());
     }
 
-    /** Statements to sign now, negatives first, then those that waited longest. */
-    private List<EvidenceStatement> due(NodeId self, OwnObservations observations, long cycle) {
+    void tick(NodeId self, Clocks now, Step out) {
+        if (idleMillis(now) > 0) {
+            return;
+        }
+        long cycle = noticeClock(now);
+        seenChanges = changes();
+        if (mayState(cycle) && pace.isSmall()) {
+            sign(rules.inSmallMesh(registers(self), cycle), true, cycle, out);
+        } else if (mayState(cycle)) {
+            sign(rules.grave(registers(self), cycle), true, cycle, out);
+            if (now.steadyMillis() >= batchAtMillis()) {
+                batchedAtMillis = now.steadyMillis();
+                batchWait = 1;
+                sign(rules.batch(registers(self), cycle), false, cycle, out);
+            }
+        }
+        waitsForCycle = !mayState(cycle);
+    }
+
+    private boolean mayState(long cycle) {
+        return spent < maxPerCycle && cycle > beganInCycle;
+    }
+
+    /** Answers the cycle. When the time of day was set by much, what was stated until now counts as an earlier run's. */
+    private long noticeClock(Clocks now) {
+        long cycle = calendar.cycle(now.wallMillis());
+        if (clockAheadMillis == null) {
+            batchedAtMillis = now.steadyMillis();
+        } else if (hasLeapt(now)) {
+            beganInCycle = cycle;
+        }
+        clockAheadMillis = now.wallMillis() - now.steadyMillis();
         if (cycle != countedCycle) {
             countedCycle = cycle;
             spent = 0;
         }
-        if (spent >= maxPerCycle || cycle <= beganInCycle) {
-            return List.of();
-        }
-        List<Due> due = new ArrayList<>();
+        return cycle;
+    }
+
+    private boolean hasLeapt(Clocks now) {
+        return clockAheadMillis != null
+                && Math.abs(now.wallMillis() - now.steadyMillis() - clockAheadMillis) > calendar.leapMillis();
+    }
+
+    private List<StatementRules.Register> registers(NodeId self) {
+        List<StatementRules.Register> all = new ArrayList<>();
         for (NodeId subject : observations.subjects()) {
-            for (Map.Entry<EvidenceClass, Aggregate> entry :
-                    observations.of(subject).entrySet()) {
-                Due one = new Due(
-                        new EvidenceKey(self, subject, entry.getKey()),
-                        entry.getValue().tally());
-                if (isDue(one, cycle) && !inFlight.contains(one.key())) {
-                    due.add(one);
-                }
+            observations
+                    .of(subject)
+                    .forEach((evidenceClass, aggregate) -> all.add(new StatementRules.Register(
+                            new EvidenceKey(self, subject, evidenceClass), aggregate.tally())));
+        }
+        return all;
+    }
+
+    private void sign(List<StatementRules.Register> due, boolean gossiped, long cycle, Step out) {
+        for (StatementRules.Register one : due) {
+            if (spent < maxPerCycle && inFlight.putIfAbsent(one.key(), gossiped) == null) {
+                spent++;
+                out.add(new TrustEffect.Sign(statement(one, cycle)));
             }
         }
-        due.sort(Comparator.comparing((Due one) -> !one.urgent())
-                .thenComparingLong(one -> one.tally().publishedCycle())
-                .thenComparing(Due::key));
-        List<EvidenceStatement> statements = due.stream()
-                .limit(maxPerCycle - spent)
-                .map(one -> statement(one, cycle))
-                .toList();
-        spent += statements.size();
-        statements.forEach(statement -> inFlight.add(statement.key()));
-        return statements;
     }
 
-    void done(EvidenceKey key) {
-        inFlight.remove(key);
+    /** It was signed, or could not be. True if gossip is to carry it, false if reconciliation alone. */
+    boolean done(EvidenceKey key) {
+        seenChanges = -1;
+        return Boolean.TRUE.equals(inFlight.remove(key));
     }
 
-    private boolean isDue(Due one, long cycle) {
-        Aggregate.Tally tally = one.tally();
-        if (tally.isAheadOf(cycle + calendar.futureCycles())) {
-            // Said again, for others to believe it; but a cycle has one window.
-            return cycle != tally.windowStartCycle();
-        }
-        if (!tally.unpublished()) {
-            return false;
-        }
-        if (one.urgent() || tally.sequence() == 0) {
-            return true;
-        }
-        boolean grown = tally.positives() * 4 >= tally.publishedPositives() * 5;
-        return cycle > tally.publishedCycle() && grown || cycle >= tally.publishedCycle() + QUIET_CYCLES;
-    }
-
-    private EvidenceStatement statement(Due one, long cycle) {
+    private EvidenceStatement statement(StatementRules.Register one, long cycle) {
         Aggregate.Tally tally = one.tally();
         boolean windowGoesOn = tally.sequence() > 0
                 && tally.windowStartCycle() > beganInCycle

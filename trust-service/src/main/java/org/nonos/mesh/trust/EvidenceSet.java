@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -26,6 +27,7 @@ final class EvidenceSet {
     private final TrustLimits limits;
     private final TreeMap<NodeId, IssuerEvidence> issuers = new TreeMap<>();
     private @Nullable Bytes32 root;
+    private long changes;
     private int size;
     private int contradictions;
 
@@ -96,8 +98,7 @@ final class EvidenceSet {
             return Merged.of(held.digest().equals(slot.digest()) ? Outcome.KNOWN : Outcome.OUTDATED);
         }
         forgetCount(held);
-        IssuerEvidence issuer =
-                java.util.Objects.requireNonNull(issuers.get(slot.key().issuer()));
+        IssuerEvidence issuer = Objects.requireNonNull(issuers.get(slot.key().issuer()));
         put(issuer, merged);
         return Merged.of(merged instanceof EvidenceSlot.Contradicted ? Outcome.CONTRADICTION : Outcome.ADOPTED);
     }
@@ -107,6 +108,7 @@ final class EvidenceSet {
         size++;
         contradictions += slot instanceof EvidenceSlot.Contradicted ? 1 : 0;
         root = null;
+        changes++;
     }
 
     /** Makes place for whatever is offered next under this key. */
@@ -115,6 +117,7 @@ final class EvidenceSet {
         if (issuer != null && issuer.remove(slot.key())) {
             forgetCount(slot);
             root = null;
+            changes++;
         }
     }
 
@@ -211,5 +214,10 @@ final class EvidenceSet {
 
     int contradictions() {
         return contradictions;
+    }
+
+    /** Rises whenever the root changes, and costs no hash. */
+    long changes() {
+        return changes;
     }
 }

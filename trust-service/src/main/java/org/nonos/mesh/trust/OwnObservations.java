@@ -1,6 +1,7 @@
 package org.nonos.mesh.trust;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +20,8 @@ final class OwnObservations {
     private final int maxObserved;
     private final long halfLifeMillis;
     private final Map<NodeId, EnumMap<EvidenceClass, Aggregate>> bySubject = new HashMap<>();
+    private long changes;
+    private long offences;
 
     OwnObservations(int maxObserved, long halfLifeMillis) {
         this.maxObserved = maxObserved;
@@ -29,6 +32,7 @@ final class OwnObservations {
         bySubject
                 .computeIfAbsent(subject, s -> new EnumMap<>(EvidenceClass.class))
                 .put(evidenceClass, aggregate);
+        changes++;
     }
 
     boolean hasRoomFor(NodeId subject) {
@@ -39,7 +43,7 @@ final class OwnObservations {
     Optional<NodeId> evict(Predicate<NodeId> evictable) {
         Optional<NodeId> leaving = bySubject.keySet().stream()
                 .filter(evictable)
-                .min(java.util.Comparator.comparingLong(this::seenAtMillis).thenComparing(n -> n));
+                .min(Comparator.comparingLong(this::seenAtMillis).thenComparing(n -> n));
         leaving.ifPresent(bySubject::remove);
         return leaving;
     }
@@ -55,6 +59,9 @@ final class OwnObservations {
         Aggregate before = of(seen.subject()).getOrDefault(seen.evidenceClass(), Aggregate.begin(cycle, nowMillis));
         Aggregate after = before.plus(seen, nowMillis, halfLifeMillis);
         put(seen.subject(), seen.evidenceClass(), after);
+        if (seen.negative() > 0 && ClassPolicy.of(seen.evidenceClass()).condemns()) {
+            offences++;
+        }
         return after;
     }
 
@@ -78,5 +85,15 @@ final class OwnObservations {
 
     int size() {
         return bySubject.size();
+    }
+
+    /** Rises with every change. */
+    long changes() {
+        return changes;
+    }
+
+    /** Rises with every negative in a class that condemns. */
+    long offences() {
+        return offences;
     }
 }

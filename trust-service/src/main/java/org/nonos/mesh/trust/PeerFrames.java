@@ -17,6 +17,7 @@ final class PeerFrames {
 
     private final Reconciler reconciler;
     private final RingExchange ringExchange;
+    private final RingKeyExchange keyExchange;
     private final RingProtocol rings;
     private final EvidenceSet evidence;
     private final EvidenceIntake intake;
@@ -24,11 +25,13 @@ final class PeerFrames {
     PeerFrames(
             Reconciler reconciler,
             RingExchange ringExchange,
+            RingKeyExchange keyExchange,
             RingProtocol rings,
             EvidenceSet evidence,
             EvidenceIntake intake) {
         this.reconciler = reconciler;
         this.ringExchange = ringExchange;
+        this.keyExchange = keyExchange;
         this.rings = rings;
         this.evidence = evidence;
         this.intake = intake;
@@ -62,6 +65,12 @@ final class PeerFrames {
             case TrustMessage.Records records -> records(peer, records, now, out);
             case TrustMessage.Rings theirs -> ringExchange.onRings(peer, theirs, now, out);
             case TrustMessage.RingRecords records -> ringRecords(peer, records.records(), now, out);
+            case TrustMessage.KeysWanted wanted -> keyExchange.onWanted(peer, wanted, out);
+            case TrustMessage.RingKeys keys -> {
+                if (!keyExchange.onKeys(peer, keys, now, out)) {
+                    out.penalise(peer, "trust-forged", FORGED_WEIGHT);
+                }
+            }
         }
     }
 
@@ -76,7 +85,7 @@ final class PeerFrames {
                 malformed(peer, malformed, out);
                 return;
             }
-            if (rings.offered(record, now, out::ring).equals(RingProtocol.FORGED)) {
+            if (rings.offered(record, peer, now, out::ring).equals(RingProtocol.FORGED)) {
                 out.penalise(peer, "trust-forged", FORGED_WEIGHT);
                 return;
             }

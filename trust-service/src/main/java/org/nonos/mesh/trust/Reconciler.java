@@ -3,9 +3,11 @@ package org.nonos.mesh.trust;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -18,7 +20,8 @@ import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
  * Makes the evidence of linked nodes equal. Each side sends summaries; who sees a difference says what it holds of the
- * issuers that differ, and gets what it lacks. Both sides do so, and every exchange only adds, so they meet.
+ * issuers that differ, and gets what it lacks. Both sides do so, and every exchange only adds, so they meet. In a
+ * large mesh a node shows its root to one peer a round, and takes what that peer has.
  */
 final class Reconciler {
 
@@ -27,14 +30,16 @@ final class Reconciler {
 
     private final EvidenceSet evidence;
     private final TrustLimits limits;
-    private final long intervalMillis;
+    private final Pace pace;
+    private final PeerSchedule schedule;
     private final RandomGenerator random;
     private final Map<NodeId, Peer> peers = new TreeMap<>();
 
-    Reconciler(EvidenceSet evidence, TrustLimits limits, long intervalMillis, RandomGenerator random) {
+    Reconciler(EvidenceSet evidence, TrustLimits limits, Pace pace, RandomGenerator random) {
         this.evidence = evidence;
         this.limits = limits;
-        this.intervalMillis = intervalMillis;
+        this.pace = pace;
+        this.schedule = new PeerSchedule(pace, random);
         this.random = random;
     }
 
@@ -42,7 +47,8 @@ final class Reconciler {
     private static final class Peer {
         final TokenBucket frames;
         final TokenBucket questions;
-        long nextSummaryMillis;
+        long summarisedAtMillis = Long.MIN_VALUE / 2;
+        long pagedAtMillis = Long.MIN_VALUE / 2;
 
         @Nullable
         Bytes32 root;
@@ -53,11 +59,10 @@ final class Reconciler {
         Set<NodeId> asked = Set.of();
         long answerByMillis = Long.MIN_VALUE;
 
-        Peer(int framesPerSecond, long nextSummaryMillis) {
+        Peer(int framesPerSecond) {
             this.frames = new TokenBucket(framesPerSecond, 4.0 * framesPerSecond, 0);
             // A quarter of what the peer admits: answers, and the peer's own questions, need their share too.
             this.questions = new TokenBucket(framesPerSecond / 4.0, framesPerSecond, 0);
-            this.nextSummaryMillis = nextSummaryMillis;
         }
     }
 
@@ -66,17 +71,22 @@ final class Reconciler {
         if (peers.size() >= limits.maxLinks() && !peers.containsKey(id)) {
             return false;
         }
-        // Spread over a second, so that a node that starts with many links does not speak to all of them at once.
-        peers.put(id, new Peer(limits.framesPerSecond(), nowMillis + random.nextLong(1_000)));
+        peers.put(id, new Peer(limits.framesPerSecond()));
+        schedule.linkUp(id, nowMillis);
+        if (pace.isSmall()) {
+            schedule.planSoon(id, nowMillis);
+        }
         return true;
     }
 
     void linkDown(NodeId id) {
         peers.remove(id);
+        schedule.linkDown(id);
     }
 
     void clear() {
         peers.clear();
+        schedule.clear();
     }
 
     /** Whether a frame of this peer may be looked at; false: it sends more than its share. */
@@ -93,15 +103,21 @@ final class Reconciler {
         return peers.keySet();
     }
 
+    long nextMillis() {
+        return schedule.nextMillis();
+    }
+
     void tick(long nowMillis, Step out) {
-        peers.forEach((id, peer) -> {
-            if (nowMillis >= peer.nextSummaryMillis) {
-                // A fifth of jitter keeps the nodes of a mesh from falling into step.
-                peer.nextSummaryMillis = nowMillis + intervalMillis - random.nextLong(intervalMillis / 5 + 1);
-                boolean equal = peer.root != null && evidence.root().equals(peer.root);
-                out.add(send(id, equal ? rootOnly() : page(peer)));
+        for (NodeId id : schedule.takeDue(nowMillis)) {
+            Peer peer = Objects.requireNonNull(peers.get(id));
+            peer.summarisedAtMillis = nowMillis;
+            if (pace.isSmall()) {
+                schedule.plan(id, nowMillis + Pace.jittered(pace.intervalMillis(), random));
+                out.add(send(id, Objects.equals(evidence.root(), peer.root) ? rootOnly() : page(peer)));
+            } else {
+                out.add(send(id, rootOnly()));
             }
-        });
+        }
     }
 
     void onSummary(NodeId id, TrustMessage.Summary summary, long nowMillis, Step out) {
@@ -110,31 +126,51 @@ final class Reconciler {
             return;
         }
         peer.root = summary.root();
-        if (summary.root().equals(evidence.root()) || nowMillis < peer.answerByMillis) {
+        if (summary.root().equals(evidence.root())) {
             return;
         }
         if (summary.issuers().isEmpty()) {
-            // The peer thought us equal. Told otherwise, it asks; and its next summary is whole.
+            // The peer thought us equal, or it is our turn in its round. Told what we hold, it asks.
             if (evidence.size() > 0) {
                 out.add(send(id, page(peer)));
             }
             return;
         }
-        List<NodeId> differing = summary.issuers().stream()
-                .filter(theirs -> !theirs.digest().equals(evidence.digestOf(theirs.issuer())))
-                .map(TrustMessage.IssuerDigest::issuer)
-                .toList();
-        ask(id, peer, differing, nowMillis, out);
+        if (nowMillis < peer.answerByMillis) {
+            return;
+        }
+        boolean unasked = nowMillis - peer.summarisedAtMillis >= ANSWER_MILLIS;
+        if (unasked && !pace.isSmall() && evidence.size() > 0 && nowMillis - peer.pagedAtMillis >= pace.roundMillis()) {
+            // A peer that keeps no rounds never asks for a page: it waits for one.
+            peer.pagedAtMillis = nowMillis;
+            out.add(send(id, page(peer)));
+        }
+        ask(id, peer, differing(summary), nowMillis, out);
+    }
+
+    /** From a random one on, so that all get their turn where one question does not hold them. */
+    private List<NodeId> differing(TrustMessage.Summary summary) {
+        List<NodeId> differing = new ArrayList<>();
+        for (TrustMessage.IssuerDigest theirs : summary.issuers()) {
+            if (!theirs.digest().equals(evidence.digestOf(theirs.issuer()))) {
+                differing.add(theirs.issuer());
+            }
+        }
+        Collections.rotate(differing, random.nextInt(differing.size() + 1));
+        return differing;
     }
 
     void onHave(NodeId id, TrustMessage.Have have, Step out) {
         List<byte[]> slots = new ArrayList<>();
         boolean more = false;
         for (TrustMessage.Holding holding : have.holdings()) {
-            Set<Long> theirs = new HashSet<>();
-            Arrays.stream(holding.shortIds()).forEach(theirs::add);
+            if (more) {
+                break;
+            }
+            long[] theirs = holding.shortIds().clone();
+            Arrays.sort(theirs);
             for (EvidenceSlot slot : evidence.of(holding.issuer())) {
-                if (!theirs.contains(shortId(have.salt(), slot))) {
+                if (Arrays.binarySearch(theirs, shortId(have.salt(), slot)) < 0) {
                     if (slots.size() == limits.maxRecordsPerFrame()) {
                         more = true;
                         break;
@@ -163,6 +199,8 @@ final class Reconciler {
         Peer peer = peers.get(id);
         if (peer != null) {
             ask(id, peer, asked, nowMillis, out);
+            // The rate of questions may end this exchange early; the rest is not to wait for a round.
+            schedule.plan(id, nowMillis + pace.intervalMillis());
         }
     }
 
@@ -181,7 +219,7 @@ final class Reconciler {
         if (holdings.isEmpty() || !peer.questions.take(nowMillis)) {
             return;
         }
-        peer.asked = Set.copyOf(holdings.keySet());
+        peer.asked = new LinkedHashSet<>(holdings.keySet());
         peer.answerByMillis = nowMillis + ANSWER_MILLIS;
         out.add(send(id, new TrustMessage.Have(salt, List.copyOf(holdings.values()))));
     }
@@ -209,12 +247,20 @@ final class Reconciler {
 
     private static long[] shortIds(long salt, Collection<EvidenceSlot> slots) {
         // Sorted as unsigned numbers, which is the order of their bytes; equal ones once.
-        return slots.stream()
-                .map(slot -> shortId(salt, slot))
-                .distinct()
-                .sorted(Long::compareUnsigned)
-                .mapToLong(Long::longValue)
-                .toArray();
+        long[] ids = new long[slots.size()];
+        int count = 0;
+        for (EvidenceSlot slot : slots) {
+            ids[count++] = shortId(salt, slot) ^ Long.MIN_VALUE;
+        }
+        Arrays.sort(ids);
+        count = 0;
+        for (long flipped : ids) {
+            long id = flipped ^ Long.MIN_VALUE;
+            if (count == 0 || ids[count - 1] != id) {
+                ids[count++] = id;
+            }
+        }
+        return Arrays.copyOf(ids, count);
     }
 
     private static long shortId(long salt, EvidenceSlot slot) {

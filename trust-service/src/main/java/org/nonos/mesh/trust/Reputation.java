@@ -55,7 +55,8 @@ public record Reputation(double good, double bad, long atMillis) {
 
     /** The value that the true chance exceeds with 95 % probability. */
     public double lowerBound() {
-        return distribution().inverseCumulativeProbability(BOUND);
+        // Beta(α, 1) has the distribution function x^α; any other needs a search.
+        return bad == 0 ? Math.pow(BOUND, 1 / alpha()) : distribution().inverseCumulativeProbability(BOUND);
     }
 
     /** The probability that the node is more likely to act badly than well. */

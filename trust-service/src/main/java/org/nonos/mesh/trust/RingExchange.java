@@ -1,74 +1,98 @@
 package org.nonos.mesh.trust;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.trust.ring.RingName;
 import org.nonos.mesh.trust.ring.RingProtocol;
 
 /**
- * Makes the rings of linked nodes equal, as far as each accepts them. Gossip brings a new ring within a second, to those
+ * Makes the rings of linked nodes equal. Gossip brings a new ring within a second, to those
  * who listen then; without its ring no receipt can be verified, so who was away asks. Each side says which rings it holds,
  * and is sent the others.
  */
 final class RingExchange {
 
-    /** Said again after so many intervals though nothing has changed: what was refused then may be taken by now. */
+    /** In a small mesh, said again after so many intervals though nothing has changed: an answer may have been lost. */
     private static final int QUIET_INTERVALS = 6;
 
     private final RingProtocol rings;
-    private final long intervalMillis;
+    private final Pace pace;
+    private final PeerSchedule schedule;
     private final RandomGenerator random;
     private final Map<NodeId, Peer> peers = new TreeMap<>();
+    private long toldNews;
 
-    RingExchange(RingProtocol rings, long intervalMillis, RandomGenerator random) {
+    RingExchange(RingProtocol rings, Pace pace, RandomGenerator random) {
         this.rings = rings;
-        this.intervalMillis = intervalMillis;
+        this.pace = pace;
+        this.schedule = new PeerSchedule(pace, random);
         this.random = random;
     }
 
     /** What is known of one linked peer. */
     private static final class Peer {
-        /** What it was told last; null: it is to be told, whatever it was told. */
-        @Nullable
-        List<RingName> said;
+        /** What it named last that this node lacked: asked for once, since this node may have no room for it. */
+        List<RingName> lacked = List.of();
 
-        long nextMillis;
-        long repeatMillis;
+        long notBeforeMillis = Long.MIN_VALUE;
         long answerByMillis = Long.MIN_VALUE;
         long answeredMillis = Long.MIN_VALUE / 2;
     }
 
     void linkUp(NodeId id, long nowMillis) {
-        Peer peer = new Peer();
-        peer.nextMillis = nowMillis + random.nextLong(1_000);
-        peers.put(id, peer);
+        peers.put(id, new Peer());
+        schedule.linkUp(id, nowMillis);
+        schedule.planSoon(id, nowMillis);
     }
 
     void linkDown(NodeId id) {
         peers.remove(id);
+        schedule.linkDown(id);
     }
 
     void clear() {
         peers.clear();
+        schedule.clear();
+    }
+
+    long nextMillis() {
+        return toldNews == news() ? schedule.nextMillis() : Long.MIN_VALUE;
+    }
+
+    /** In a large mesh, what gossip has brought to this node it has brought to its peers. */
+    private long news() {
+        return pace.isSmall() ? rings.changes() : rings.takenFromPeers();
     }
 
     void tick(long nowMillis, Step out) {
-        List<RingName> names = rings.names();
-        peers.forEach((id, peer) -> {
-            boolean due = nowMillis >= peer.nextMillis && (!names.equals(peer.said) || nowMillis >= peer.repeatMillis);
-            if (due) {
-                peer.said = names;
-                peer.nextMillis = nowMillis + intervalMillis - random.nextLong(intervalMillis / 5 + 1);
-                peer.repeatMillis = nowMillis + QUIET_INTERVALS * intervalMillis;
-                peer.answerByMillis = nowMillis + Reconciler.ANSWER_MILLIS;
-                out.add(Reconciler.send(id, new TrustMessage.Rings(names)));
+        if (toldNews != news()) {
+            toldNews = news();
+            peers.keySet().forEach(id -> schedule.plan(id, nowMillis));
+        }
+        for (NodeId id : schedule.takeDue(nowMillis)) {
+            Peer peer = Objects.requireNonNull(peers.get(id));
+            if (nowMillis < peer.notBeforeMillis) {
+                schedule.plan(id, peer.notBeforeMillis);
+            } else {
+                ask(id, peer, nowMillis, out);
             }
-        });
+        }
+    }
+
+    private void ask(NodeId id, Peer peer, long nowMillis, Step out) {
+        peer.notBeforeMillis = nowMillis + Pace.jittered(pace.intervalMillis(), random);
+        peer.answerByMillis = nowMillis + Reconciler.ANSWER_MILLIS;
+        if (pace.isSmall()) {
+            schedule.plan(id, nowMillis + QUIET_INTERVALS * pace.intervalMillis());
+        }
+        out.add(Reconciler.send(id, new TrustMessage.Rings(rings.names())));
     }
 
     /**
@@ -77,14 +101,17 @@ final class RingExchange {
      */
     void onRings(NodeId id, TrustMessage.Rings theirs, Clocks now, Step out) {
         Peer peer = peers.get(id);
-        if (peer == null || now.steadyMillis() - peer.answeredMillis < intervalMillis / 2) {
+        if (peer == null || now.steadyMillis() - peer.answeredMillis < pace.intervalMillis() / 2) {
             out.refused("rings-too-often");
             return;
         }
         peer.answeredMillis = now.steadyMillis();
-        if (!rings.names().containsAll(theirs.names())) {
-            peer.said = null;
+        List<RingName> lacked = new ArrayList<>(theirs.names());
+        lacked.removeAll(new HashSet<>(rings.names()));
+        if (!peer.lacked.containsAll(lacked)) {
+            schedule.plan(id, now.steadyMillis());
         }
+        peer.lacked = lacked;
         List<byte[]> records = rings.recordsBeyond(theirs.names(), now.wallMillis());
         if (!records.isEmpty()) {
             out.add(Reconciler.send(id, new TrustMessage.RingRecords(records)));

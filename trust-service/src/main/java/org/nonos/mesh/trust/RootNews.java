@@ -1,27 +1,31 @@
 package org.nonos.mesh.trust;
 
-import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.protocol.wire.Bytes32;
-
-/** Tells the root over all evidence when it has changed, but not with every piece. */
+/** Tells the root over all evidence when it has changed, but rarely in a large mesh, where it always has. */
 final class RootNews {
 
     private static final long INTERVAL_MILLIS = 5_000;
 
     private final EvidenceSet evidence;
-    private @Nullable Bytes32 told;
-    private long toldAtMillis;
+    private final Pace pace;
+    private long toldChanges = -1;
+    private long toldAtMillis = Long.MIN_VALUE / 2;
 
-    RootNews(EvidenceSet evidence) {
+    RootNews(EvidenceSet evidence, Pace pace) {
         this.evidence = evidence;
+        this.pace = pace;
+    }
+
+    long nextMillis() {
+        return evidence.changes() == toldChanges
+                ? Long.MAX_VALUE
+                : toldAtMillis + (pace.isSmall() ? INTERVAL_MILLIS : pace.batchMillis());
     }
 
     void tick(long steadyMillis, Step out) {
-        Bytes32 root = evidence.root();
-        if (told == null || !root.equals(told) && steadyMillis - toldAtMillis >= INTERVAL_MILLIS) {
-            told = root;
+        if (steadyMillis >= nextMillis()) {
+            toldChanges = evidence.changes();
             toldAtMillis = steadyMillis;
-            out.add(new TrustEffect.AdvertiseRoot(root));
+            out.add(new TrustEffect.AdvertiseRoot(evidence.root()));
         }
     }
 }

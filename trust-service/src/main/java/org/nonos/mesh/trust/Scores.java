@@ -18,6 +18,12 @@ final class Scores {
 
     private static final int REFRESHED_PER_TICK = 128;
 
+    /** In a half-life. Between two, counts fade by 1 %, the least change of a score that is told. */
+    private static final int SWEEPS = 64;
+
+    /** Gains gather until they may be worth telling. */
+    private static final double NOTABLE_GAIN = 0.01;
+
     private final Self self;
     private final OwnObservations observations;
     private final EvidenceSet evidence;
@@ -27,8 +33,19 @@ final class Scores {
     private final Map<NodeId, TrustScore> current = new HashMap<>();
     private final Map<NodeId, TrustScore> announced = new HashMap<>();
     private final Deque<NodeId> toRefresh = new ArrayDeque<>();
+    private final Map<NodeId, Double> gathered = new HashMap<>();
+    private final long sweepMillis;
+    private long sweptAtMillis;
+    private long levelChanges;
 
-    Scores(Self self, OwnObservations observations, EvidenceSet evidence, IndirectTrust indirect, Scoring scoring) {
+    Scores(
+            Self self,
+            OwnObservations observations,
+            EvidenceSet evidence,
+            IndirectTrust indirect,
+            Scoring scoring,
+            long halfLifeMillis) {
+        this.sweepMillis = halfLifeMillis / SWEEPS;
         this.self = self;
         this.observations = observations;
         this.evidence = evidence;
@@ -41,11 +58,37 @@ final class Scores {
     void begin(long wallMillis) {
         observations.subjects().forEach(subject -> announced.put(subject, score(subject, wallMillis)));
         current.putAll(announced);
+        sweptAtMillis = wallMillis;
     }
 
-    /** Scores move with time too; a slice of all nodes is looked at in each tick. */
+    long idleMillis(long wallMillis) {
+        return toRefresh.isEmpty() ? sweepMillis - Math.abs(wallMillis - sweptAtMillis) : 0;
+    }
+
+    /** Whether this observation, with those since its subject was last scored, is a reason to score it again. */
+    boolean mayMove(Observation seen, Reputation after) {
+        TrustScore last = current.get(seen.subject());
+        if (last == null || seen.negative() > 0 || last.tier() > TrustScore.UNKNOWN_TIER) {
+            return true;
+        }
+        ClassPolicy policy = ClassPolicy.of(seen.evidenceClass());
+        double gain = gathered.merge(
+                seen.subject(),
+                policy.share() * seen.positive() / Math.max(policy.workCap(), after.good()),
+                Double::sum);
+        return gain >= NOTABLE_GAIN
+                || last.score() < scoring.trustedFrom() && last.score() + gain >= scoring.trustedFrom();
+    }
+
+    /** Rises whenever a node's level changes. */
+    long levelChanges() {
+        return levelChanges;
+    }
+
+    /** Scores move with time too; now and then all are looked at, a slice in each tick. */
     void refreshSome(long wallMillis, Step out) {
-        if (toRefresh.isEmpty()) {
+        if (toRefresh.isEmpty() && idleMillis(wallMillis) <= 0) {
+            sweptAtMillis = wallMillis;
             toRefresh.addAll(observations.subjects().stream().sorted().toList());
         }
         for (int i = 0; i < REFRESHED_PER_TICK && !toRefresh.isEmpty(); i++) {
@@ -58,6 +101,8 @@ final class Scores {
 
     void refresh(NodeId subject, long wallMillis, Step out) {
         TrustScore now = score(subject, wallMillis);
+        levelChanges += now.verdict() == of(subject).verdict() ? 0 : 1;
+        gathered.remove(subject);
         current.put(subject, now);
         TrustScore before = announced.getOrDefault(subject, TrustScore.unknown(subject));
         if (now.worthTelling(before)) {
@@ -69,6 +114,8 @@ final class Scores {
     }
 
     void forget(NodeId node, Step out) {
+        levelChanges += of(node).verdict() == TrustLevel.UNSCORED ? 0 : 1;
+        gathered.remove(node);
         current.remove(node);
         TrustScore before = announced.remove(node);
         if (before != null && TrustScore.unknown(node).worthTelling(before)) {
@@ -90,7 +137,7 @@ final class Scores {
                         .toList();
     }
 
-    /** As of the node's last observation, or its last turn among the ticks. */
+    /** As of the node's last notable observation, or its last turn among the ticks. */
     TrustScore of(NodeId node) {
         return current.getOrDefault(node, TrustScore.unknown(node));
     }

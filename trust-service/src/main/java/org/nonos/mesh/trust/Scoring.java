@@ -31,11 +31,11 @@ public final class Scoring {
         for (Map.Entry<EvidenceClass, Reputation> entry : reputations.entrySet()) {
             ClassPolicy policy = ClassPolicy.of(entry.getKey());
             Reputation reputation = entry.getValue();
-            if (policy.reach() != ClassPolicy.Reach.WITHHOLDS) {
+            if (policy.reach() != ClassPolicy.Reach.WITHHOLDS && reputation.bad() > reputation.good()) {
                 double its = reputation.doubt();
                 doubt = Math.max(doubt, its);
-                ratherBad |= reputation.bad() > reputation.good();
-                condemned |= its >= CONDEMNED_FROM && policy.reach() == ClassPolicy.Reach.CONDEMNS;
+                ratherBad = true;
+                condemned |= its >= CONDEMNED_FROM && policy.condemns();
             }
             sum += contribution(policy, reputation);
         }
@@ -49,6 +49,10 @@ public final class Scoring {
         return score >= trustedFrom
                 ? new TrustScore(node, TrustLevel.TRUSTED, score, trustedTier(score))
                 : new TrustScore(node, TrustLevel.UNSCORED, score, TrustScore.UNKNOWN_TIER);
+    }
+
+    double trustedFrom() {
+        return trustedFrom;
     }
 
     /** What one class adds to the score. */

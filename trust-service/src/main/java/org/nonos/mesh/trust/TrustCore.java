@@ -39,6 +39,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     private final Reconciler reconciler;
     private final RingProtocol rings;
     private final RingExchange ringExchange;
+    private final RingKeyExchange keyExchange;
     private final PeerFrames frames;
     private final Slashing slashing;
     private final RootNews root;
@@ -64,17 +65,27 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         this.calendar = new Calendar(settings.cycles(), limits.futureCycles());
         this.observations = new OwnObservations(limits.maxObserved(), settings.halfLifeMillis());
         this.evidence = new EvidenceSet(limits);
-        this.reconciler = new Reconciler(evidence, limits, settings.reconcileMillis(), random);
-        this.scores = new Scores(self, observations, evidence, indirect, new Scoring(settings.trustedFrom()));
+        Pace pace = new Pace(this::meshSize, settings.reconcileMillis());
+        this.reconciler = new Reconciler(evidence, limits, pace, random);
+        this.scores = new Scores(
+                self, observations, evidence, indirect, new Scoring(settings.trustedFrom()), settings.halfLifeMillis());
         this.witness = new Witness(self, calendar, observations, evidence, scores, reconciler::isLinked);
         this.intake = new EvidenceIntake(self, calendar, evidence, scores, witness, reconciler::isLinked);
-        this.publisher = new EvidencePublisher(limits.maxEvidencePerCycle(), calendar, wallMillis);
+        this.publisher = new EvidencePublisher(
+                limits.maxEvidencePerCycle(),
+                calendar,
+                observations,
+                new StatementRules(calendar, scores, settings.halfLifeMillis()),
+                pace,
+                random,
+                wallMillis);
         this.probes = new UptimeProbes(settings.uptimeProbeMillis(), settings.lossGraceMillis());
         this.rings = new RingProtocol(ringSettings, keyCheck, new ScoredViews(scores, evidence), random);
-        this.ringExchange = new RingExchange(rings, settings.reconcileMillis(), random);
-        this.frames = new PeerFrames(reconciler, ringExchange, rings, evidence, intake);
+        this.ringExchange = new RingExchange(rings, pace, random);
+        this.keyExchange = new RingKeyExchange(rings, reconciler.linked(), random);
+        this.frames = new PeerFrames(reconciler, ringExchange, keyExchange, rings, evidence, intake);
         this.slashing = new Slashing(rings, observations, witness);
-        this.root = new RootNews(evidence);
+        this.root = new RootNews(evidence, pace);
         Step start = new Step(List.of());
         this.unreadable = new StoredRows(observations, evidence, rings, slashing).restore(stored, start);
         scores.begin(wallMillis);
@@ -90,6 +101,22 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         take(input, now, step);
         step.passTo(out);
         unwritten = List.of();
+    }
+
+    @Override
+    public long idleMillis(Clocks now) {
+        long nextMillis = Math.min(
+                Math.min(probes.nextMillis(), root.nextMillis()),
+                Math.min(reconciler.nextMillis(), Math.min(ringExchange.nextMillis(), keyExchange.nextMillis())));
+        long idleMillis = Math.min(
+                rings.idleMillis(now), Math.min(publisher.idleMillis(now), scores.idleMillis(now.wallMillis())));
+        return Math.clamp(nextMillis, now.steadyMillis(), now.steadyMillis() + Math.max(0, idleMillis))
+                - now.steadyMillis();
+    }
+
+    /** Discovery tells a proof key for each node; without the curve library none is kept, and issuers are counted. */
+    private int meshSize() {
+        return Math.max(reconciler.linked().size() + 1, rings.knownKeys() > 0 ? rings.knownKeys() : evidence.issuers());
     }
 
     private void take(TrustInput input, Clocks now, Step out) {
@@ -115,20 +142,18 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             }
             case TrustInput.FrameIn frame -> frames.arrived(frame, now, out);
             case TrustInput.GossipIn(byte[] payload) -> intake.gossiped(payload, now, out);
-            case TrustInput.Signed(EvidenceStatement statement, byte[] signature) -> {
-                publisher.done(statement.key());
-                intake.signed(statement, signature, now, out);
-            }
+            case TrustInput.Signed(EvidenceStatement statement, byte[] signature) ->
+                intake.signed(statement, signature, publisher.done(statement.key()), now, out);
             case TrustInput.NotSigned(EvidenceStatement statement) -> {
                 publisher.done(statement.key());
                 out.add(new TrustEffect.Unsigned());
             }
             case TrustInput.KeyTold(NodeId node, ProofKey key) -> rings.keyTold(node, key, now, out::ring);
-            case TrustInput.KeyGone(NodeId node) -> rings.keyGone(node, out::ring);
-            case TrustInput.RingIn(byte[] payload) -> rings.offered(payload, now, out::ring);
+            case TrustInput.KeyGone(NodeId node) -> rings.keyGone(node);
+            case TrustInput.RingIn(byte[] payload) -> rings.offered(payload, null, now, out::ring);
             case TrustInput.RingSigned(RingStatement statement, byte[] signature) ->
                 rings.signed(statement, signature, now, out::ring);
-            case TrustInput.RingNotSigned() -> rings.notSigned(out::ring);
+            case TrustInput.RingNotSigned() -> rings.notSigned();
             case TrustInput.Slashed(Bytes32 slot, byte[] key) -> slashing.slash(slot, key, now.wallMillis(), out);
             case TrustInput.AskRings(var ask) -> out.add(new TrustEffect.Reply<>(ask, rings.rings()));
             case TrustInput.AskScores(var ask) ->
@@ -144,6 +169,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         probes.linkUp(peer, steadyMillis);
         if (reconciler.linkUp(peer, steadyMillis)) {
             ringExchange.linkUp(peer, steadyMillis);
+            rings.linked(steadyMillis);
         } else {
             out.refused("links-full");
         }
@@ -153,7 +179,11 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         witness.observe(probes.tick(now.steadyMillis()), now.wallMillis(), out);
         reconciler.tick(now.steadyMillis(), out);
         ringExchange.tick(now.steadyMillis(), out);
-        publisher.tick(self, observations, now, out);
+        keyExchange.tick(now.steadyMillis(), out);
+        NodeId me = self.id();
+        if (me != null) {
+            publisher.tick(me, now, out);
+        }
         scores.refreshSome(now.wallMillis(), out);
         rings.tick(now, out::ring);
         root.tick(now.steadyMillis(), out);

@@ -2,6 +2,10 @@ package org.nonos.mesh.trust;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -18,6 +22,8 @@ public sealed interface TrustMessage {
     int RECORDS = 3;
     int RINGS = 4;
     int RING_RECORDS = 5;
+    int KEYS_WANTED = 6;
+    int RING_KEYS = 7;
 
     int SHORT_ID_BYTES = 8;
     /** No frame holds more of anything, whatever its count field says. */
@@ -27,6 +33,7 @@ public sealed interface TrustMessage {
     int MAX_HAVE_IDS = 12_000;
     int MAX_RECORDS = 380;
     int MAX_RINGS = 64;
+    int MAX_KEYS = 256;
 
     int number();
 
@@ -119,6 +126,40 @@ public sealed interface TrustMessage {
         }
     }
 
+    /** "Send me the keys that these members have in this ring." Ascending. */
+    record KeysWanted(Bytes32 root, List<NodeId> members) implements TrustMessage {
+        @Override
+        public int number() {
+            return KEYS_WANTED;
+        }
+
+        @Override
+        public byte[] encode() {
+            ByteWriter writer = new ByteWriter().bytes32(root).u16(members.size());
+            members.forEach(member -> writer.bytes32(member.key()));
+            return writer.toArray();
+        }
+    }
+
+    /** Those of the wanted keys that the sender has, still to be checked one by one. */
+    record RingKeys(Bytes32 root, Map<NodeId, ProofKey> keys) implements TrustMessage {
+        @Override
+        public int number() {
+            return RING_KEYS;
+        }
+
+        @Override
+        public byte[] encode() {
+            ByteWriter writer = new ByteWriter().bytes32(root).u16(keys.size());
+            new TreeMap<>(keys)
+                    .forEach((member, key) -> writer.bytes32(member.key())
+                            .bytes(key.commitment())
+                            .bytes(key.leaf())
+                            .bytes(key.binding()));
+            return writer.toArray();
+        }
+    }
+
     static Decoded<TrustMessage> decode(int number, byte[] payload) {
         ByteReader reader = new ByteReader(payload);
         return switch (number) {
@@ -127,6 +168,8 @@ public sealed interface TrustMessage {
             case RECORDS -> decodeRecords(reader);
             case RINGS -> decodeRings(reader);
             case RING_RECORDS -> decodeRingRecords(reader);
+            case KEYS_WANTED -> decodeKeysWanted(reader);
+            case RING_KEYS -> decodeRingKeys(reader);
             default -> Decoded.refused("unknown-message", "trust message " + number);
         };
     }
@@ -215,6 +258,35 @@ public sealed interface TrustMessage {
         return reader.finish(() -> new RingRecords(List.copyOf(records)));
     }
 
+    private static Decoded<TrustMessage> decodeKeysWanted(ByteReader reader) {
+        Bytes32 root = reader.bytes32();
+        int count = bounded(reader, MAX_KEYS);
+        List<NodeId> members = new ArrayList<>();
+        for (int i = 0; i < count && !reader.failed(); i++) {
+            NodeId member = new NodeId(reader.bytes32());
+            ascending(reader, members.isEmpty() ? null : members.getLast(), member);
+            members.add(member);
+        }
+        return reader.finish(() -> new KeysWanted(root, List.copyOf(members)));
+    }
+
+    private static Decoded<TrustMessage> decodeRingKeys(ByteReader reader) {
+        Bytes32 root = reader.bytes32();
+        int count = bounded(reader, MAX_KEYS);
+        TreeMap<NodeId, ProofKey> keys = new TreeMap<>();
+        for (int i = 0; i < count && !reader.failed(); i++) {
+            NodeId member = new NodeId(reader.bytes32());
+            ascending(reader, keys.isEmpty() ? null : keys.lastKey(), member);
+            byte[] commitment = reader.bytes(ProofKey.COMMITMENT_BYTES);
+            byte[] leaf = reader.bytes(ProofKey.LEAF_BYTES);
+            byte[] binding = reader.bytes(ProofKey.BINDING_BYTES);
+            if (!reader.failed()) {
+                keys.put(member, new ProofKey(commitment, leaf, binding));
+            }
+        }
+        return reader.finish(() -> new RingKeys(root, keys));
+    }
+
     private static int bounded(ByteReader reader, int most) {
         return bounded(reader, reader.u16(), most);
     }
@@ -227,9 +299,9 @@ public sealed interface TrustMessage {
         return count;
     }
 
-    private static void ascending(ByteReader reader, @org.jspecify.annotations.Nullable NodeId before, NodeId issuer) {
+    private static void ascending(ByteReader reader, @Nullable NodeId before, NodeId issuer) {
         if (before != null && before.compareTo(issuer) >= 0) {
-            reader.fail("not-canonical", "issuers out of order");
+            reader.fail("not-canonical", "nodes out of order");
         }
     }
 }

@@ -8,7 +8,8 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 
 /**
- * Makes uptime observations of the comings and goings of links. A standing link gives a positive per probe span. A link
+ * Makes uptime observations of the comings and goings of links. A standing link gives a positive per probe span, all
+ * links at one moment, so that they cost one write to the disk. A link
  * lost without a goodbye gives a negative, unless the peer is back within a grace, or more than half of all links went
  * with it: then the trouble is ours.
  */
@@ -21,8 +22,10 @@ final class UptimeProbes {
 
     private final long probeMillis;
     private final long graceMillis;
-    private final Map<NodeId, Long> probedAtMillis = new TreeMap<>();
+    private final Map<NodeId, Long> linkedAtMillis = new TreeMap<>();
     private final Map<NodeId, Loss> losses = new TreeMap<>();
+    private long probeAtMillis = Long.MAX_VALUE;
+    private long judgeAtMillis = Long.MAX_VALUE;
 
     UptimeProbes(long probeMillis, long graceMillis) {
         this.probeMillis = probeMillis;
@@ -34,33 +37,50 @@ final class UptimeProbes {
 
     void linkUp(NodeId peer, long nowMillis) {
         losses.remove(peer);
-        probedAtMillis.put(peer, nowMillis);
+        linkedAtMillis.put(peer, nowMillis);
+        probeAtMillis = Math.min(probeAtMillis, nowMillis + probeMillis);
     }
 
     void linkDown(NodeId peer, boolean orderly, long nowMillis) {
-        int stood = probedAtMillis.size();
-        if (probedAtMillis.remove(peer) != null && !orderly && losses.size() < MAX_LOSSES) {
+        int stood = linkedAtMillis.size();
+        if (linkedAtMillis.remove(peer) != null && !orderly && losses.size() < MAX_LOSSES) {
             losses.put(peer, new Loss(nowMillis, stood, false));
+            judgeAtMillis = Math.min(judgeAtMillis, nowMillis + graceMillis);
         }
     }
 
     /** This node went deaf, not its peers. */
     void forget() {
-        probedAtMillis.clear();
+        linkedAtMillis.clear();
         losses.clear();
+    }
+
+    long nextMillis() {
+        return Math.min(probeAtMillis, judgeAtMillis);
     }
 
     List<Observation> tick(long nowMillis) {
         List<Observation> seen = new ArrayList<>();
-        probedAtMillis.replaceAll((peer, since) -> {
-            long spans = Math.max(0, nowMillis - since) / probeMillis;
-            if (spans > 0) {
-                // One at a time: a node that stood still itself has not watched its peers meanwhile.
+        if (nowMillis >= probeAtMillis) {
+            probe(nowMillis, seen);
+        }
+        if (nowMillis >= judgeAtMillis) {
+            judge(nowMillis, seen);
+        }
+        return seen;
+    }
+
+    /** One span at a time: a node that stood still itself has not watched its peers meanwhile. */
+    private void probe(long nowMillis, List<Observation> seen) {
+        linkedAtMillis.forEach((peer, since) -> {
+            if (nowMillis - since >= probeMillis) {
                 seen.add(new Observation(peer, EvidenceClass.UPTIME, 1, 0, ""));
-                return nowMillis;
             }
-            return since;
         });
+        probeAtMillis = linkedAtMillis.isEmpty() ? Long.MAX_VALUE : nowMillis + probeMillis;
+    }
+
+    private void judge(long nowMillis, List<Observation> seen) {
         losses.replaceAll((peer, loss) -> {
             if (loss.judged || nowMillis - loss.atMillis < graceMillis) {
                 return loss;
@@ -72,7 +92,10 @@ final class UptimeProbes {
         });
         // Links lost a little later are judged together with these.
         losses.values().removeIf(loss -> nowMillis - loss.atMillis >= 2 * graceMillis);
-        return seen;
+        judgeAtMillis = losses.values().stream()
+                .mapToLong(loss -> loss.atMillis + (loss.judged ? 2 : 1) * graceMillis)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     private boolean isOurs(Loss loss) {

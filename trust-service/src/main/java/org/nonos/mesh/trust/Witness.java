@@ -1,6 +1,6 @@
 package org.nonos.mesh.trust;
 
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -35,7 +35,7 @@ final class Witness {
     }
 
     void observe(List<Observation> seen, long wallMillis, Step out) {
-        Set<NodeId> touched = new HashSet<>();
+        Set<NodeId> touched = new LinkedHashSet<>();
         for (Observation one : seen) {
             if (self.is(one.subject())) {
                 out.refused("self-observation");
@@ -43,16 +43,15 @@ final class Witness {
                 out.refused("observed-full");
             } else {
                 recallOwn(one.subject(), one.evidenceClass(), wallMillis, out);
-                observations.add(one, calendar.cycle(wallMillis), wallMillis);
+                Aggregate after = observations.add(one, calendar.cycle(wallMillis), wallMillis);
+                out.write(TrustTables.observed(one.subject(), one.evidenceClass(), after));
                 out.add(new TrustEffect.Noted(one));
-                touched.add(one.subject());
+                if (scores.mayMove(one, after.reputation())) {
+                    touched.add(one.subject());
+                }
             }
         }
         for (NodeId subject : touched) {
-            observations
-                    .of(subject)
-                    .forEach((evidenceClass, aggregate) ->
-                            out.write(TrustTables.observed(subject, evidenceClass, aggregate)));
             scores.refresh(subject, wallMillis, out);
         }
     }

@@ -21,6 +21,8 @@ final class Nodes {
     static final RingSettings RINGS =
             new RingSettings(7, TrustSettings.defaults().cycles(), 50, 10);
     static final KeyCheck ANY_KEY = (node, key) -> true;
+    static final KeyCheck BOUND_KEY =
+            (node, key) -> Arrays.equals(key.binding(), proofKey(node).binding());
 
     private Nodes() {}
 
@@ -29,7 +31,7 @@ final class Nodes {
         return new ProofKey(
                 Arrays.copyOf(node.toArray(), ProofKey.COMMITMENT_BYTES),
                 node.toArray(),
-                new byte[ProofKey.BINDING_BYTES]);
+                Arrays.copyOf(node.toArray(), ProofKey.BINDING_BYTES));
     }
 
     static IdentityKey key(int number) {

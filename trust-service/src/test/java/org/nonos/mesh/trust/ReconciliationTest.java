@@ -103,7 +103,7 @@ class ReconciliationTest {
         SimulatedMesh mesh = new SimulatedMesh(5, seed, SETTINGS, TrustLimits.defaults());
         IdentityKey liar = Nodes.key(77);
         NodeId victim = Nodes.id(78);
-        long cycle = SETTINGS.cycles().cycleAt(mesh.nowMillis);
+        long cycle = SETTINGS.cycles().cycleAt(mesh.nowMillis());
         Evidence toSome = Nodes.evidence(liar, victim, cycle, cycle, 1, 0, 5);
         Evidence toOthers = Nodes.evidence(liar, victim, cycle, cycle, 1, 9, 0);
         Evidence later = Nodes.evidence(liar, victim, cycle, cycle, 2, 9, 5);
@@ -144,7 +144,7 @@ class ReconciliationTest {
             assertThat(killed.score(subject)).isEqualTo(scoreBefore);
         }
         // Every statement still fits the earlier ones, and the last are out within the quiet span.
-        mesh.run((EvidencePublisher.QUIET_CYCLES + 2) * SETTINGS.cycles().lengthMillis());
+        mesh.run((StatementRules.QUIET_CYCLES + 2) * SETTINGS.cycles().lengthMillis());
         assertThat(mesh.roots()).as("seed %d", seed).hasSize(1);
         assertThat(mesh.nodes()).allSatisfy(node -> {
             assertThat(node.state().contradictions()).isZero();
@@ -161,7 +161,7 @@ class ReconciliationTest {
         assertThat(mesh.roots()).hasSize(1);
 
         mesh.run(120_000);
-        careless.disk.clear();
+        careless.disk.restore(List.of());
         careless.restart();
         careless.observe(mesh.node(1).id(), EvidenceClass.PROOF, 1, 0);
         mesh.run(60_000);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Random;
@@ -41,7 +40,7 @@ class RestoredFolderTest {
     void anOlderCopyOfTheFolderContradictsNothing() {
         restored.observe(mesh.node(1).id(), EvidenceClass.GOSSIP, 30, 0);
         mesh.run(2 * MINUTE);
-        Map<String, Write> copy = new TreeMap<>(restored.disk);
+        List<Write> copy = restored.disk.rows();
         restored.observe(mesh.node(1).id(), EvidenceClass.GOSSIP, 30, 0);
         mesh.run(2 * MINUTE);
         restored.restartWith(copy);
@@ -58,10 +57,10 @@ class RestoredFolderTest {
     @Test
     void aFolderThatIsLostWithinACycleContradictsNothing() {
         long cycle = SETTINGS.cycles().lengthMillis();
-        mesh.run(2 * cycle - mesh.nowMillis % cycle);
+        mesh.run(2 * cycle - mesh.nowMillis() % cycle);
         restored.observe(mesh.node(1).id(), EvidenceClass.GOSSIP, 30, 0);
         mesh.run(20_000);
-        restored.restartWith(Map.of());
+        restored.restartWith(List.of());
         restored.observe(mesh.node(1).id(), EvidenceClass.GOSSIP, 5, 0);
         mesh.run(2 * MINUTE);
 
@@ -72,7 +71,7 @@ class RestoredFolderTest {
     @Test
     void whatOnlyAPeerKnowsThatComesLateContradictsNothingEither() {
         work(10 * MINUTE);
-        Map<String, Write> copy = new TreeMap<>(restored.disk);
+        List<Write> copy = restored.disk.rows();
         // One peer hears all the rest of the lost time, and is away when the copy comes back.
         mesh.link((a, b) -> a + b == 1);
         work(30 * MINUTE);
@@ -88,7 +87,7 @@ class RestoredFolderTest {
     @Test
     void aNodeAloneGoesOnAndIsBelievedWhenItMeetsOthers() {
         work(10 * MINUTE);
-        Map<String, Write> copy = new TreeMap<>(restored.disk);
+        List<Write> copy = restored.disk.rows();
         work(10 * MINUTE);
         mesh.link((a, b) -> a != 0 && b != 0);
         restored.restartWith(copy);
@@ -106,7 +105,7 @@ class RestoredFolderTest {
     void countsGoOnFromWhereTheyWere() {
         restored.observe(mesh.node(1).id(), EvidenceClass.PROOF, 30, 0);
         mesh.run(MINUTE);
-        restored.restartWith(Map.of());
+        restored.restartWith(List.of());
         mesh.run(MINUTE);
         restored.observe(mesh.node(1).id(), EvidenceClass.PROOF, 10, 0);
         mesh.run(2 * MINUTE);
@@ -115,11 +114,11 @@ class RestoredFolderTest {
 
     @Test
     void aClockThatWasADayAheadAtTheLastRunHoldsNothingBack() {
-        restored.clockAheadMillis = DAY;
+        restored.setClockAhead(DAY);
         restored.restart();
         restored.observe(mesh.node(1).id(), EvidenceClass.PROOF, 30, 0);
         mesh.run(5 * MINUTE);
-        restored.clockAheadMillis = 0;
+        restored.setClockAhead(0);
         restored.restart();
         mesh.run(MINUTE);
 
@@ -134,19 +133,19 @@ class RestoredFolderTest {
     @Test
     void clocksOfAllThatWereADayAheadHoldNothingBack() {
         mesh.nodes().forEach(node -> {
-            node.clockAheadMillis = DAY;
+            node.setClockAhead(DAY);
             node.restart();
         });
         mesh.tellKeys();
         work(5 * MINUTE);
-        mesh.nodes().forEach(node -> node.clockAheadMillis = 0);
+        mesh.nodes().forEach(node -> node.setClockAhead(0));
         restored.restart();
         mesh.run(5_000);
         mesh.tellKeys();
         restored.observe(mesh.node(1).id(), EvidenceClass.RELAY, 1_000, 0);
         mesh.run(2 * MINUTE);
 
-        long epoch = Nodes.RINGS.cycles().cycleAt(mesh.nowMillis) / 64;
+        long epoch = Nodes.RINGS.cycles().cycleAt(mesh.nowMillis()) / 64;
         assertThat(mesh.nodes()).allSatisfy(node -> {
             assertThat(node.rings())
                     .as("seed %d: a ring of today is proved with", seed)
@@ -163,11 +162,11 @@ class RestoredFolderTest {
     @Test
     void aClockThatIsADayBehindDoesNoHarmAndNothingLastsWhenItIsSet() {
         work(10 * MINUTE);
-        restored.clockAheadMillis = -DAY;
+        restored.setClockAhead(-DAY);
         restored.restart();
         work(10 * MINUTE);
         nobodyIsBlamed("a day behind");
-        restored.clockAheadMillis = 0;
+        restored.setClockAhead(0);
         restored.observe(mesh.node(1).id(), EvidenceClass.RELAY, 1_000, 0);
         mesh.run(2 * MINUTE);
         agree();
@@ -178,9 +177,9 @@ class RestoredFolderTest {
     void aClockThatIsSetWhileTheNodeRunsHoldsNothingBack() {
         for (long off : new long[] {DAY, -DAY}) {
             work(5 * MINUTE);
-            restored.clockAheadMillis = off;
+            restored.setClockAhead(off);
             work(5 * MINUTE);
-            restored.clockAheadMillis = 0;
+            restored.setClockAhead(0);
             mesh.run(MINUTE);
             restored.observe(mesh.node(1).id(), EvidenceClass.PROOF, 0, 1);
             long before = stated(mesh.node(2), EvidenceClass.PROOF).negatives();
@@ -199,10 +198,10 @@ class RestoredFolderTest {
         work(5 * MINUTE);
         IdentityKey key = restored.key;
         List<TrustCore> copies =
-                List.of(fresh(key.nodeId(), restored.disk.values()), fresh(key.nodeId(), restored.disk.values()));
+                List.of(fresh(key.nodeId(), restored.disk.rows()), fresh(key.nodeId(), restored.disk.rows()));
         TrustCore judge = fresh(Nodes.id(5), List.of());
         NavigableMap<Long, List<byte[]>> onTheWay = new TreeMap<>();
-        long start = mesh.nowMillis;
+        long start = mesh.nowMillis();
         long now = start;
         while (state(judge, now).contradictions() == 0) {
             assertThat(now - start).as("seed %d", seed).isLessThan(10 * MINUTE);
@@ -249,8 +248,8 @@ class RestoredFolderTest {
                 Nodes.ANY_KEY,
                 new Random(random.nextLong()),
                 List.copyOf(disk),
-                mesh.nowMillis);
-        core.step(new TrustInput.Identified(self), mesh.nowMillis);
+                mesh.nowMillis());
+        core.step(new TrustInput.Identified(self), mesh.nowMillis());
         return core;
     }
 
@@ -261,7 +260,7 @@ class RestoredFolderTest {
     /** What that node holds of the restored one's word on node 1. */
     private EvidenceStatement stated(SimulatedMesh.Node by, EvidenceClass evidenceClass) {
         EvidenceKey key = new EvidenceKey(restored.id(), mesh.node(1).id(), evidenceClass);
-        return by.disk.values().stream()
+        return by.disk.rows().stream()
                 .filter(write -> write.table().equals(TrustTables.EVIDENCE))
                 .map(write -> EvidenceSlot.decodeStored(Objects.requireNonNull(write.value()))
                         .asOptional()
@@ -275,8 +274,8 @@ class RestoredFolderTest {
     /** All nodes see each other at work for so long. */
     private void work(long millis) {
         List<EvidenceClass> classes = List.of(EvidenceClass.values());
-        long end = mesh.nowMillis + millis;
-        while (mesh.nowMillis < end) {
+        long end = mesh.nowMillis() + millis;
+        while (mesh.nowMillis() < end) {
             int issuer = random.nextInt(2) == 0 ? 0 : random.nextInt(4);
             int subject = (issuer + 1 + random.nextInt(3)) % 4;
             mesh.node(issuer)
@@ -285,7 +284,7 @@ class RestoredFolderTest {
                             classes.get(random.nextInt(classes.size())),
                             20 + random.nextInt(50),
                             0);
-            mesh.run(Math.min(end - mesh.nowMillis, 500 + random.nextInt(4_000)));
+            mesh.run(Math.min(end - mesh.nowMillis(), 500 + random.nextInt(4_000)));
         }
     }
 
@@ -301,7 +300,7 @@ class RestoredFolderTest {
     }
 
     private void agree() {
-        mesh.run((EvidencePublisher.QUIET_CYCLES + 2) * SETTINGS.cycles().lengthMillis());
+        mesh.run((StatementRules.QUIET_CYCLES + 2) * SETTINGS.cycles().lengthMillis());
         assertThat(mesh.roots()).as("seed %d", seed).hasSize(1);
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
@@ -74,11 +75,13 @@ class RingMeshTest {
         SimulatedMesh mesh = mesh(3, 9);
         mesh.nodes().forEach(node -> node.deaf = true);
         mesh.tellKeys();
-        mesh.node(0).observe(mesh.node(2).id(), EvidenceClass.RELAY, 0, 9);
+        mesh.node(0).observe(mesh.node(2).id(), EvidenceClass.GOSSIP, 0, 9);
         mesh.run(10_000);
         mesh.node(0).restart();
         mesh.tellKeys();
-        assertThat(chosen(mesh.node(0)).members()).as("without the doubted one").hasSize(2);
+        assertThat(chosen(mesh.node(0)).members())
+                .as("without the distrusted one")
+                .hasSize(2);
 
         mesh.link((a, b) -> true);
         mesh.run(3 * TrustSettings.defaults().reconcileMillis());
@@ -96,10 +99,10 @@ class RingMeshTest {
         mesh.link((a, b) -> a / 3 == b / 3);
         mesh.run(30_000);
         List<SimulatedMesh.Node> far = mesh.nodes().subList(3, 6);
-        far.forEach(node -> node.observe(mesh.node(0).id(), EvidenceClass.RELAY, 0, 9));
+        far.forEach(node -> node.observe(mesh.node(0).id(), EvidenceClass.GOSSIP, 0, 9));
         mesh.run(EPOCH_MILLIS + EPOCH_MILLIS / 2);
         Bytes32 withoutOne = chosen(mesh.node(3)).root();
-        far.forEach(node -> node.observe(mesh.node(0).id(), EvidenceClass.RELAY, 90, 0));
+        far.forEach(node -> node.observe(mesh.node(0).id(), EvidenceClass.GOSSIP, 90, 0));
         mesh.run(5 * EPOCH_MILLIS);
         assertThat(chosen(mesh.node(3)).members()).hasSize(6);
         assertThat(held(mesh.node(0))).doesNotContain(withoutOne);
@@ -111,25 +114,59 @@ class RingMeshTest {
     }
 
     @Test
-    void aRingThatANodeRefusedIsOfferedToItAgain() {
+    void aRingIsValidAtANodeThatDistrustsItsMembers() {
         SimulatedMesh mesh = mesh(3, 10);
         mesh.nodes().forEach(node -> node.deaf = true);
         SimulatedMesh.Node doubter = mesh.node(2);
         NodeId doubted = mesh.node(0).id();
         mesh.tellKeys(2);
-        doubter.observe(doubted, EvidenceClass.RELAY, 0, 9);
+        doubter.observe(doubted, EvidenceClass.GOSSIP, 0, 9);
         mesh.run(10_000);
         Bytes32 pair = chosen(mesh.node(0)).root();
         mesh.tellKeys();
         mesh.link((a, b) -> true);
         mesh.run(30_000);
-        assertThat(doubter.effects).contains(new TrustEffect.Refused("members-not-in-standing"));
-        assertThat(held(doubter)).doesNotContain(pair);
-
-        doubter.observe(doubted, EvidenceClass.RELAY, 90, 0);
-        mesh.run(7 * TrustSettings.defaults().reconcileMillis());
+        assertThat(doubter.score(doubted).verdict()).isEqualTo(TrustLevel.DISTRUSTED);
 
         assertThat(held(doubter)).contains(pair);
+    }
+
+    @Test
+    void aLateJoinerGetsTheRingsOfMembersWhoHaveLeft() {
+        SimulatedMesh mesh = mesh(6, 13);
+        SimulatedMesh.Node late = mesh.node(5);
+        late.deaf = true;
+        mesh.tellKeys(5);
+        for (int leaving = 4; leaving >= 2; leaving--) {
+            mesh.run(2 * EPOCH_MILLIS);
+            mesh.node(leaving).kill();
+            TrustInput gone = new TrustInput.KeyGone(mesh.node(leaving).id());
+            mesh.nodes().forEach(node -> node.give(gone));
+        }
+        mesh.node(0).restart();
+        late.give(new TrustInput.KeyTold(late.id(), Nodes.proofKey(late.id())));
+
+        mesh.link((a, b) -> a + b == 5 && a * b == 0);
+        mesh.run(30_000);
+
+        assertThat(held(late)).hasSize(3).isEqualTo(held(mesh.node(0)));
+        assertThat(late.state().rings().keys())
+                .as("who has left is put into no new ring")
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aMemberThatShowsANodeAnotherKeyDoesNotKeepTheRingFromIt() {
+        SimulatedMesh mesh = mesh(4, 14);
+        NodeId twoFaced = mesh.node(1).id();
+        ProofKey key = Nodes.proofKey(twoFaced);
+        mesh.node(3).give(new TrustInput.KeyTold(twoFaced, new ProofKey(new byte[48], key.leaf(), key.binding())));
+        mesh.tellKeys(3);
+        mesh.link((a, b) -> true);
+        mesh.run(20_000);
+
+        assertThat(mesh.node(3).effects).contains(new TrustEffect.Refused("wrong-root"));
+        assertThat(held(mesh.node(3))).containsExactly(chosen(mesh.node(0)).root());
     }
 
     @Test

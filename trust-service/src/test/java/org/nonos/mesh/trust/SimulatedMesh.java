@@ -1,42 +1,54 @@
 package org.nonos.mesh.trust;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.simulation.SimulatedHost;
+import org.nonos.mesh.simulation.SimulatedLoop;
+import org.nonos.mesh.simulation.SimulatedWire;
+import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.trust.ring.RingView;
 
 /**
- * Trust cores in one thread under virtual time: links with delay, disks, signers. Gossip carries ring records only;
+ * Trust cores on the simulator's engine. Gossip carries ring records only;
  * evidence is left to reconciliation on purpose.
  */
 final class SimulatedMesh {
+
+    private static final long START_MILLIS = 1_700_000_000_000L;
 
     private final Random random;
     private final TrustSettings settings;
     private final TrustLimits limits;
     private final List<Node> nodes = new ArrayList<>();
     private final Map<NodeId, Node> byId = new HashMap<>();
-    private final PriorityQueue<Event> events =
-            new PriorityQueue<>(Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::order));
-    private long orders;
-    long nowMillis = 1_700_000_000_000L;
+    private final VirtualTime time = new VirtualTime();
+    private final boolean skipsIdleTicks;
 
     SimulatedMesh(int size, long seed, TrustSettings settings, TrustLimits limits) {
+        this(size, seed, settings, limits, true);
+    }
+
+    SimulatedMesh(int size, long seed, TrustSettings settings, TrustLimits limits, boolean skipsIdleTicks) {
+        this.skipsIdleTicks = skipsIdleTicks;
         this.random = new Random(seed);
         this.settings = settings;
         this.limits = limits;
@@ -45,114 +57,123 @@ final class SimulatedMesh {
             nodes.add(node);
             byId.put(node.id(), node);
         }
-        nodes.forEach(Node::start);
+        nodes.forEach(Node::begin);
     }
 
-    private record Event(long atMillis, long order, Node node, int life, TrustInput input) {}
+    long nowMillis() {
+        return START_MILLIS + time.nowMillis();
+    }
 
     /** One node: its core, its disk, and what it let out. */
     final class Node {
         final IdentityKey key;
-        final Map<String, Write> disk = new TreeMap<>();
-        final Set<NodeId> links = new HashSet<>();
+        final SimulatedDisk disk = new SimulatedDisk(0);
         final List<TrustEffect> effects = new ArrayList<>();
-        TrustCore core;
-        int life;
+        private final SimulatedHost host = new SimulatedHost(time, START_MILLIS);
+        private final Map<NodeId, SimulatedWire> links = new TreeMap<>();
+        private final Random dice = new Random(random.nextLong());
+        private SimulatedLoop<TrustInput, TrustEffect> loop;
+        int ticks;
 
         /** Gossip does not reach it. */
         boolean deaf;
 
-        /** By how much its clock is wrong. */
-        long clockAheadMillis;
+        /** Gets every effect as it is carried out. */
+        Consumer<TrustEffect> watcher = effects::add;
 
         Node(IdentityKey key) {
             this.key = key;
-            this.core = freshCore();
+            this.loop = freshLoop();
         }
 
         NodeId id() {
             return key.nodeId();
         }
 
-        private TrustCore freshCore() {
-            return new TrustCore(
+        Set<NodeId> peers() {
+            return links.keySet();
+        }
+
+        private SimulatedLoop<TrustInput, TrustEffect> freshLoop() {
+            TrustCore core = new TrustCore(
                     settings,
                     limits,
                     IndirectTrust.DIRECT_ONLY,
                     Nodes.RINGS,
-                    Nodes.ANY_KEY,
-                    new Random(random.nextLong()),
-                    List.copyOf(disk.values()),
-                    nowMillis + clockAheadMillis);
+                    Nodes.BOUND_KEY,
+                    new Random(dice.nextLong()),
+                    disk.rows(),
+                    host.clocks().wallMillis());
+            LayerCore<TrustInput, TrustEffect> counted = new LayerCore<>() {
+                @Override
+                public void step(TrustInput input, Clocks now, Effects<TrustEffect> out) {
+                    ticks += input instanceof TrustInput.Tick ? 1 : 0;
+                    core.step(input, now, out);
+                }
+
+                @Override
+                public long idleMillis(Clocks now) {
+                    return skipsIdleTicks ? core.idleMillis(now) : 0;
+                }
+            };
+            return new SimulatedLoop<>(counted, disk, host.start(), this::carryOut);
         }
 
-        void start() {
+        private void begin() {
             give(new TrustInput.Identified(id()));
-            give(new TrustInput.Tick());
+            loop.repeat(new TrustInput.Tick(), TrustSettings.TICK_MILLIS);
         }
 
         /** As after kill -9: memory is gone, the disk is there. */
         void restart() {
-            life++;
-            core = freshCore();
-            start();
-            Set.copyOf(links).forEach(peer -> give(new TrustInput.LinkUp(peer)));
+            loop = freshLoop();
+            begin();
+            peers().forEach(peer -> give(new TrustInput.LinkUp(peer)));
         }
 
         /** As when another copy of the data folder is put in place of its own while it is stopped. */
-        void restartWith(Map<String, Write> copy) {
-            disk.clear();
-            disk.putAll(copy);
+        void restartWith(List<Write> copy) {
+            disk.restore(copy);
             restart();
         }
 
-        void give(TrustInput input) {
-            for (TrustEffect effect : stepped(input)) {
-                effects.add(effect);
-                carryOut(effect);
-            }
-            if (input instanceof TrustInput.Tick) {
-                later(TrustSettings.TICK_MILLIS, this, input);
-            }
+        void kill() {
+            host.kill();
         }
 
-        private List<TrustEffect> stepped(TrustInput input) {
-            List<TrustEffect> out = new ArrayList<>();
-            core.step(input, new Clocks(nowMillis + clockAheadMillis, 1_000 * nowMillis), out::add);
-            return out;
+        void setClockAhead(long millis) {
+            host.moveClock(nowMillis() + millis - host.clocks().wallMillis());
+        }
+
+        void give(TrustInput input) {
+            loop.tell(input);
         }
 
         private void carryOut(TrustEffect effect) {
+            watcher.accept(effect);
             switch (effect) {
-                case TrustEffect.Persist(List<Write> writes) -> writes.forEach(this::write);
+                case TrustEffect.Reply<?> reply -> reply.deliver();
                 case TrustEffect.Send(NodeId peer, int message, byte[] payload) -> {
                     Node to = byId.get(peer);
-                    if (links.contains(peer) && to != null) {
-                        later(5 + random.nextInt(100), to, new TrustInput.FrameIn(id(), message, payload));
+                    SimulatedWire wire = links.get(peer);
+                    if (wire != null && to != null) {
+                        wire.send(payload.length, () -> to.give(new TrustInput.FrameIn(id(), message, payload)));
                     }
                 }
-                case TrustEffect.Sign wanted -> later(1 + random.nextInt(20), this, wanted.signedBy(key));
-                case TrustEffect.SignRing wanted -> later(1 + random.nextInt(20), this, wanted.signedBy(key));
+                case TrustEffect.Sign wanted -> loop.schedule(wanted.signedBy(key), 1 + dice.nextInt(20));
+                case TrustEffect.SignRing wanted -> loop.schedule(wanted.signedBy(key), 1 + dice.nextInt(20));
                 case TrustEffect.PublishRing(byte[] record) ->
                     nodes.stream()
                             .filter(node -> node != this && !node.deaf)
-                            .forEach(node -> later(200 + random.nextInt(1_600), node, new TrustInput.RingIn(record)));
+                            .forEach(node ->
+                                    node.loop.schedule(new TrustInput.RingIn(record), 200 + dice.nextInt(1_600)));
                 default -> {
                     // For the test to look at.
                 }
             }
         }
 
-        private void write(Write write) {
-            String place = write.table() + java.util.HexFormat.of().formatHex(write.key());
-            if (write.value() == null) {
-                disk.remove(place);
-            } else {
-                disk.put(place, write);
-            }
-        }
-
-        void observe(NodeId subject, org.nonos.mesh.protocol.trust.EvidenceClass what, int good, int bad) {
+        void observe(NodeId subject, EvidenceClass what, int good, int bad) {
             Observation one = new Observation(subject, what, good, bad, bad > 0 ? "test" : "");
             give(new TrustInput.Observed(List.of(one), kept -> true));
         }
@@ -174,7 +195,9 @@ final class SimulatedMesh {
         }
 
         private <A> A answer(Function<Ask<A>, TrustInput> question) {
-            return Nodes.answer(question, this::stepped);
+            List<A> answers = new ArrayList<>();
+            give(question.apply(answers::add));
+            return answers.getFirst();
         }
     }
 
@@ -212,41 +235,31 @@ final class SimulatedMesh {
     }
 
     private void setLink(Node node, NodeId peer, boolean up) {
-        if (up && node.links.add(peer)) {
+        if (up && !node.links.containsKey(peer)) {
+            node.links.put(peer, new SimulatedWire(time, () -> 5_000 + node.dice.nextInt(100_000)));
             node.give(new TrustInput.LinkUp(peer));
-        } else if (!up && node.links.remove(peer)) {
+        } else if (!up && node.links.containsKey(peer)) {
+            node.links.remove(peer).cut();
             node.give(new TrustInput.LinkDown(peer, true));
         }
     }
 
     void run(long millis) {
-        long until = nowMillis + millis;
-        while (!events.isEmpty() && events.peek().atMillis() <= until) {
-            Event event = events.remove();
-            nowMillis = Math.max(nowMillis, event.atMillis());
-            if (event.life() == event.node().life) {
-                event.node().give(event.input());
-            }
-        }
-        nowMillis = until;
+        time.passMillis(millis);
     }
 
     /** Virtual milliseconds until all roots are equal; fails the caller's assertion by exceeding the limit. */
     long millisUntilEqual(long limitMillis) {
-        long start = nowMillis;
-        while (roots().size() > 1 && nowMillis - start <= limitMillis) {
+        long start = nowMillis();
+        while (roots().size() > 1 && nowMillis() - start <= limitMillis) {
             run(500);
         }
-        return nowMillis - start;
+        return nowMillis() - start;
     }
 
     Set<Bytes32> roots() {
         Set<Bytes32> roots = new HashSet<>();
         nodes.forEach(node -> roots.add(node.state().root()));
         return roots;
-    }
-
-    private void later(long delayMillis, Node node, TrustInput input) {
-        events.add(new Event(nowMillis + delayMillis, orders++, node, node.life, input));
     }
 }

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
@@ -86,7 +88,7 @@ class TrustCoreTest {
         stated(100, 0, START);
         observe(core, PEER, EvidenceClass.PROOF, 1, 0, START + CYCLE);
 
-        long almost = START + (EvidencePublisher.QUIET_CYCLES - 1) * CYCLE;
+        long almost = START + (StatementRules.QUIET_CYCLES - 1) * CYCLE;
         assertThat(signs(core.step(new TrustInput.Tick(), almost))).isEmpty();
         assertThat(onlySign(core.step(new TrustInput.Tick(), almost + CYCLE)).positives())
                 .isEqualTo(101);
@@ -373,6 +375,44 @@ class TrustCoreTest {
         assertThat(state(core, START).rings().accepted()).isZero();
     }
 
+    @Test
+    void keysAreLookedAtOncePerQuestionAndAForgedOneCostsThePeerDearly() {
+        core.step(new TrustInput.KeyTold(SELF.nodeId(), Nodes.proofKey(SELF.nodeId())), START);
+        answered(ring(START).encode());
+        assertThat(keyOfPeer(Nodes.proofKey(PEER), START + 1_500))
+                .containsExactly(new TrustEffect.Refused("unsolicited"));
+
+        core.step(new TrustInput.Tick(), START + 2_000);
+        assertThat(keyOfPeer(Nodes.proofKey(Nodes.id(9)), START + 2_010))
+                .contains(new TrustEffect.Penalise(PEER, "trust-forged", PeerFrames.FORGED_WEIGHT));
+        assertThat(keyOfPeer(Nodes.proofKey(PEER), START + 2_020))
+                .containsExactly(new TrustEffect.Refused("unsolicited"));
+
+        core.step(new TrustInput.Tick(), START + 3_000);
+        assertThat(keyOfPeer(Nodes.proofKey(PEER), START + 3_010)).anyMatch(TrustEffect.RingsChanged.class::isInstance);
+    }
+
+    @Test
+    void keysThatNobodySendsAreAskedForTwelveTimesAndNobodyIsBlamed() {
+        core.step(new TrustInput.KeyTold(SELF.nodeId(), Nodes.proofKey(SELF.nodeId())), START);
+        answered(ring(START).encode());
+        List<TrustEffect> effects = new ArrayList<>();
+        for (int second = 2; second < 600; second++) {
+            effects.addAll(core.step(new TrustInput.Tick(), START + second * 1_000L));
+        }
+
+        assertThat(effects)
+                .noneMatch(TrustEffect.Penalise.class::isInstance)
+                .filteredOn(
+                        effect -> effect instanceof TrustEffect.Send send && send.message() == TrustMessage.KEYS_WANTED)
+                .hasSize(12);
+    }
+
+    private List<TrustEffect> keyOfPeer(ProofKey key, long atMillis) {
+        TrustMessage answer = new TrustMessage.RingKeys(ring(START).statement().ringRoot(), Map.of(PEER, key));
+        return core.step(new TrustInput.FrameIn(PEER, answer.number(), answer.encode()), atMillis);
+    }
+
     private List<TrustEffect> answered(byte[] record) {
         core.step(new TrustInput.LinkUp(PEER), START);
         core.step(new TrustInput.Tick(), START + 1_000);
@@ -449,7 +489,7 @@ class TrustCoreTest {
     private static TrustCore core(TrustLimits limits, List<Write> disk) {
         long began = START - CYCLE;
         TrustCore core = new TrustCore(
-                SETTINGS, limits, IndirectTrust.DIRECT_ONLY, Nodes.RINGS, Nodes.ANY_KEY, new Random(42), disk, began);
+                SETTINGS, limits, IndirectTrust.DIRECT_ONLY, Nodes.RINGS, Nodes.BOUND_KEY, new Random(42), disk, began);
         core.step(new TrustInput.Identified(SELF.nodeId()), began);
         return core;
     }

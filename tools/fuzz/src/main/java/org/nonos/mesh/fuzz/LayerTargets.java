@@ -2,6 +2,8 @@ package org.nonos.mesh.fuzz;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
@@ -74,6 +76,10 @@ final class LayerTargets {
                 .seededWith(
                         numbered(new TrustMessage.Summary(Samples.hash(94), issuers)),
                         numbered(new TrustMessage.Have(-9, holdings)),
+                        numbered(new TrustMessage.KeysWanted(Samples.hash(95), List.of(Samples.OTHER))),
+                        numbered(new TrustMessage.RingKeys(
+                                Samples.hash(95),
+                                Map.of(Samples.OTHER, new ProofKey(new byte[48], new byte[32], new byte[64])))),
                         numbered(new TrustMessage.Records(true, List.of(slot, contradiction))),
                         numbered(new TrustMessage.Rings(List.of(new RingName(Samples.hash(95), 7)))),
                         numbered(new TrustMessage.RingRecords(List.of(slot, new byte[0]))));

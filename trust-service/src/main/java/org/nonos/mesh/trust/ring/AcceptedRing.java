@@ -1,7 +1,10 @@
 package org.nonos.mesh.trust.ring;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.discovery.ProofKey;
@@ -17,15 +20,13 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * A ring that this node holds to be valid, with its members' keys as they were when it took it.
  *
  * @param record the newest proposal of it
- * @param commitments of the members, in their order, 48 bytes each
- * @param leaves of the members, in their order, 32 bytes each
+ * @param keys of the members, in their order; a binding is all zeros where the row was stored without
  * @param proposers whoever proposed it in that epoch and has not gone over to a larger one; may be empty
  */
-record AcceptedRing(RingRecord record, List<byte[]> commitments, List<byte[]> leaves, Set<NodeId> proposers) {
+record AcceptedRing(RingRecord record, List<ProofKey> keys, Set<NodeId> proposers) {
 
     AcceptedRing {
-        commitments = List.copyOf(commitments);
-        leaves = List.copyOf(leaves);
+        keys = List.copyOf(keys);
         proposers = Set.copyOf(proposers);
     }
 
@@ -42,31 +43,44 @@ record AcceptedRing(RingRecord record, List<byte[]> commitments, List<byte[]> le
     }
 
     int size() {
-        return commitments.size();
+        return keys.size();
     }
 
     boolean holds(NodeId node) {
-        return java.util.Collections.binarySearch(statement().members(), node) >= 0;
+        return Collections.binarySearch(statement().members(), node) >= 0;
+    }
+
+    List<NodeId> members() {
+        return statement().members();
+    }
+
+    /** A member's key, if it has the binding by which others can check it. */
+    Optional<ProofKey> boundKeyOf(NodeId node) {
+        int index = Collections.binarySearch(members(), node);
+        return index < 0 || Arrays.equals(keys.get(index).binding(), new byte[ProofKey.BINDING_BYTES])
+                ? Optional.empty()
+                : Optional.of(keys.get(index));
     }
 
     AcceptedRing with(Set<NodeId> others) {
-        return new AcceptedRing(record, commitments, leaves, others);
+        return new AcceptedRing(record, keys, others);
     }
 
     /** @param key a commitment or a leaf */
     List<NodeId> ownersOf(byte[] key) {
         return IntStream.range(0, size())
-                .filter(i ->
-                        java.util.Arrays.equals(commitments.get(i), key) || java.util.Arrays.equals(leaves.get(i), key))
+                .filter(i -> Arrays.equals(keys.get(i).commitment(), key)
+                        || Arrays.equals(keys.get(i).leaf(), key))
                 .mapToObj(i -> statement().members().get(i))
                 .toList();
     }
 
-    /** {@code record length 2 | record | commitments | leaves}. */
+    /** {@code record length 2 | record | commitments | leaves | bindings}. */
     byte[] encode() {
         ByteWriter out = new ByteWriter(64).var(record.encode());
-        commitments.forEach(out::bytes);
-        leaves.forEach(out::bytes);
+        keys.forEach(key -> out.bytes(key.commitment()));
+        keys.forEach(key -> out.bytes(key.leaf()));
+        keys.forEach(key -> out.bytes(key.binding()));
         return out.toArray();
     }
 
@@ -78,8 +92,15 @@ record AcceptedRing(RingRecord record, List<byte[]> commitments, List<byte[]> le
             int members = record.statement().members().size();
             List<byte[]> commitments = each(reader, members, ProofKey.COMMITMENT_BYTES);
             List<byte[]> leaves = each(reader, members, ProofKey.LEAF_BYTES);
+            List<byte[]> bindings = reader.remaining() == 0
+                    ? Collections.nCopies(members, new byte[ProofKey.BINDING_BYTES])
+                    : each(reader, members, ProofKey.BINDING_BYTES);
             return reader.finish(() -> new AcceptedRing(
-                    record, commitments, leaves, Set.of(record.statement().proposer())));
+                    record,
+                    IntStream.range(0, members)
+                            .mapToObj(i -> new ProofKey(commitments.get(i), leaves.get(i), bindings.get(i)))
+                            .toList(),
+                    Set.of(record.statement().proposer())));
         });
     }
 

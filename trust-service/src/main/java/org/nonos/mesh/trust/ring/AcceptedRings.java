@@ -1,7 +1,7 @@
 package org.nonos.mesh.trust.ring;
 
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,16 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.bound.NewestMap;
+import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
  * The rings that this node holds to be valid, at most {@link RingSettings#MAX_ACCEPTED}, one per root. When there are
- * more, the epoch that has most of them gives one up, the oldest of several such; in one epoch the one that this node
- * proves with stays, then those that trusted nodes propose, then the larger.
+ * more, the epoch that has most of them gives one up, the oldest of several such; which one is a matter of this
+ * node's view.
  */
 final class AcceptedRings {
 
@@ -36,7 +38,8 @@ final class AcceptedRings {
         return byRoot.get(root);
     }
 
-    Collection<AcceptedRing> all() {
+    /** Newest epoch and largest first. */
+    List<AcceptedRing> all() {
         return byRoot.values().stream().sorted(preferred()).toList();
     }
 
@@ -83,46 +86,45 @@ final class AcceptedRings {
             other.ifPresent(old -> byRoot.put(old.root(), old.with(without(old.proposers(), proposer))));
         }
         AcceptedRing known = byRoot.get(ring.root());
-        AcceptedRing stored = known != null && known.epoch() == ring.epoch()
+        AcceptedRing stored = known != null
+                        && known.epoch() == ring.epoch()
+                        && known.members().equals(ring.members())
                 ? known.with(and(known.proposers(), standing))
                 : ring.with(standing);
         byRoot.put(ring.root(), stored);
         return stored;
     }
 
-    /** Removes the least wanted one if there are too many. */
-    Optional<AcceptedRing> evict(Predicate<AcceptedRing> mine, Views views) {
-        if (byRoot.size() <= RingSettings.MAX_ACCEPTED) {
-            return Optional.empty();
-        }
-        Optional<AcceptedRing> own = chosen(mine);
+    boolean isOverfull() {
+        return byRoot.size() > RingSettings.MAX_ACCEPTED
+                || byRoot.values().stream().mapToInt(AcceptedRing::size).sum() > RingSettings.MAX_ACCEPTED_MEMBERS;
+    }
+
+    /** @param worth the higher, the longer a ring stays among those of its epoch */
+    AcceptedRing leastWanted(Predicate<AcceptedRing> spared, ToIntFunction<AcceptedRing> worth) {
         Map<Long, Long> ofEpoch =
                 byRoot.values().stream().collect(Collectors.groupingBy(AcceptedRing::epoch, Collectors.counting()));
-        AcceptedRing last = byRoot.values().stream()
-                .max(Comparator.comparingInt(
-                                (AcceptedRing ring) -> own.filter(ring::equals).isPresent() ? 0 : 1)
-                        .thenComparing(ring -> ofEpoch.getOrDefault(ring.epoch(), 0L))
-                        .thenComparing(
-                                Comparator.comparingLong(AcceptedRing::epoch).reversed())
-                        .thenComparingInt(ring -> backing(ring, views))
-                        .thenComparing(preferred()))
-                .orElseThrow();
-        byRoot.remove(last.root());
-        return Optional.of(last);
+        List<AcceptedRing> candidates =
+                all().stream().filter(spared.negate()).toList().reversed();
+        long epoch = Collections.max(candidates, Comparator.comparing(ring -> ofEpoch.getOrDefault(ring.epoch(), 0L)))
+                .epoch();
+        return candidates.stream()
+                .filter(ring -> ring.epoch() == epoch)
+                .map(ring -> Map.entry(ring, worth.applyAsInt(ring)))
+                .min(Map.Entry.comparingByValue())
+                .orElseThrow()
+                .getKey();
     }
 
-    /** 0: proposed by a trusted node; 1: by others; 2: by none any more. */
-    private static int backing(AcceptedRing ring, Views views) {
-        if (ring.proposers().isEmpty()) {
-            return 2;
-        }
-        boolean trusted = ring.proposers().stream().anyMatch(node -> views.standing(node) == Standing.TRUSTED);
-        return trusted ? 0 : 1;
+    void remove(Bytes32 root) {
+        byRoot.remove(root);
     }
 
-    /** What this node proves with: of the newest epoch that has a ring with its key, the largest, then the lowest root. */
-    Optional<AcceptedRing> chosen(Predicate<AcceptedRing> mine) {
-        return byRoot.values().stream().filter(mine).min(preferred());
+    /** The member's key in any of the rings. */
+    Optional<ProofKey> boundKeyOf(NodeId member) {
+        return byRoot.values().stream()
+                .flatMap(ring -> ring.boundKeyOf(member).stream())
+                .findFirst();
     }
 
     private static Comparator<AcceptedRing> preferred() {

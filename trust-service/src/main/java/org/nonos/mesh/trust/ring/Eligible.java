@@ -1,38 +1,37 @@
 package org.nonos.mesh.trust.ring;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.RingRoot;
 import org.nonos.mesh.protocol.trust.RingStatement;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
- * Whom this node would put into a ring now, and by what rule: those it trusts, if they are
- * {@value RingSettings#MIN_TRUSTED_KEYS} at least, else all that are in good standing.
+ * Whom this node would put into a ring now: all whose keys it knows and whom it does not distrust. Nodes trust different
+ * neighbours but distrust the same few, so one such ring serves the whole mesh.
  *
- * @param rule the least standing of a member
  * @param members ascending, at most {@link RingStatement#MAX_MEMBERS}; with more, the best scored
+ * @param allTrusted whether they are {@value RingSettings#MIN_TRUSTED_KEYS} at least, and this node trusts each
  */
-record Eligible(Standing rule, List<NodeId> members) {
+record Eligible(List<NodeId> members, boolean allTrusted) {
 
     static Eligible by(ProofKeys keys, Views views, NodeId self) {
-        Standing rule = rule(keys, views, self);
-        return new Eligible(rule, best(with(rule, keys, views, self), keys, views, self));
-    }
-
-    static Standing rule(ProofKeys keys, Views views, NodeId self) {
-        int trusted = with(Standing.TRUSTED, keys, views, self).size();
-        return trusted >= RingSettings.MIN_TRUSTED_KEYS ? Standing.TRUSTED : Standing.GOOD;
-    }
-
-    private static List<NodeId> with(Standing least, ProofKeys keys, Views views, NodeId self) {
-        return keys.nodes().stream()
-                .filter(node -> node.equals(self)
-                        || !keys.isFickle(node) && views.standing(node).atLeast(least))
+        List<NodeId> candidates = keys.nodes().stream()
+                .filter(node -> node.equals(self) || !keys.isFickle(node) && views.level(node) != TrustLevel.DISTRUSTED)
                 .toList();
+        List<NodeId> members = best(candidates, keys, views, self);
+        return new Eligible(
+                members,
+                members.size() >= RingSettings.MIN_TRUSTED_KEYS
+                        && members.stream()
+                                .allMatch(node -> node.equals(self) || views.level(node) == TrustLevel.TRUSTED));
     }
 
     /** Of nodes that claim one key, the lowest id stands for all; this node comes first, then score decides. */
@@ -41,24 +40,20 @@ record Eligible(Standing rule, List<NodeId> members) {
         ranked.sort(Comparator.comparing((NodeId node) -> !node.equals(self))
                 .thenComparing(Comparator.comparingDouble(views::score).reversed())
                 .thenComparing(Comparator.naturalOrder()));
-        Set<java.nio.ByteBuffer> taken = new HashSet<>();
+        Set<ByteBuffer> taken = new HashSet<>();
         return ranked.stream()
-                .filter(node -> taken.add(java.nio.ByteBuffer.wrap(keyOf(node, keys))))
+                .filter(node -> taken.add(ByteBuffer.wrap(keyOf(node, keys))))
                 .limit(RingStatement.MAX_MEMBERS)
                 .sorted()
                 .toList();
     }
 
     private static byte[] keyOf(NodeId node, ProofKeys keys) {
-        return java.util.Objects.requireNonNull(keys.of(node));
-    }
-
-    boolean isCold() {
-        return rule != Standing.TRUSTED;
+        return Objects.requireNonNull(keys.of(node));
     }
 
     Bytes32 root(ProofKeys keys, long realm) {
-        return org.nonos.mesh.protocol.trust.RingRoot.of(
+        return RingRoot.of(
                 realm, members.stream().map(node -> keyOf(node, keys)).toList());
     }
 }

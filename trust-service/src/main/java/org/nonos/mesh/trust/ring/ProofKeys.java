@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.ProofKey;
@@ -67,9 +68,8 @@ final class ProofKeys {
         return key == null ? null : key.commitment();
     }
 
-    byte @Nullable [] leafOf(NodeId node) {
-        ProofKey key = keys.get(node);
-        return key == null ? null : key.leaf();
+    Optional<ProofKey> find(NodeId node) {
+        return Optional.ofNullable(keys.get(node));
     }
 
     boolean isFickle(NodeId node) {

@@ -18,7 +18,7 @@ final class ProposalTimer {
         NONE
     }
 
-    private record Drawn(Cause cause, long epoch, long dueMillis) {}
+    private record Drawn(Cause cause, long epoch, boolean patient, long dueMillis) {}
 
     private final RingSettings settings;
     private final RandomGenerator random;
@@ -32,18 +32,19 @@ final class ProposalTimer {
     /**
      * True once the drawn moment has come; a new cause or a new epoch draws anew.
      *
+     * @param patient whether the mesh is large
      * @param earliestMillis not before this, by the steady clock
      */
-    boolean isDue(Cause cause, long earliestMillis, Clocks now) {
+    boolean isDue(Cause cause, boolean patient, long earliestMillis, Clocks now) {
         long epoch = settings.epochAt(now.wallMillis());
         Drawn before = drawn;
         if (cause == Cause.NONE) {
             drawn = null;
             return false;
         }
-        if (before == null || before.cause() != cause || before.epoch() != epoch) {
-            long dueMillis = now.steadyMillis() + delayMillis(cause, epoch, now.wallMillis());
-            before = new Drawn(cause, epoch, Math.max(earliestMillis, dueMillis));
+        if (before == null || before.cause() != cause || before.epoch() != epoch || before.patient() != patient) {
+            long dueMillis = now.steadyMillis() + delayMillis(cause, epoch, patient, now.wallMillis());
+            before = new Drawn(cause, epoch, patient, Math.max(earliestMillis, dueMillis));
             drawn = before;
         }
         return now.steadyMillis() >= before.dueMillis();
@@ -54,19 +55,19 @@ final class ProposalTimer {
         drawn = null;
     }
 
-    private long delayMillis(Cause cause, long epoch, long nowMillis) {
-        return switch (cause) {
-            case PROMPT, GROWTH -> random.nextLong(RingSettings.PROMPT_MILLIS);
-            case EPOCH ->
-                Math.max(0, settings.epochStartMillis(epoch) - nowMillis)
-                        + random.nextLong(remainingQuarterMillis(epoch, nowMillis));
-            case NONE -> throw new IllegalArgumentException("no cause");
-        };
+    /** By the steady clock. */
+    long nextMillis() {
+        return drawn == null ? Long.MAX_VALUE : drawn.dueMillis();
     }
 
-    /** Late in an epoch there is no hurry, but no full quarter to wait either. */
-    private long remainingQuarterMillis(long epoch, long nowMillis) {
-        long left = settings.epochStartMillis(epoch) + settings.quarterMillis() - nowMillis;
-        return Math.max(RingSettings.PROMPT_MILLIS, left);
+    private long delayMillis(Cause cause, long epoch, boolean patient, long nowMillis) {
+        long spanMillis =
+                patient ? Math.min(RingSettings.PATIENT_MILLIS, settings.quarterMillis()) : RingSettings.PROMPT_MILLIS;
+        if (cause == Cause.EPOCH) {
+            // Late in an epoch there is no hurry, but no full quarter to wait either.
+            spanMillis = Math.max(spanMillis, settings.epochStartMillis(epoch) + settings.quarterMillis() - nowMillis);
+        }
+        // The fourth root makes early moments rare: the first of many nodes is heard long before the second is due.
+        return patient ? (long) (spanMillis * Math.sqrt(Math.sqrt(random.nextDouble()))) : random.nextLong(spanMillis);
     }
 }

@@ -10,59 +10,92 @@ import org.nonos.mesh.trust.ring.ProposalTimer.Cause;
 /** Decides whether this node proposes a ring now, and which. */
 final class Proposer {
 
+    /** After the first link: time for the peer to tell the rings that there are. */
+    private static final long LISTEN_MILLIS = 3_000;
+
     private final RingSettings settings;
     private final ProofKeys keys;
     private final AcceptedRings accepted;
     private final Views views;
     private final ProposalTimer timer;
+    private final RingChoice choice;
+    private long firstLinkMillis = Long.MIN_VALUE;
+    private long heldBackUntilMillis = Long.MIN_VALUE;
+    private long lastGrownMillis = Long.MIN_VALUE / 2;
+    private int largestHeard;
 
-    Proposer(RingSettings settings, ProofKeys keys, AcceptedRings accepted, Views views, RandomGenerator random) {
+    Proposer(
+            RingSettings settings,
+            ProofKeys keys,
+            AcceptedRings accepted,
+            RingChoice choice,
+            Views views,
+            RandomGenerator random) {
         this.settings = settings;
         this.keys = keys;
         this.accepted = accepted;
         this.views = views;
+        this.choice = choice;
         this.timer = new ProposalTimer(settings, random);
     }
 
-    /**
-     * A ring to sign now.
-     *
-     * @param chosen what this node proves with
-     * @param lastGrownMillis when that became larger, by the steady clock
-     */
-    Optional<RingStatement> due(NodeId self, Optional<AcceptedRing> chosen, long lastGrownMillis, Clocks now) {
-        if (keys.of(self) == null || keys.size() < RingStatement.MIN_MEMBERS) {
-            return Optional.empty();
+    void linked(long steadyMillis) {
+        if (firstLinkMillis == Long.MIN_VALUE) {
+            firstLinkMillis = steadyMillis;
         }
-        Eligible eligible = Eligible.by(keys, views, self);
-        Cause cause = cause(self, chosen, eligible, now.wallMillis());
+    }
+
+    void heard(RingStatement proposal) {
+        largestHeard = Math.max(largestHeard, proposal.members().size());
+    }
+
+    /** The chosen ring has become larger. */
+    void grown(long steadyMillis) {
+        lastGrownMillis = steadyMillis;
+    }
+
+    /** When to ask {@link #due} again though nothing has changed, by the steady clock. */
+    long nextMillis() {
+        return Math.max(timer.nextMillis(), heldBackUntilMillis);
+    }
+
+    /** A ring to sign now. */
+    Optional<RingStatement> due(NodeId self, Clocks now) {
+        long epoch = settings.epochAt(now.wallMillis());
+        Cause cause =
+                keys.of(self) == null ? Cause.NONE : cause(epoch, Math.min(keys.size(), RingStatement.MAX_MEMBERS));
         long earliestMillis = cause == Cause.GROWTH ? lastGrownMillis + RingSettings.GROWTH_MILLIS : now.steadyMillis();
-        if (!timer.isDue(cause, earliestMillis, now)) {
+        // A newcomer that has heard of a large mesh waits for discovery, rather than make a ring of its first peers.
+        boolean learning = largestHeard > Math.max(RingSettings.PROMPT_NODES, keys.size());
+        heldBackUntilMillis = firstLinkMillis + (learning ? RingSettings.PATIENT_MILLIS : LISTEN_MILLIS);
+        if (!timer.isDue(cause, keys.size() > RingSettings.PROMPT_NODES, earliestMillis, now)
+                || now.steadyMillis() < heldBackUntilMillis) {
             return Optional.empty();
         }
         timer.proposed();
-        return Optional.of(statement(self, eligible, now.wallMillis()));
+        Eligible eligible = Eligible.by(keys, views, self);
+        return cause(epoch, eligible.members().size()) != Cause.NONE
+                        && accepted.mayPropose(self, epoch, eligible.members())
+                ? Optional.of(statement(self, eligible, now.wallMillis()))
+                : Optional.empty();
     }
 
-    private Cause cause(NodeId self, Optional<AcceptedRing> chosen, Eligible eligible, long nowMillis) {
-        long epoch = settings.epochAt(nowMillis);
-        if (eligible.members().size() < RingStatement.MIN_MEMBERS
-                || !accepted.mayPropose(self, epoch, eligible.members())) {
+    /** @param members how many a new ring would have */
+    private Cause cause(long epoch, int members) {
+        if (members < RingStatement.MIN_MEMBERS) {
             return Cause.NONE;
         }
-        if (chosen.isEmpty() || chosen.get().epoch() < epoch - 1) {
+        AcceptedRing chosen = choice.chosen().filter(choice::isBacked).orElse(null);
+        if (chosen == null || chosen.epoch() < epoch - 1) {
             return Cause.PROMPT;
         }
-        if (chosen.get().epoch() < epoch) {
+        if (chosen.epoch() < epoch) {
             return Cause.EPOCH;
         }
-        return hasGrown(chosen.get().size(), eligible) ? Cause.GROWTH : Cause.NONE;
-    }
-
-    /** In a small cold mesh each new node counts, in a larger one a quarter more; where there is trust, the next epoch serves. */
-    private static boolean hasGrown(int members, Eligible eligible) {
-        int now = eligible.members().size();
-        return eligible.isCold() && (members < RingSettings.MIN_TRUSTED_KEYS ? now > members : now * 4 >= members * 5);
+        // In a small mesh each new node counts, in a larger one a quarter more.
+        int crowd = choice.crowd(chosen);
+        boolean grown = crowd < RingSettings.MIN_TRUSTED_KEYS ? members > crowd : members * 4 >= crowd * 5;
+        return grown ? Cause.GROWTH : Cause.NONE;
     }
 
     private RingStatement statement(NodeId self, Eligible eligible, long nowMillis) {
@@ -71,7 +104,7 @@ final class Proposer {
                 settings.realm(),
                 settings.epochAt(nowMillis),
                 views.evidenceRoot(),
-                eligible.isCold() ? 0 : settings.trustedThousandths(),
+                eligible.allTrusted() ? settings.trustedThousandths() : 0,
                 eligible.root(keys, settings.realm()),
                 eligible.members());
     }

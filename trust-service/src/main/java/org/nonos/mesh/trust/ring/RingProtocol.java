@@ -23,8 +23,8 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * Knows the proof keys of nodes, proposes rings of them, and takes or leaves what others propose, by this node's own
- * view. Deterministic; one thread at a time.
+ * Knows the proof keys of nodes, proposes rings of them, keeps the valid rings that others propose, and chooses one
+ * to prove with. Deterministic; one thread at a time.
  */
 public final class RingProtocol {
 
@@ -38,13 +38,21 @@ public final class RingProtocol {
     private final Views views;
     private final ProofKeys keys;
     private final AcceptedRings accepted = new AcceptedRings();
-    private final WaitingRings waiting = new WaitingRings();
+    private final WaitingRings waiting;
     private final Proposer proposer;
-    private final RingChecks checks;
+    private final RingChoice choice;
+    private final RingIntake intake;
     private @Nullable NodeId self;
     private @Nullable Bytes32 announcedChoice;
-    private @Nullable RingStatement beingSigned;
-    private long lastGrownMillis = Long.MIN_VALUE / 2;
+    private boolean announcedCold;
+    private boolean signing;
+    private long changes;
+    private long takenFromPeers;
+
+    // What the last look at choice and proposal rested on.
+    private boolean stale = true;
+    private long seenLevelChanges;
+    private long seenEpoch;
 
     /**
      * Later rings were accepted while this node's clock ran ahead, or it runs behind now. They serve verifying; to prove
@@ -56,8 +64,15 @@ public final class RingProtocol {
         this.settings = settings;
         this.views = views;
         this.keys = new ProofKeys(check, RingSettings.MAX_KEYS);
-        this.checks = new RingChecks(settings, keys, accepted, views);
-        this.proposer = new Proposer(settings, keys, accepted, views, random);
+        this.choice = new RingChoice(keys, accepted, views);
+        this.waiting = new WaitingRings(choice::level);
+        this.intake = new RingIntake(
+                new RingChecks(settings, accepted),
+                check,
+                node -> keys.find(node).or(() -> accepted.boundKeyOf(node)),
+                waiting,
+                this::take);
+        this.proposer = new Proposer(settings, keys, accepted, choice, views, random);
     }
 
     /** A row of {@link #TABLE}; false when it cannot be read. */
@@ -69,13 +84,24 @@ public final class RingProtocol {
 
     public void identified(NodeId node, Effects<RingEffect> out) {
         self = node;
-        done(true, out);
+        choice.identified(node);
+        choice.choose(newestEpoch);
+        stale = true;
+        changed(out);
+    }
+
+    /** A link has come up. */
+    public void linked(long steadyMillis) {
+        proposer.linked(steadyMillis);
     }
 
     /** Discovery tells a node's proof key, this node's own too; it has not been checked. */
     public void keyTold(NodeId node, ProofKey key, Clocks now, Effects<RingEffect> out) {
         switch (keys.learn(node, key)) {
-            case NEW -> retryWaiting(node, now, out);
+            case NEW -> {
+                stale = true;
+                intake.keyLearned(node, key, now, out);
+            }
             case FALSE -> refused("proof-key-false", out);
             case CHANGED -> refused("proof-key-changed", out);
             case FULL -> refused("proof-keys-full", out);
@@ -83,134 +109,185 @@ public final class RingProtocol {
                 // Told again with each new record.
             }
         }
-        done(false, out);
     }
 
     /** Discovery has forgotten the node. */
-    public void keyGone(NodeId node, Effects<RingEffect> out) {
+    public void keyGone(NodeId node) {
         if (!node.equals(self)) {
             keys.forget(node);
+            stale = true;
         }
-        done(false, out);
     }
 
-    /** A record that gossip or a peer brought. Why it is no good by itself, or an empty text. */
-    public String offered(byte[] bytes, Clocks now, Effects<RingEffect> out) {
-        Decoded<RingRecord> claimed = RingRecord.decodeStored(bytes);
-        String fault = claimed.asOptional()
-                .map(record -> checks.cheapFault(record, self, now.wallMillis()))
-                .orElse(claimed.refusalCode());
-        if (fault.isEmpty()) {
-            Decoded<RingRecord> checked = RingRecord.decode(bytes);
-            checked.asOptional().ifPresent(record -> consider(record, now, out));
-            fault = checked.refusalCode();
+    /**
+     * Why a record is no good by itself, or an empty text.
+     *
+     * @param holder the peer that sent it; null if gossip brought it
+     */
+    public String offered(byte[] bytes, @Nullable NodeId holder, Clocks now, Effects<RingEffect> out) {
+        Decoded<RingRecord> read = intake.read(bytes, holder != null, now.wallMillis());
+        if (read instanceof Decoded.Ok<RingRecord>(RingRecord record)) {
+            proposer.heard(record.statement());
+            intake.offered(record, holder, now, out);
+        } else {
+            refused(read.refusalCode(), out);
         }
-        if (!fault.isEmpty()) {
-            refused(fault, out);
-        }
-        done(false, out);
-        return fault;
+        return read.refusalCode();
+    }
+
+    /** A node that could verify no key, not even its own, lacks the curve library and would take each answer for forged. */
+    public boolean missesKeys() {
+        return keys.size() > 0 && waiting.hasQuestions();
+    }
+
+    /** Only while it {@link #missesKeys}; counts as a question. */
+    public MissingKeys nextMissingKeys(int most) {
+        return waiting.ask(most);
+    }
+
+    /** A peer's answer; false if a key in it is forged. */
+    public boolean keysFetched(MissingKeys asked, Map<NodeId, ProofKey> answer, Clocks now, Effects<RingEffect> out) {
+        return intake.keysFetched(asked, answer, now, out);
     }
 
     /** Answers {@link RingEffect.Sign}. */
     public void signed(RingStatement statement, byte[] signature, Clocks now, Effects<RingEffect> out) {
-        beingSigned = null;
-        switch (RingRecord.of(statement, signature)) {
-            case Decoded.Ok<RingRecord>(RingRecord record) -> {
-                if (consider(record, now, out)) {
-                    out.add(new RingEffect.Publish(record.encode()));
-                }
+        signing = false;
+        long before = changes;
+        if (RingRecord.of(statement, signature) instanceof Decoded.Ok<RingRecord>(RingRecord record)) {
+            intake.offered(record, null, now, out);
+            if (changes != before) {
+                out.add(new RingEffect.Publish(record.encode()));
             }
-            case Decoded.Refused<RingRecord>(String code, String detail) -> refused("own-signature-bad", out);
+        } else {
+            stale = true;
+            refused("own-signature-bad", out);
         }
-        done(false, out);
     }
 
     /** The key's keeper could not be asked; a ring is proposed anew later. */
-    public void notSigned(Effects<RingEffect> out) {
-        beingSigned = null;
-        done(false, out);
+    public void notSigned() {
+        signing = false;
+        stale = true;
+    }
+
+    /** For how long a tick finds nothing to do. */
+    public long idleMillis(Clocks now) {
+        long wallMillis = now.wallMillis();
+        if (stale
+                || seenLevelChanges != views.levelChanges()
+                || seenEpoch != settings.epochAt(wallMillis)
+                || newestEpoch != settings.newestEpochAt(wallMillis)) {
+            return 0;
+        }
+        return Math.min(proposer.nextMillis(), now.steadyMillis() + settings.millisToNextEpoch(wallMillis))
+                - now.steadyMillis();
     }
 
     public void tick(Clocks now, Effects<RingEffect> out) {
+        if (idleMillis(now) > 0) {
+            return;
+        }
+        stale = signing;
+        seenLevelChanges = views.levelChanges();
+        seenEpoch = settings.epochAt(now.wallMillis());
         newestEpoch = settings.newestEpochAt(now.wallMillis());
-        waiting.take(record -> !settings.isCurrent(record.statement().epoch(), now.wallMillis()));
+        choice.choose(newestEpoch);
+        if (expire(now.wallMillis(), out)
+                || !Objects.equals(announcedChoice, chosenRoot())
+                || announcedCold != isCold()) {
+            changed(out);
+        }
         NodeId me = self;
-        if (me != null && beingSigned == null) {
-            proposer.due(me, chosen(), lastGrownMillis, now).ifPresent(statement -> {
-                beingSigned = statement;
+        if (me != null && !signing) {
+            proposer.due(me, now).ifPresent(statement -> {
+                signing = true;
                 out.add(new RingEffect.Sign(statement));
             });
         }
-        done(false, out);
     }
 
-    // Accepting
+    // Keeping
 
-    /** Takes it, lets it wait, or refuses it; true when it was taken. */
-    private boolean consider(RingRecord record, Clocks now, Effects<RingEffect> out) {
-        String fault = checks.cheapFault(record, self, now.wallMillis());
-        if (!fault.isEmpty()) {
-            refused(fault, out);
-            return false;
+    private void take(AcceptedRing ring, boolean fromPeer, Clocks now, Effects<RingEffect> out) {
+        AcceptedRing held = accepted.get(ring.root());
+        if (held != null && !held.members().equals(ring.members()) && !choice.namesLikelierOwners(ring, held)) {
+            refused("keys-of-others", out);
+            return;
         }
-        List<NodeId> members = record.statement().members();
-        int unknown =
-                (int) members.stream().filter(node -> keys.of(node) == null).count();
-        if (unknown > 0) {
-            if (!waiting.add(record, checks.standing(record.statement().proposer(), self), unknown)) {
-                refused("rings-waiting-full", out);
-            }
-            return false;
-        }
-        List<byte[]> commitments = members.stream()
-                .map(node -> Objects.requireNonNull(keys.of(node)))
-                .toList();
-        List<byte[]> leaves = members.stream()
-                .map(node -> Objects.requireNonNull(keys.leafOf(node)))
-                .toList();
-        AcceptedRing ring = new AcceptedRing(
-                record, commitments, leaves, Set.of(record.statement().proposer()));
-        String flaw = checks.flaw(ring, self);
-        if (flaw.isEmpty()) {
-            take(ring, now, out);
-        } else {
-            refused(flaw, out);
-        }
-        return flaw.isEmpty();
-    }
-
-    private void take(AcceptedRing ring, Clocks now, Effects<RingEffect> out) {
-        int before = chosen().map(AcceptedRing::size).orElse(0);
+        int before = chosenSize();
         AcceptedRing stored = accepted.put(ring);
-        out.add(new RingEffect.Persist(Write.put(TABLE, stored.root().toArray(), stored.encode())));
-        accepted.evict(this::holdsOwnKey, views)
-                .ifPresent(gone -> out.add(
-                        new RingEffect.Persist(Write.delete(TABLE, gone.root().toArray()))));
-        if (chosen().map(AcceptedRing::size).orElse(0) > before) {
-            lastGrownMillis = now.steadyMillis();
+        choice.choose(newestEpoch);
+        if (!makeRoom(stored, out)) {
+            return;
         }
+        out.add(new RingEffect.Persist(Write.put(TABLE, stored.root().toArray(), stored.encode())));
+        if (chosenSize() > before) {
+            proposer.grown(now.steadyMillis());
+        }
+        takenFromPeers += fromPeer ? 1 : 0;
+        stale = true;
         changed(out);
     }
 
-    private void retryWaiting(NodeId learned, Clocks now, Effects<RingEffect> out) {
-        waiting.take(record -> record.statement().members().contains(learned))
-                .forEach(record -> consider(record, now, out));
+    /** False if the new ring itself had to go. */
+    private boolean makeRoom(AcceptedRing added, Effects<RingEffect> out) {
+        for (boolean first = true; accepted.isOverfull(); first = false) {
+            AcceptedRing last = accepted.leastWanted(choice::isChosen, choice::worth);
+            if (last.root().equals(added.root())) {
+                accepted.remove(added.root());
+                refused("rings-full", out);
+                if (!first) {
+                    changed(out);
+                }
+                return false;
+            }
+            drop(last, out);
+        }
+        return true;
     }
 
-    private Optional<AcceptedRing> chosen() {
-        return accepted.chosen(ring -> ring.epoch() <= newestEpoch && holdsOwnKey(ring));
+    /** True if a ring has gone. */
+    private boolean expire(long wallMillis, Effects<RingEffect> out) {
+        waiting.take(one -> !settings.isCurrent(one.statement().epoch(), wallMillis));
+        List<AcceptedRing> past = accepted.all().stream()
+                .filter(ring -> ring.epoch() < seenEpoch - RingSettings.PAST_EPOCHS && !choice.isChosen(ring))
+                .toList();
+        past.forEach(ring -> drop(ring, out));
+        return !past.isEmpty();
     }
 
-    /** By the key too: it serves its owner even where somebody else has claimed it and stands for it. */
-    private boolean holdsOwnKey(AcceptedRing ring) {
-        NodeId me = self;
-        byte[] key = me == null ? null : keys.of(me);
-        return me != null && ring.holds(me)
-                || key != null && !ring.ownersOf(key).isEmpty();
+    private void drop(AcceptedRing ring, Effects<RingEffect> out) {
+        accepted.remove(ring.root());
+        out.add(new RingEffect.Persist(Write.delete(TABLE, ring.root().toArray())));
     }
 
     // Answers
+
+    /** How many nodes' keys discovery has told. */
+    public int knownKeys() {
+        return keys.size();
+    }
+
+    /** Rises whenever the rings change. */
+    public long changes() {
+        return changes;
+    }
+
+    /** Rises with each ring that gossip did not bring. */
+    public long takenFromPeers() {
+        return takenFromPeers;
+    }
+
+    /** The keys that these members have in that ring, as far as this node can show them. */
+    public Map<NodeId, ProofKey> keysOf(Bytes32 root, List<NodeId> members) {
+        AcceptedRing ring = accepted.get(root);
+        Map<NodeId, ProofKey> found = new HashMap<>();
+        if (ring != null) {
+            members.forEach(member -> ring.boundKeyOf(member).ifPresent(key -> found.put(member, key)));
+        }
+        return found;
+    }
 
     /**
      * The nodes that answer for a proof key: whoever binds it, and the members whose it was.
@@ -254,33 +331,32 @@ public final class RingProtocol {
 
     /** All valid rings, newest epoch and largest first. */
     public List<RingView> rings() {
-        Optional<AcceptedRing> chosen = chosen();
         return accepted.all().stream()
-                .map(ring -> RingView.of(ring, chosen.filter(ring::equals).isPresent()))
+                .map(ring -> RingView.of(ring, choice.isCold(ring), choice.isChosen(ring)))
                 .toList();
     }
 
     public RingFigures figures() {
-        Optional<AcceptedRing> chosen = chosen();
-        return new RingFigures(
-                keys.size(),
-                accepted.size(),
-                waiting.size(),
-                chosen.map(AcceptedRing::size).orElse(0),
-                chosen.map(ring -> ring.statement().isCold()).orElse(false));
+        return new RingFigures(keys.size(), accepted.size(), waiting.size(), chosenSize(), isCold());
+    }
+
+    private int chosenSize() {
+        return choice.chosen().map(AcceptedRing::size).orElse(0);
+    }
+
+    private @Nullable Bytes32 chosenRoot() {
+        return choice.chosen().map(AcceptedRing::root).orElse(null);
+    }
+
+    private boolean isCold() {
+        return choice.chosen().filter(choice::isCold).isPresent();
     }
 
     private void changed(Effects<RingEffect> out) {
-        announcedChoice = chosen().map(AcceptedRing::root).orElse(null);
+        changes++;
+        announcedChoice = chosenRoot();
+        announcedCold = isCold();
         out.add(new RingEffect.Changed(rings()));
-    }
-
-    private void done(boolean always, Effects<RingEffect> out) {
-        if (always
-                || !Objects.equals(
-                        announcedChoice, chosen().map(AcceptedRing::root).orElse(null))) {
-            changed(out);
-        }
     }
 
     private static void refused(String reason, Effects<RingEffect> out) {

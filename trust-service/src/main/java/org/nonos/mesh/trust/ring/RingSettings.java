@@ -13,14 +13,23 @@ import org.nonos.mesh.protocol.trust.RingStatement;
  */
 public record RingSettings(long realm, ProofCycles cycles, int trustedThousandths, int futureCycles) {
 
-    /** Fewer trusted keys than these hide nobody well: the ring then takes all in good standing, and is called cold. */
+    /** Fewer trusted keys than these hide nobody well: the ring is then called cold. */
     public static final int MIN_TRUSTED_KEYS = 16;
 
     /** Nodes whose proof keys are kept: as many as discovery keeps records of, and more. */
     public static final int MAX_KEYS = 8_192;
 
-    /** Rings for verification: one for each epoch that counts. */
-    public static final int MAX_ACCEPTED = 24;
+    /** Rings for verification: more than two for each epoch that counts, as the sides of a partition make. */
+    public static final int MAX_ACCEPTED = 64;
+
+    /** Members of all those rings together: a full ring for each epoch, which one message to other layers holds. */
+    public static final int MAX_ACCEPTED_MEMBERS = 24 * RingStatement.MAX_MEMBERS;
+
+    /** With more nodes than these, too many would propose at the same moment if they did so promptly. */
+    static final int PROMPT_NODES = 32;
+
+    /** What takes the place of {@link #PROMPT_MILLIS} then. */
+    static final long PATIENT_MILLIS = 120_000;
 
     /** Proposals that wait for keys of their members. */
     public static final int MAX_WAITING = 16;
@@ -53,6 +62,12 @@ public record RingSettings(long realm, ProofCycles cycles, int trustedThousandth
 
     boolean isCurrent(long epoch, long nowMillis) {
         return epoch >= epochAt(nowMillis) - PAST_EPOCHS && epoch <= newestEpochAt(nowMillis);
+    }
+
+    /** Until the epoch, or the newest one that is believed, is another. */
+    long millisToNextEpoch(long nowMillis) {
+        long believedFromMillis = epochStartMillis(newestEpochAt(nowMillis) + 1) - futureCycles * cycles.lengthMillis();
+        return Math.min(epochStartMillis(epochAt(nowMillis) + 1), believedFromMillis) - nowMillis;
     }
 
     long epochStartMillis(long epoch) {

@@ -9,7 +9,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * A ring that this node holds to be valid, for whoever proves, verifies or looks on.
  *
  * @param realm the realm's tag
- * @param cold whether its members are not yet backed by trust
+ * @param cold whether this node trusts fewer than {@value RingSettings#MIN_TRUSTED_KEYS} of its members
  * @param chosen whether this node proves with it; true of one at most
  * @param proposers ascending
  */
@@ -26,20 +26,20 @@ public record RingView(
     /** A member with its proof key, 48 bytes, and its leaf, 32. */
     public record Member(NodeId node, byte[] commitment, byte[] leaf) {}
 
-    static RingView of(AcceptedRing ring, boolean chosen) {
+    static RingView of(AcceptedRing ring, boolean cold, boolean chosen) {
         List<NodeId> nodes = ring.statement().members();
         return new RingView(
                 ring.root(),
                 ring.statement().realm(),
                 ring.epoch(),
                 ring.statement().thresholdThousandths(),
-                ring.statement().isCold(),
+                cold,
                 chosen,
                 IntStream.range(0, nodes.size())
                         .mapToObj(i -> new Member(
                                 nodes.get(i),
-                                ring.commitments().get(i),
-                                ring.leaves().get(i)))
+                                ring.keys().get(i).commitment(),
+                                ring.keys().get(i).leaf()))
                         .toList(),
                 ring.proposers().stream().sorted().toList());
     }

@@ -66,7 +66,7 @@ final class TrustFindings {
         return Finding.info(
                 "TRUST-RING-COLD",
                 "Cold ring: " + members + " members, not yet backed by trust.",
-                "Nothing to do: a ring of trusted nodes follows once this node trusts 16 that have proof keys.");
+                "Nothing to do: the ring is no longer cold once this node trusts 16 of its members.");
     }
 
     private static Finding distrusted(int nodes) {

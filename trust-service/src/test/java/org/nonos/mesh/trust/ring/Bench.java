@@ -10,16 +10,19 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.trust.RingRoot;
 import org.nonos.mesh.protocol.trust.RingStatement;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** One ring book with its disk, its clock and its opinions; signs what the book wants signed. Keys are not curve points. */
@@ -30,8 +33,10 @@ final class Bench implements Views {
     static final long EPOCH_MILLIS = 64 * 60_000L;
     static final long START = 1_000 * EPOCH_MILLIS + EPOCH_MILLIS / 2;
 
+    private static final Map<Integer, NodeId> IDS = new HashMap<>();
+
     final IdentityKey self;
-    final Map<NodeId, Standing> opinions = new HashMap<>();
+    final Map<NodeId, TrustLevel> opinions = new HashMap<>();
     final Map<NodeId, Double> scores = new HashMap<>();
     final Map<Bytes32, byte[]> disk = new TreeMap<>();
     final List<byte[]> published = new ArrayList<>();
@@ -48,8 +53,13 @@ final class Bench implements Views {
     }
 
     @Override
-    public Standing standing(NodeId node) {
-        return opinions.getOrDefault(node, Standing.GOOD);
+    public TrustLevel level(NodeId node) {
+        return opinions.getOrDefault(node, TrustLevel.UNSCORED);
+    }
+
+    @Override
+    public long levelChanges() {
+        return opinions.hashCode();
     }
 
     @Override
@@ -92,7 +102,7 @@ final class Bench implements Views {
     }
 
     void offer(byte[] record) {
-        carryOut(out -> book.offered(record, Clocks.at(nowMillis), out));
+        carryOut(out -> book.offered(record, null, Clocks.at(nowMillis), out));
     }
 
     /** Ticks once a second. */
@@ -125,8 +135,7 @@ final class Bench implements Views {
                     }
                 }
                 case RingEffect.Sign(RingStatement statement) -> {
-                    byte[] signature =
-                            self.sign(org.nonos.mesh.protocol.identity.SignatureDomain.RING, statement.encode());
+                    byte[] signature = self.sign(SignatureDomain.RING, statement.encode());
                     carryOut(out -> book.signed(statement, signature, Clocks.at(nowMillis), out));
                 }
                 case RingEffect.Publish(byte[] record) -> published.add(record);
@@ -146,10 +155,8 @@ final class Bench implements Views {
     }
 
     static RingRecord ring(long epoch, long realm, int threshold, int... numbers) {
-        List<NodeId> members = Arrays.stream(numbers)
-                .mapToObj(number -> key(number).nodeId())
-                .sorted()
-                .toList();
+        List<NodeId> members =
+                Arrays.stream(numbers).mapToObj(Bench::id).sorted().toList();
         Bytes32 root = RingRoot.of(
                 realm, members.stream().map(node -> proofKey(node).commitment()).toList());
         return signed(
@@ -162,7 +169,7 @@ final class Bench implements Views {
     }
 
     static int[] upTo(int last) {
-        return java.util.stream.IntStream.rangeClosed(1, last).toArray();
+        return IntStream.rangeClosed(1, last).toArray();
     }
 
     static IdentityKey key(int number) {
@@ -174,7 +181,7 @@ final class Bench implements Views {
     }
 
     static NodeId id(int number) {
-        return key(number).nodeId();
+        return IDS.computeIfAbsent(number, absent -> key(number).nodeId());
     }
 
     /** Follows from the id, so that all benches agree. */

@@ -8,10 +8,14 @@ import static org.nonos.mesh.trust.ring.Bench.ring;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.RingRecord;
+import org.nonos.mesh.protocol.trust.RingRoot;
 import org.nonos.mesh.protocol.trust.RingStatement;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 class RingHostilityTest {
@@ -21,7 +25,7 @@ class RingHostilityTest {
     @Test
     void tenThousandRecordsOfStrangersDisplaceNeitherTheRingNorWhatTrustedNodesWaitWith() {
         node.offer(ring(epoch(), 2, 1, 3, 4));
-        node.opinions.put(id(5), Standing.TRUSTED);
+        node.opinions.put(id(5), TrustLevel.TRUSTED);
         node.offer(ring(epoch(), 5, 1, 7));
         long seed = 20_261_129;
         System.out.println("RingHostilityTest seed " + seed);
@@ -41,26 +45,72 @@ class RingHostilityTest {
     }
 
     @Test
-    void sybilsWhoseKeysAreKnownGetInOnlyWhereTheyAreInStanding() {
-        for (int i = 2; i <= 30; i++) {
-            node.knows(i);
-            node.opinions.put(id(i), i <= 16 ? Standing.TRUSTED : Standing.GOOD);
+    void aRingOfSybilsIsValidAndIsNotProvedWithUnlessItHoldsTwoThirdsOfTheTrusted() {
+        node.knowsUpTo(30);
+        IntStream.rangeClosed(2, 7).forEach(i -> node.opinions.put(id(i), TrustLevel.TRUSTED));
+        node.offer(ring(epoch() - 1, Bench.upTo(7)));
+
+        node.offer(ring(
+                epoch(),
+                IntStream.concat(IntStream.rangeClosed(10, 30), IntStream.of(1, 2, 3, 4))
+                        .toArray()));
+        assertThat(node.rings()).hasSize(2);
+        assertThat(node.chosen().members()).as("three of six are too few").hasSize(7);
+
+        node.offer(ring(
+                epoch(),
+                IntStream.concat(IntStream.rangeClosed(20, 30), IntStream.of(1, 2, 3, 4, 5))
+                        .toArray()));
+        assertThat(node.chosen().members()).hasSize(16);
+    }
+
+    @Test
+    void sybilsThatBindTheMembersKeysDoNotTakeTheirRingOver() {
+        node.opinions.put(id(2), TrustLevel.TRUSTED);
+        IntStream.of(1, 2, 3).forEach(i -> node.told(id(10 + i), Bench.proofKey(id(i))));
+        RingRecord honest = ring(epoch() - 1, 2, 1, 3);
+        List<NodeId> sybils = Stream.of(id(11), id(12), id(13)).sorted().toList();
+        RingRecord copy = Bench.signed(
+                new RingStatement(
+                        id(11),
+                        Bench.REALM,
+                        epoch(),
+                        Bytes32.ZERO,
+                        0,
+                        honest.statement().ringRoot(),
+                        sybils),
+                11);
+
+        node.offer(copy);
+        node.offer(honest);
+        node.offer(copy);
+
+        assertThat(node.chosen().members())
+                .extracting(RingView.Member::node)
+                .isEqualTo(honest.statement().members());
+        assertThat(node.refused).containsExactly("keys-of-others");
+    }
+
+    @Test
+    void aFloodOfTheLargestRingsInEveryEpochIsBoundedAndLeavesWhatWasProvedWith() {
+        node.opinions.put(id(2), TrustLevel.TRUSTED);
+        RingRecord used = ring(epoch() - 5, 3, 1, 2);
+        node.offer(used);
+        node.offer(ring(epoch(), 4, 1, 2));
+        node.knowsUpTo(1_100);
+        for (int i = 0; i < 40; i++) {
+            node.offer(ring(
+                    epoch() - 1 - i % 10,
+                    IntStream.concat(IntStream.range(10 + i, 1_030 + i), IntStream.of(1, 2))
+                            .toArray()));
         }
 
-        node.offer(ring(
-                epoch(),
-                IntStream.concat(IntStream.of(17), IntStream.rangeClosed(1, 30).filter(i -> i != 17))
-                        .toArray()));
-        assertThat(node.rings()).isEmpty();
-        assertThat(node.refused).containsExactly("members-not-in-standing");
-
-        node.offer(ring(epoch(), IntStream.rangeClosed(1, 24).toArray()));
-        assertThat(node.rings()).as("16 of 24 are trusted: two thirds").hasSize(1);
-        node.offer(ring(
-                epoch(),
-                IntStream.concat(IntStream.of(2, 1), IntStream.rangeClosed(3, 25))
-                        .toArray()));
-        assertThat(node.rings()).as("16 of 25 are fewer").hasSize(1);
+        assertThat(node.rings().stream().mapToInt(ring -> ring.members().size()).sum())
+                .isBetween(RingSettings.MAX_ACCEPTED_MEMBERS - 1_024, RingSettings.MAX_ACCEPTED_MEMBERS);
+        assertThat(node.rings())
+                .extracting(RingView::root)
+                .contains(used.statement().ringRoot())
+                .containsExactlyInAnyOrderElementsOf(node.disk.keySet());
     }
 
     @Test
@@ -75,13 +125,14 @@ class RingHostilityTest {
     }
 
     @Test
-    void aDistrustedMemberOrProposerIsRefused() {
-        node.opinions.put(id(3), Standing.DISTRUSTED);
-        node.offer(ring(epoch(), 2, 1, 3));
-        node.offer(ring(epoch(), 3, 1, 2));
+    void aRingWithADistrustedMemberOrProposerIsValidAndOneWithoutIsChosen() {
+        node.opinions.put(id(3), TrustLevel.DISTRUSTED);
+        node.offer(ring(epoch(), 2, 1, 3, 4));
+        node.offer(ring(epoch(), 3, 1, 2, 4, 5));
+        node.offer(ring(epoch(), 4, 1, 2));
 
-        assertThat(node.rings()).isEmpty();
-        assertThat(node.refused).containsExactly("member-distrusted", "proposer-distrusted");
+        assertThat(node.rings()).hasSize(3);
+        assertThat(node.chosen().proposers()).containsExactly(id(4));
     }
 
     @Test
@@ -129,11 +180,11 @@ class RingHostilityTest {
 
     @Test
     void aFloodOfProposersWithoutTrustDoesNotDisplaceTheRingsOfTrustedOnes() {
-        node.knowsUpTo(60);
-        node.opinions.put(id(2), Standing.TRUSTED);
+        node.knowsUpTo(100);
+        node.opinions.put(id(2), TrustLevel.TRUSTED);
         RingRecord trusted = ring(epoch(), 2, 3);
         node.offer(trusted);
-        for (int i = 10; i < 55; i++) {
+        for (int i = 10; i < 95; i++) {
             node.offer(ring(epoch(), i, i + 1, i + 2, i + 3));
         }
 
@@ -145,12 +196,12 @@ class RingHostilityTest {
 
     @Test
     void aFloodInOneEpochLeavesTheRingsOfOthersAlone() {
-        node.knowsUpTo(60);
+        node.knowsUpTo(100);
         RingRecord old = ring(epoch() - 9, 2, 3);
         RingRecord older = ring(epoch() - 12, 4, 5);
         node.offer(old);
         node.offer(older);
-        for (int i = 10; i < 55; i++) {
+        for (int i = 10; i < 95; i++) {
             node.offer(ring(epoch(), i, i + 1, i + 2, i + 3));
         }
 
@@ -163,11 +214,10 @@ class RingHostilityTest {
     @Test
     void twoMembersWithOneKeyAreRefused() {
         node.told(id(9), Bench.proofKey(id(3)));
-        List<NodeId> members =
-                java.util.stream.Stream.of(id(1), id(2), id(3), id(9)).sorted().toList();
-        Bytes32 root = org.nonos.mesh.protocol.trust.RingRoot.of(
+        List<NodeId> members = Stream.of(id(1), id(2), id(3), id(9)).sorted().toList();
+        Bytes32 root = RingRoot.of(
                 Bench.REALM,
-                java.util.stream.Stream.of(id(1), id(2), id(3), id(3))
+                Stream.of(id(1), id(2), id(3), id(3))
                         .map(member -> Bench.proofKey(member).commitment())
                         .toList());
         node.offer(Bench.signed(new RingStatement(id(2), Bench.REALM, epoch(), Bytes32.ZERO, 0, root, members), 2));
@@ -178,11 +228,10 @@ class RingHostilityTest {
     @Test
     void whoClaimsThisNodesKeyDoesNotTakeItsRingAway() {
         node.told(id(9), Bench.proofKey(id(1)));
-        List<NodeId> members =
-                java.util.stream.Stream.of(id(2), id(3), id(9)).sorted().toList();
-        Bytes32 root = org.nonos.mesh.protocol.trust.RingRoot.of(
+        List<NodeId> members = Stream.of(id(2), id(3), id(9)).sorted().toList();
+        Bytes32 root = RingRoot.of(
                 Bench.REALM,
-                java.util.stream.Stream.of(id(1), id(2), id(3))
+                Stream.of(id(1), id(2), id(3))
                         .map(member -> Bench.proofKey(member).commitment())
                         .toList());
         node.offer(Bench.signed(new RingStatement(id(2), Bench.REALM, epoch(), Bytes32.ZERO, 0, root, members), 2));
@@ -200,7 +249,7 @@ class RingHostilityTest {
     void aSecondLeafMakesANodeFickleAndWhoeverBoundALeafAnswersForIt() {
         ProofKeys keys = new ProofKeys((who, key) -> true, 3);
         var good = Bench.proofKey(id(1));
-        var other = new org.nonos.mesh.protocol.discovery.ProofKey(good.commitment(), new byte[32], good.binding());
+        var other = new ProofKey(good.commitment(), new byte[32], good.binding());
 
         assertThat(keys.learn(id(1), good)).isEqualTo(ProofKeys.Learned.NEW);
         assertThat(keys.learn(id(1), other)).isEqualTo(ProofKeys.Learned.CHANGED);
@@ -212,7 +261,7 @@ class RingHostilityTest {
     @Test
     void aFalseKeyIsNotLearnedAndKeysAreBounded() {
         ProofKeys keys = new ProofKeys((who, key) -> key.binding()[0] == 1, 3);
-        var bad = new org.nonos.mesh.protocol.discovery.ProofKey(new byte[48], new byte[32], new byte[64]);
+        var bad = new ProofKey(new byte[48], new byte[32], new byte[64]);
         assertThat(keys.learn(id(1), bad)).isEqualTo(ProofKeys.Learned.FALSE);
         for (int i = 1; i <= 3; i++) {
             assertThat(keys.learn(id(i), Bench.proofKey(id(i)))).isEqualTo(ProofKeys.Learned.NEW);

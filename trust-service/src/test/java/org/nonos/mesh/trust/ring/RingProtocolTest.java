@@ -6,11 +6,17 @@ import static org.nonos.mesh.trust.ring.Bench.id;
 import static org.nonos.mesh.trust.ring.Bench.ring;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.trust.RingRecord;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 class RingProtocolTest {
 
@@ -85,26 +91,30 @@ class RingProtocolTest {
     }
 
     @Test
-    void withSixteenTrustedKeysOnlyTheTrustedGetIn() {
+    void withSixteenTrustedMembersARingIsWarmAndClaimsAThresholdOnceAllAre() {
         node.knowsUpTo(30);
         for (int i = 2; i <= 16; i++) {
-            node.opinions.put(id(i), Standing.TRUSTED);
+            node.opinions.put(id(i), TrustLevel.TRUSTED);
         }
         node.run(10_000);
 
-        assertThat(node.chosen().members()).hasSize(16);
+        assertThat(node.chosen().members()).hasSize(30);
         assertThat(node.chosen().cold()).isFalse();
+        assertThat(node.chosen().thresholdThousandths()).isZero();
+
+        IntStream.rangeClosed(17, 30).forEach(i -> node.opinions.put(id(i), TrustLevel.TRUSTED));
+        node.run(Bench.EPOCH_MILLIS);
         assertThat(node.chosen().thresholdThousandths()).isEqualTo(50);
     }
 
     @Test
-    void withFewerTheRingIsColdAndLeavesOutTheDoubted() {
+    void withFewerTheRingIsColdAndLeavesOutTheDistrusted() {
         node.knowsUpTo(30);
         for (int i = 2; i <= 15; i++) {
-            node.opinions.put(id(i), Standing.TRUSTED);
+            node.opinions.put(id(i), TrustLevel.TRUSTED);
         }
-        node.opinions.put(id(29), Standing.DOUBTED);
-        node.opinions.put(id(30), Standing.DISTRUSTED);
+        node.opinions.put(id(29), TrustLevel.DISTRUSTED);
+        node.opinions.put(id(30), TrustLevel.DISTRUSTED);
         node.run(10_000);
 
         assertThat(node.chosen().members()).hasSize(28);
@@ -140,7 +150,7 @@ class RingProtocolTest {
         assertThat(node.chosen().root())
                 .isEqualTo(List.of(one, other).stream()
                         .map(record -> record.statement().ringRoot())
-                        .min(java.util.Comparator.naturalOrder())
+                        .min(Comparator.naturalOrder())
                         .orElseThrow());
     }
 
@@ -202,9 +212,9 @@ class RingProtocolTest {
 
     @Test
     void soManyRingsAreKeptAndTheChosenAndTheNewestAmongThem() {
-        node.knowsUpTo(60);
+        node.knowsUpTo(100);
         node.offer(ring(epoch() - 2, 2, 1));
-        for (int i = 3; i < 53; i++) {
+        for (int i = 3; i < 93; i++) {
             node.offer(ring(epoch() - 1, i, i + 1, i + 2));
         }
         node.offer(ring(epoch(), 58, 59));
@@ -245,7 +255,7 @@ class RingProtocolTest {
 
     @Test
     void aNodeWhoseKeyIsNotSignedProposesAgain() {
-        RingProtocol book = new RingProtocol(Bench.SETTINGS, (who, key) -> true, node, new java.util.Random(3));
+        RingProtocol book = new RingProtocol(Bench.SETTINGS, (who, key) -> true, node, new Random(3));
         List<RingEffect> effects = new ArrayList<>();
         book.identified(id(1), effects::add);
         book.keyTold(id(1), Bench.proofKey(id(1)), Clocks.at(Bench.START), effects::add);
@@ -256,9 +266,36 @@ class RingProtocolTest {
             book.tick(Clocks.at(now), effects::add);
             if (effects.removeIf(RingEffect.Sign.class::isInstance)) {
                 signs++;
-                book.notSigned(effects::add);
+                book.notSigned();
             }
         }
         assertThat(signs).isBetween(60 / 6, 60);
+    }
+
+    @Test
+    void aRingEndsWhenNoReceiptOverItCanBePending() {
+        node.knowsUpTo(3);
+        RingRecord old = ring(epoch() - RingSettings.PAST_EPOCHS, 2, 3);
+        node.offer(old);
+        node.run(Bench.EPOCH_MILLIS / 2 - 1_000);
+        assertThat(node.disk).containsKey(old.statement().ringRoot());
+
+        node.run(1_000);
+        assertThat(node.disk).doesNotContainKey(old.statement().ringRoot());
+        assertThat(node.rings()).hasSize(1);
+    }
+
+    @Test
+    void aRingStoredWithoutBindingsIsUsedAndItsKeysAreNotShownToPeers() {
+        node.knowsUpTo(3).offer(ring(epoch(), 2, 1, 3));
+        node.restart();
+        RingView before = node.chosen();
+        assertThat(node.book.keysOf(before.root(), List.of(id(2), id(9))))
+                .isEqualTo(Map.of(id(2), Bench.proofKey(id(2))));
+
+        node.disk.replaceAll((root, row) -> Arrays.copyOf(row, row.length - 3 * ProofKey.BINDING_BYTES));
+        node.restart();
+        assertThat(node.chosen()).usingRecursiveComparison().isEqualTo(before);
+        assertThat(node.book.keysOf(before.root(), List.of(id(2)))).isEmpty();
     }
 }

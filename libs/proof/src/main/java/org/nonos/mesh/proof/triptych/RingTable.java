@@ -16,8 +16,8 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  */
 public final class RingTable implements RingSource {
 
-    /** One for each epoch in which a receipt that is pending can have been made, and one more. */
-    public static final int MAX_RINGS = 24;
+    /** More than two for each epoch in which a receipt that is pending can have been made. */
+    public static final int MAX_RINGS = 64;
 
     /** Those used last are ready for use; each may hold 5 MB for it. */
     private static final int MAX_READY = 8;

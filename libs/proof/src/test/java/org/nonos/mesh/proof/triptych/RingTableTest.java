@@ -26,10 +26,10 @@ class RingTableTest {
             assertThat(table.size()).isEqualTo(size - 1);
         }
         put(operators.ring(2), 0); // is the newest again
-        put(operators.ring(40), 0);
+        put(operators.ring(2 + RingTable.MAX_RINGS), 0);
         assertThat(table.size()).isEqualTo(RingTable.MAX_RINGS);
         assertThat(table.find(operators.ring(2).root())).isPresent();
-        assertThat(table.find(operators.ring(40).root())).isPresent();
+        assertThat(table.find(operators.ring(2 + RingTable.MAX_RINGS).root())).isPresent();
         assertThat(table.find(operators.ring(3).root())).isEmpty();
         assertThat(table.find(filled(1))).isEmpty();
     }

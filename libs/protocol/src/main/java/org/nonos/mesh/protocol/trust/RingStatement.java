@@ -8,15 +8,15 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
- * What a proposer says, before it is signed: these nodes' proof keys make a ring in this epoch. Others take it or leave
- * it, each by its own view; see docs/spec/rings.md.
+ * What a proposer says, before it is signed: these nodes' proof keys make a ring in this epoch. See
+ * docs/spec/rings.md.
  *
  * @param proposer one of the members
  * @param realm the realm's tag, as the number that travels
  * @param epoch the proof cycle divided by {@link #CYCLES_PER_EPOCH}
  * @param evidenceRoot root over the evidence that the proposer held
- * @param thresholdThousandths the score that each member had in the proposer's view, 0 to 1,000; 0: a cold ring, whose
- *     members were only not known for anything bad
+ * @param thresholdThousandths the score that each member had in the proposer's view, 0 to 1,000; 0: its members
+ *     were only not distrusted
  * @param ringRoot see {@link RingRoot}
  * @param members ascending, {@value #MIN_MEMBERS} to {@value #MAX_MEMBERS}
  */

@@ -117,7 +117,12 @@ final class Prover {
     /** All rings that trust accepts now. */
     void accept(List<RingView> views) {
         Set<Bytes32> valid = new HashSet<>();
+        views.forEach(view -> valid.add(view.root()));
+        known.stream().filter(root -> !valid.contains(root)).forEach(rings::remove);
         for (RingView view : views.reversed()) {
+            if (known.contains(view.root())) {
+                continue;
+            }
             Map<PublicBytes, NodeId> owners = new HashMap<>();
             view.members().forEach(member -> owners.put(PublicBytes.of(member.commitment()), member.node()));
             Ring ring = made.computeIfAbsent(
@@ -126,9 +131,7 @@ final class Prover {
                             .asOptional()
                             .orElseThrow());
             rings.put(ring, owners);
-            valid.add(view.root());
         }
-        known.stream().filter(root -> !valid.contains(root)).forEach(rings::remove);
         known.clear();
         known.addAll(valid);
         rings.choose(views.stream().filter(RingView::chosen).map(RingView::root).findFirst());

@@ -27,7 +27,7 @@ final class ListRings {
      * @param members how many
      * @param cold not yet backed by trust
      * @param chosen this node proves with it
-     * @param threshold the score that each member had in the proposer's view; 0 for a cold ring
+     * @param threshold the score that each member had in the proposer's view; 0 if it did not trust them all
      * @param proposers onion addresses
      */
     record RingJson(
