@@ -39,9 +39,9 @@ public final class MeshReach implements SocksServer.Reach {
         throw new StreamFailure(EndReason.FAILED, "the name is no onion address of this mesh");
     }
 
-    /** Legs of different places never share a circuit. */
-    private static String isolation(String isolation, int place) {
-        return place == 0 ? isolation : isolation + "/leg/" + place;
+    /** Legs of different indexes never share a circuit. */
+    private static String isolation(String isolation, int legIndex) {
+        return legIndex == 0 ? isolation : isolation + "/leg/" + legIndex;
     }
 
     /** Legs are circuits whose last hop is the node. */
@@ -62,13 +62,13 @@ public final class MeshReach implements SocksServer.Reach {
         }
 
         @Override
-        public ByteStream further(int place, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
+        public ByteStream further(int legIndex, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
             return circuits.open(
-                    node, ServiceGreeting.nodeServiceLeg(port), isolation(isolation, place), avoid, deadlineNanos);
+                    node, ServiceGreeting.nodeServiceLeg(port), isolation(isolation, legIndex), avoid, deadlineNanos);
         }
     }
 
-    /** Each leg is a rendezvous of its own; those of different places are at different nodes, where there are some. */
+    /** Each leg is a rendezvous of its own; those of different indexes are at different nodes, where there are some. */
     private final class ToHidden implements LegSource {
         private final ServiceAddress address;
         private final int port;
@@ -86,9 +86,9 @@ public final class MeshReach implements SocksServer.Reach {
         }
 
         @Override
-        public ByteStream further(int place, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
+        public ByteStream further(int legIndex, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
             return hidden.connect(
-                    address, ServiceGreeting.JOIN_PORT, isolation(isolation, place), avoid, deadlineNanos);
+                    address, ServiceGreeting.JOIN_PORT, isolation(isolation, legIndex), avoid, deadlineNanos);
         }
     }
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.gateway.stream.MessageReader;
+import org.nonos.mesh.gateway.stream.StreamInput;
 import org.nonos.mesh.gateway.stream.StreamMessage;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -18,9 +19,9 @@ import org.nonos.mesh.protocol.wire.Decoded;
 final class LegPump implements ByteStream.Receiver {
 
     final int number;
-    final int place;
+    final int legIndex;
     final ByteStream leg;
-    private final StreamEnd end;
+    private final BondRunner runner;
     private final Condition ready;
     private final MessageReader reader = new MessageReader();
     private final ArrayDeque<Outgoing> queue = new ArrayDeque<>();
@@ -46,20 +47,20 @@ final class LegPump implements ByteStream.Receiver {
         }
     }
 
-    LegPump(int number, int place, ByteStream leg, StreamEnd end, Condition ready) {
+    LegPump(int number, int legIndex, ByteStream leg, BondRunner runner, Condition ready) {
         this.number = number;
-        this.place = place;
+        this.legIndex = legIndex;
         this.leg = leg;
-        this.end = end;
+        this.runner = runner;
         this.ready = ready;
     }
 
     void start() {
-        end.lock();
+        runner.lock();
         try {
             told = leg.deliverTo(this, new byte[0]);
         } finally {
-            end.unlock();
+            runner.unlock();
         }
         if (!told) {
             Thread.ofVirtual().name("mesh-gateway-leg-out").start(this::write);
@@ -90,7 +91,7 @@ final class LegPump implements ByteStream.Receiver {
         if (told && closing && !closed && queue.isEmpty()) {
             closed = true;
             leg.finish();
-            end.pumpEnded(this, false);
+            runner.pumpEnded(this, false);
         }
     }
 
@@ -125,7 +126,7 @@ final class LegPump implements ByteStream.Receiver {
 
     @Override
     public void room() {
-        end.lock();
+        runner.lock();
         try {
             for (Outgoing next = queue.peek(); next != null; next = queue.peek()) {
                 next.gone += leg.writeSome(next.message, next.gone, next.bytes - next.gone);
@@ -133,20 +134,20 @@ final class LegPump implements ByteStream.Receiver {
                     return;
                 }
                 queue.remove();
-                end.sent(number, next.bytes);
+                runner.tell(new StreamInput.LegSent(number, next.bytes));
             }
             finishWhenEmpty();
         } finally {
-            end.unlock();
+            runner.unlock();
         }
     }
 
     @Override
     public void ended(boolean broken) {
         if (!broken) {
-            end.ended(number);
+            runner.tell(new StreamInput.LegEnded(number));
         }
-        end.pumpEnded(this, broken);
+        runner.pumpEnded(this, broken);
     }
 
     // Where it is waited for
@@ -155,20 +156,20 @@ final class LegPump implements ByteStream.Receiver {
         try {
             for (Outgoing next = next(); next != null; next = next()) {
                 leg.write(next.message, next.gone, next.bytes - next.gone);
-                end.sent(number, next.bytes);
+                runner.tell(new StreamInput.LegSent(number, next.bytes));
             }
             leg.finish();
-            end.pumpEnded(this, false);
+            runner.pumpEnded(this, false);
         } catch (StreamFailure e) {
-            end.pumpEnded(this, true);
+            runner.pumpEnded(this, true);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            end.pumpEnded(this, true);
+            runner.pumpEnded(this, true);
         }
     }
 
     private @Nullable Outgoing next() throws InterruptedException {
-        end.lock();
+        runner.lock();
         try {
             writing = false;
             while (queue.isEmpty() && !closing && !dropped) {
@@ -177,7 +178,7 @@ final class LegPump implements ByteStream.Receiver {
             writing = !queue.isEmpty();
             return queue.poll();
         } finally {
-            end.unlock();
+            runner.unlock();
         }
     }
 
@@ -186,18 +187,18 @@ final class LegPump implements ByteStream.Receiver {
             for (byte[] chunk = leg.read(Long.MAX_VALUE); chunk.length > 0; chunk = leg.read(Long.MAX_VALUE)) {
                 take(chunk);
             }
-            end.ended(number);
-            end.pumpEnded(this, false);
+            runner.tell(new StreamInput.LegEnded(number));
+            runner.pumpEnded(this, false);
         } catch (StreamFailure e) {
-            end.pumpEnded(this, true);
+            runner.pumpEnded(this, true);
         }
     }
 
     private void take(byte[] chunk) {
         if (reader.read(chunk) instanceof Decoded.Ok<List<StreamMessage>>(List<StreamMessage> messages)) {
-            end.heard(number, messages);
+            runner.heard(number, messages);
         } else {
-            end.fail(EndReason.PROTOCOL);
+            runner.fail(EndReason.PROTOCOL);
         }
     }
 }

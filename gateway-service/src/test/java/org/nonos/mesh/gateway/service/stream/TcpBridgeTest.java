@@ -41,7 +41,7 @@ class TcpBridgeTest {
     private static final int ONE_READ = 64 * 1024;
 
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NativeSockets.handlers());
-    private final StreamEnd near = end((stream, place, avoid) -> {});
+    private final StreamEnd near = end((stream, legIndex, avoid) -> {});
     private final StreamEnd far = end(null);
     private Socket left = new Socket();
     private Socket right = new Socket();
@@ -160,7 +160,7 @@ class TcpBridgeTest {
     @Test
     void whatTheProgramHasSaidBeforeTheBridgeTakesOverArrivesWithItsEnd() throws Exception {
         byte[] early = java.util.Arrays.copyOf(random(4), 200_000);
-        StreamEnd from = end((stream, place, avoid) -> {});
+        StreamEnd from = end((stream, legIndex, avoid) -> {});
         StreamEnd to = end(null);
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket reader = bridged(to)) {
@@ -185,7 +185,7 @@ class TcpBridgeTest {
 
     @Test
     void aConnectionThatBrokeBeforeTheBridgeTookOverFailsTheStream() throws Exception {
-        StreamEnd stream = end((ignored, place, avoid) -> {});
+        StreamEnd stream = end((ignored, legIndex, avoid) -> {});
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             InetSocketAddress address = (InetSocketAddress) server.getLocalSocketAddress();
             LocalConnection connection = LocalConnection.open(address, 5_000, loops.next());
