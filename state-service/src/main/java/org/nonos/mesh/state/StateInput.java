@@ -65,15 +65,15 @@ public sealed interface StateInput {
     /** A question about the state, answered at once. */
     sealed interface Asked extends StateInput, Question {}
 
-    record AskCapsules(Optional<Bytes32> after, int limit, Ask<Page<CapsuleInfo>> ask) implements Asked {}
+    record AskCapsules(Optional<Bytes32> after, int limit, Ask<RecordPage<CapsuleInfo>> ask) implements Asked {}
 
     /** Those whose name begins so; for the state layer itself. */
-    record AskManifestsNamed(String prefix, Optional<Bytes32> after, int limit, Ask<Page<Manifest>> ask)
+    record AskManifestsNamed(String prefix, Optional<Bytes32> after, int limit, Ask<RecordPage<Manifest>> ask)
             implements Asked {}
 
     record AskCapsule(Bytes32 capsuleId, Ask<Reply<CapsuleInfo>> ask) implements Asked {}
 
-    record AskReceipts(Optional<Bytes32> after, int limit, Ask<Page<ReceiptFacts>> ask) implements Asked {}
+    record AskReceipts(Optional<Bytes32> after, int limit, Ask<RecordPage<ReceiptFacts>> ask) implements Asked {}
 
     record AskReceipt(Bytes32 receiptId, Ask<Reply<ReceiptFacts>> ask) implements Asked {}
 

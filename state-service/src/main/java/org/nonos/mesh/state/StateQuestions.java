@@ -29,7 +29,7 @@ final class StateQuestions {
                 List<CapsuleInfo> capsules = catalogue.capsulesAfter(after, limit, cycles.current());
                 yield new Answer<>(
                         ask,
-                        Page.of(
+                        RecordPage.of(
                                 capsules,
                                 limit,
                                 catalogue.manifests().size(),
@@ -38,13 +38,14 @@ final class StateQuestions {
             case StateInput.AskManifestsNamed(String prefix, var after, int limit, var ask) -> {
                 List<Manifest> manifests = catalogue.manifestsNamed(prefix, after, limit);
                 yield new Answer<>(
-                        ask, Page.of(manifests, limit, catalogue.manifests().size(), Manifest::capsuleId));
+                        ask,
+                        RecordPage.of(manifests, limit, catalogue.manifests().size(), Manifest::capsuleId));
             }
             case StateInput.AskCapsule(Bytes32 id, var ask) -> new Answer<>(ask, capsule(id));
             case StateInput.AskReceipts(var after, int limit, var ask) -> {
                 List<ReceiptFacts> receipts = catalogue.receipts().after(after, limit);
                 yield new Answer<>(
-                        ask, Page.of(receipts, limit, catalogue.receipts().size(), ReceiptFacts::id));
+                        ask, RecordPage.of(receipts, limit, catalogue.receipts().size(), ReceiptFacts::id));
             }
             case StateInput.AskReceipt(Bytes32 id, var ask) -> new Answer<>(ask, receipt(id));
             case StateInput.AskTransfers(var ask) -> new Answer<>(ask, transfers.list());

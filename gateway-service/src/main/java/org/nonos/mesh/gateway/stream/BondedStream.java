@@ -27,7 +27,7 @@ public final class BondedStream {
     private final SendBuffer sending = new SendBuffer();
     private final ReceiveBuffer receiving;
 
-    private final List<StreamEffect> effects = new ArrayList<>();
+    private final List<BondEffect> effects = new ArrayList<>();
     private final LegTable legs = new LegTable(effects);
     private final LegSuccession succession;
     private boolean over;
@@ -68,7 +68,7 @@ public final class BondedStream {
     }
 
     /** @param nowMicros never goes back */
-    public List<StreamEffect> step(StreamInput input, long nowMicros) {
+    public List<BondEffect> step(BondInput input, long nowMicros) {
         effects.clear();
         if (!over) {
             take(input, nowMicros);
@@ -80,24 +80,24 @@ public final class BondedStream {
         return List.copyOf(effects);
     }
 
-    private void take(StreamInput input, long nowMicros) {
+    private void take(BondInput input, long nowMicros) {
         switch (input) {
-            case StreamInput.LegUp(int number, long drainAtMicros) -> succession.up(number, drainAtMicros, nowMicros);
-            case StreamInput.LegRefused(boolean refused) -> {
+            case BondInput.LegUp(int number, long drainAtMicros) -> succession.up(number, drainAtMicros, nowMicros);
+            case BondInput.LegRefused(boolean refused) -> {
                 succession.refused(nowMicros);
                 if (refused && legs.isEmpty()) {
                     breakOff(EndReason.FAILED, "the far node does not know the stream any more");
                 }
             }
-            case StreamInput.LegDown(int number) -> succession.down(legs.get(number), nowMicros);
-            case StreamInput.LegEnded(int number) -> succession.ended(legs.get(number), nowMicros);
-            case StreamInput.LegSent(int number, int bytes) -> {
+            case BondInput.LegDown(int number) -> succession.down(legs.get(number), nowMicros);
+            case BondInput.LegEnded(int number) -> succession.ended(legs.get(number), nowMicros);
+            case BondInput.LegSent(int number, int bytes) -> {
                 StreamLeg leg = legs.get(number);
                 if (leg != null) {
                     leg.took(bytes);
                 }
             }
-            case StreamInput.Heard(int number, StreamMessage message) -> {
+            case BondInput.Heard(int number, BondMessage message) -> {
                 StreamLeg leg = legs.get(number);
                 if (leg != null) {
                     leg.heard(nowMicros);
@@ -105,49 +105,49 @@ public final class BondedStream {
                     heard(leg, message, nowMicros);
                 }
             }
-            case StreamInput.Send(byte[] buffer, int bytes) -> sending.add(buffer, bytes);
-            case StreamInput.Finish() -> {
+            case BondInput.Send(byte[] buffer, int bytes) -> sending.add(buffer, bytes);
+            case BondInput.Finish() -> {
                 sending.finish();
                 overWhenDone();
             }
-            case StreamInput.Fail(EndReason reason) -> {
+            case BondInput.Fail(EndReason reason) -> {
                 reset(reason);
                 breakOff(reason, "");
             }
-            case StreamInput.Taken(int bytes) -> {
+            case BondInput.Taken(int bytes) -> {
                 receiving.taken(bytes);
                 tellWhenDue();
             }
-            case StreamInput.Tick() -> tick(nowMicros);
+            case BondInput.Tick() -> tick(nowMicros);
         }
     }
 
     // From the other end
 
-    private void heard(StreamLeg leg, StreamMessage message, long nowMicros) {
+    private void heard(StreamLeg leg, BondMessage message, long nowMicros) {
         switch (message) {
-            case StreamMessage.Segment(long position, Slice bytes) -> segment(position, bytes);
-            case StreamMessage.Received(long received, long limit) -> {
+            case BondMessage.Segment(long position, Slice bytes) -> segment(position, bytes);
+            case BondMessage.Received(long received, long limit) -> {
                 if (!sending.received(received, limit)) {
                     protocol("the far node acknowledged what was never sent");
                 }
                 overWhenDone();
             }
-            case StreamMessage.End(long length) -> {
+            case BondMessage.End(long length) -> {
                 if (receiving.end(length)) {
                     deliverEnd();
                 } else {
                     protocol("the far node contradicts itself about the stream's length");
                 }
             }
-            case StreamMessage.Ping(long token) -> {
+            case BondMessage.Ping(long token) -> {
                 if (leg.hasRoomForWord()) {
-                    legs.word(leg, new StreamMessage.Pong(token));
+                    legs.word(leg, new BondMessage.Pong(token));
                 }
             }
-            case StreamMessage.Pong(long token) -> succession.pong(leg, token, nowMicros);
-            case StreamMessage.Drain() -> succession.drain(leg);
-            case StreamMessage.Reset(EndReason reason) -> breakOff(reason, "the far end broke the stream off");
+            case BondMessage.Pong(long token) -> succession.pong(leg, token, nowMicros);
+            case BondMessage.Drain() -> succession.drain(leg);
+            case BondMessage.Reset(EndReason reason) -> breakOff(reason, "the far end broke the stream off");
         }
     }
 
@@ -158,7 +158,7 @@ public final class BondedStream {
             return;
         }
         for (Slice slice : ready) {
-            effects.add(new StreamEffect.Deliver(slice));
+            effects.add(new BondEffect.Deliver(slice));
         }
         tally.reordered(receiving.heldBytes());
         deliverEnd();
@@ -167,7 +167,7 @@ public final class BondedStream {
 
     private void deliverEnd() {
         if (receiving.deliversEnd()) {
-            effects.add(new StreamEffect.DeliverEnd());
+            effects.add(new BondEffect.DeliverEnd());
             tellWhenDue();
             overWhenDone();
         }
@@ -203,7 +203,7 @@ public final class BondedStream {
     }
 
     private void reset(EndReason reason) {
-        legs.best(StreamLeg::hasRoomForWord).ifPresent(leg -> legs.word(leg, new StreamMessage.Reset(reason)));
+        legs.best(StreamLeg::hasRoomForWord).ifPresent(leg -> legs.word(leg, new BondMessage.Reset(reason)));
     }
 
     // Time, and the end
@@ -224,7 +224,7 @@ public final class BondedStream {
         if (!over && receiving.endTold() && sending.allReceived()) {
             over = true;
             legs.closeAll();
-            effects.add(new StreamEffect.Over(EndReason.DONE, ""));
+            effects.add(new BondEffect.Over(EndReason.DONE, ""));
         }
     }
 
@@ -237,7 +237,7 @@ public final class BondedStream {
         if (!over) {
             over = true;
             legs.closeAll();
-            effects.add(new StreamEffect.Over(reason == EndReason.DONE ? EndReason.FAILED : reason, sentence));
+            effects.add(new BondEffect.Over(reason == EndReason.DONE ? EndReason.FAILED : reason, sentence));
         }
     }
 }

@@ -20,7 +20,7 @@ final class LegSuccession {
     private final LegTable legs;
     private final SendBuffer sending;
     private final ReceiveBuffer receiving;
-    private final List<StreamEffect> effects;
+    private final List<BondEffect> effects;
     private int opening;
     private long pauseMicros = FIRST_PAUSE_MICROS;
     private long openAtMicros;
@@ -36,7 +36,7 @@ final class LegSuccession {
             LegTable legs,
             SendBuffer sending,
             ReceiveBuffer receiving,
-            List<StreamEffect> effects,
+            List<BondEffect> effects,
             long nowMicros) {
         this.opener = opener;
         this.limits = limits;
@@ -52,7 +52,7 @@ final class LegSuccession {
     void up(int number, long drainAtMicros, long nowMicros) {
         opening = Math.max(0, opening - 1);
         if (legs.size() >= StreamLimits.MAX_LEGS) {
-            effects.add(new StreamEffect.DropLeg(number));
+            effects.add(new BondEffect.DropLeg(number));
             return;
         }
         StreamLeg leg = new StreamLeg(number, drainAtMicros, nowMicros);
@@ -122,7 +122,7 @@ final class LegSuccession {
                     missing > 0 && legs.size() + opening < StreamLimits.MAX_LEGS;
                     missing--) {
                 opening++;
-                effects.add(new StreamEffect.OpenLeg());
+                effects.add(new BondEffect.OpenLeg());
             }
         }
     }
@@ -131,7 +131,7 @@ final class LegSuccession {
         if (!leg.draining) {
             leg.draining = true;
             if (!opener && !leg.retiring) {
-                legs.word(leg, new StreamMessage.Drain());
+                legs.word(leg, new BondMessage.Drain());
             }
             retireDraining();
         }
@@ -148,7 +148,7 @@ final class LegSuccession {
         for (StreamLeg leg : List.copyOf(legs.all())) {
             if (leg.isSilent(silences, limits.legSilenceMillis() * 1_000L, nowMicros)) {
                 silences = Math.min(silences + 1, MOST_DOUBLINGS);
-                effects.add(new StreamEffect.DropLeg(leg.number));
+                effects.add(new BondEffect.DropLeg(leg.number));
                 down(leg, nowMicros);
             } else if (!leg.retiring) {
                 legs.ping(leg, nowMicros);

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** The legs of one end of a bonded stream: which of them carries a message, and what each has been given. */
 final class LegTable {
     private final TreeMap<Integer, StreamLeg> legs = new TreeMap<>();
-    private final List<StreamEffect> effects;
+    private final List<BondEffect> effects;
 
     /** @param effects of the step under way */
-    LegTable(List<StreamEffect> effects) {
+    LegTable(List<BondEffect> effects) {
         this.effects = effects;
     }
 
@@ -52,25 +52,25 @@ final class LegTable {
 
     void give(StreamLeg leg, byte[] message, int bytes, boolean use) {
         leg.given(bytes, use);
-        effects.add(new StreamEffect.ToLeg(leg.number, message, bytes));
+        effects.add(new BondEffect.ToLeg(leg.number, message, bytes));
     }
 
-    void word(StreamLeg leg, StreamMessage message) {
+    void word(StreamLeg leg, BondMessage message) {
         byte[] encoded = message.encode();
-        boolean use = !(message instanceof StreamMessage.Ping || message instanceof StreamMessage.Pong);
+        boolean use = !(message instanceof BondMessage.Ping || message instanceof BondMessage.Pong);
         give(leg, encoded, encoded.length, use);
     }
 
     void ping(StreamLeg leg, long nowMicros) {
         if (leg.wantsPing(nowMicros)) {
-            word(leg, new StreamMessage.Ping(leg.pinged(nowMicros)));
+            word(leg, new BondMessage.Ping(leg.pinged(nowMicros)));
         }
     }
 
     void retire(StreamLeg leg) {
         if (!leg.retiring) {
             leg.retiring = true;
-            effects.add(new StreamEffect.CloseLeg(leg.number));
+            effects.add(new BondEffect.CloseLeg(leg.number));
         }
     }
 

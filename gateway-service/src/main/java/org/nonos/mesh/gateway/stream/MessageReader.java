@@ -14,7 +14,7 @@ public final class MessageReader {
 
     private static final int MAX_FIXED_BYTES = 17;
     /** One for all: a leg full of them must not cost many times its bytes. */
-    private static final StreamMessage.Drain DRAIN = new StreamMessage.Drain();
+    private static final BondMessage.Drain DRAIN = new BondMessage.Drain();
 
     private final byte[] head = new byte[MAX_FIXED_BYTES];
     private int headBytes;
@@ -26,8 +26,8 @@ public final class MessageReader {
      * The chunk is not changed, and its bytes are in the segments that come out. After a refusal the leg is of no use, and
      * whatever else it brings is refused.
      */
-    public Decoded<List<StreamMessage>> read(byte[] chunk) {
-        List<StreamMessage> messages = new ArrayList<>();
+    public Decoded<List<BondMessage>> read(byte[] chunk) {
+        List<BondMessage> messages = new ArrayList<>();
         if (refusal.isEmpty()) {
             refusal = read(chunk, messages);
         }
@@ -35,11 +35,11 @@ public final class MessageReader {
     }
 
     /** Empty where all is well. */
-    private String read(byte[] chunk, List<StreamMessage> messages) {
+    private String read(byte[] chunk, List<BondMessage> messages) {
         for (int at = 0; at < chunk.length; ) {
             if (segmentLeft > 0) {
                 int length = Math.min(segmentLeft, chunk.length - at);
-                messages.add(new StreamMessage.Segment(position, new Slice(chunk, at, length)));
+                messages.add(new BondMessage.Segment(position, new Slice(chunk, at, length)));
                 position += length;
                 segmentLeft -= length;
                 at += length;
@@ -67,34 +67,34 @@ public final class MessageReader {
 
     private static int fixedBytes(int kind) {
         return switch (kind) {
-            case StreamMessage.SEGMENT -> StreamMessage.SEGMENT_HEAD_BYTES;
-            case StreamMessage.RECEIVED -> 17;
-            case StreamMessage.END, StreamMessage.PING, StreamMessage.PONG -> 9;
-            case StreamMessage.DRAIN -> 1;
-            case StreamMessage.RESET -> 2;
+            case BondMessage.SEGMENT -> BondMessage.SEGMENT_HEAD_BYTES;
+            case BondMessage.RECEIVED -> 17;
+            case BondMessage.END, BondMessage.PING, BondMessage.PONG -> 9;
+            case BondMessage.DRAIN -> 1;
+            case BondMessage.RESET -> 2;
             default -> 0;
         };
     }
 
-    private String take(ByteReader in, List<StreamMessage> messages) {
+    private String take(ByteReader in, List<BondMessage> messages) {
         int kind = in.u8();
         switch (kind) {
-            case StreamMessage.SEGMENT -> {
+            case BondMessage.SEGMENT -> {
                 position = in.u63();
                 segmentLeft = in.u16();
                 if (segmentLeft == 0
-                        || segmentLeft > StreamMessage.MAX_SEGMENT_BYTES
+                        || segmentLeft > BondMessage.MAX_SEGMENT_BYTES
                         || position > Long.MAX_VALUE - segmentLeft) {
                     return "a segment without bytes, or too long";
                 }
             }
-            case StreamMessage.RECEIVED -> messages.add(new StreamMessage.Received(in.u63(), in.u63()));
-            case StreamMessage.END -> messages.add(new StreamMessage.End(in.u63()));
-            case StreamMessage.PING -> messages.add(new StreamMessage.Ping(in.u63()));
-            case StreamMessage.PONG -> messages.add(new StreamMessage.Pong(in.u63()));
+            case BondMessage.RECEIVED -> messages.add(new BondMessage.Received(in.u63(), in.u63()));
+            case BondMessage.END -> messages.add(new BondMessage.End(in.u63()));
+            case BondMessage.PING -> messages.add(new BondMessage.Ping(in.u63()));
+            case BondMessage.PONG -> messages.add(new BondMessage.Pong(in.u63()));
             default -> {
                 EndReason reason = EndReason.ofWireNumber(in.u8());
-                messages.add(new StreamMessage.Reset(reason == EndReason.DONE ? EndReason.FAILED : reason));
+                messages.add(new BondMessage.Reset(reason == EndReason.DONE ? EndReason.FAILED : reason));
             }
         }
         return in.failed() ? "a number is out of range" : "";

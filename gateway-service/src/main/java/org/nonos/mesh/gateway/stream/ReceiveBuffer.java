@@ -82,10 +82,10 @@ final class ReceiveBuffer {
         return received() != toldReceived || taken + windowBytes != toldLimit;
     }
 
-    StreamMessage.Received tell() {
+    BondMessage.Received tell() {
         toldReceived = received();
         toldLimit = taken + windowBytes;
-        return new StreamMessage.Received(toldReceived, toldLimit);
+        return new BondMessage.Received(toldReceived, toldLimit);
     }
 
     private long received() {

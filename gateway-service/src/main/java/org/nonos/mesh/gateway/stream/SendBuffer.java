@@ -39,15 +39,15 @@ final class SendBuffer {
 
     /** @param message room for the head, then the bytes */
     void add(byte[] message, int bytes) {
-        StreamMessage.writeHead(message, length, bytes);
-        put(new Outgoing(length, length + bytes, message, StreamMessage.SEGMENT_HEAD_BYTES + bytes, false));
+        BondMessage.writeHead(message, length, bytes);
+        put(new Outgoing(length, length + bytes, message, BondMessage.SEGMENT_HEAD_BYTES + bytes, false));
         length += bytes;
     }
 
     void finish() {
         if (!finished) {
             finished = true;
-            byte[] end = new StreamMessage.End(length).encode();
+            byte[] end = new BondMessage.End(length).encode();
             put(new Outgoing(length, length + 1, end, end.length, true));
         }
     }

@@ -4,7 +4,7 @@ package org.nonos.mesh.gateway.stream;
 final class StreamLeg {
 
     /** Bytes given to a leg that its circuit has not taken: two full segments, so that it never runs dry. */
-    private static final int ROOM_BYTES = 2 * StreamMessage.MAX_SEGMENT_BYTES;
+    private static final int ROOM_BYTES = 2 * BondMessage.MAX_SEGMENT_BYTES;
 
     private static final long PING_MICROS = 1_000_000;
     /** A leg that is silent while an answer is due is asked no sooner than after this. */

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.gateway.stream.BondEffect;
+import org.nonos.mesh.gateway.stream.BondInput;
+import org.nonos.mesh.gateway.stream.BondMessage;
 import org.nonos.mesh.gateway.stream.BondedStream;
 import org.nonos.mesh.gateway.stream.MessageReader;
-import org.nonos.mesh.gateway.stream.StreamEffect;
-import org.nonos.mesh.gateway.stream.StreamInput;
 import org.nonos.mesh.gateway.stream.StreamLimits;
-import org.nonos.mesh.gateway.stream.StreamMessage;
 import org.nonos.mesh.gateway.stream.StreamTally;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.cell.RelayMessage;
@@ -51,38 +51,38 @@ class BondOverCircuitsTest {
         long longestGap;
         boolean wantsLeg;
         boolean heardEnd;
-        StreamEffect.Over over;
+        BondEffect.Over over;
 
         Side(int node, boolean opener) {
             this.node = node;
             this.stream = new BondedStream(opener, limits, limits.windowBytes(), StreamTally.NONE, micros());
         }
 
-        void put(StreamInput input) {
-            for (StreamEffect effect : stream.step(input, micros())) {
+        void put(BondInput input) {
+            for (BondEffect effect : stream.step(input, micros())) {
                 switch (effect) {
-                    case StreamEffect.ToLeg(int leg, byte[] message, int bytes) -> {
+                    case BondEffect.ToLeg(int leg, byte[] message, int bytes) -> {
                         for (int at = 0; at < bytes; at += RelayMessage.MAX_DATA_BYTES) {
                             queues.get(leg)
                                     .add(Arrays.copyOfRange(
                                             message, at, Math.min(bytes, at + RelayMessage.MAX_DATA_BYTES)));
                         }
-                        put(new StreamInput.LegSent(leg, bytes));
+                        put(new BondInput.LegSent(leg, bytes));
                     }
-                    case StreamEffect.Deliver(var bytes) -> {
+                    case BondEffect.Deliver(var bytes) -> {
                         for (int i = 0; i < bytes.length(); i++) {
                             digest = 31 * digest + bytes.array()[bytes.offset() + i];
                         }
                         delivered += bytes.length();
                         longestGap = Math.max(longestGap, lastDelivery == 0 ? 0 : mesh.now - lastDelivery);
                         lastDelivery = mesh.now;
-                        put(new StreamInput.Taken(bytes.length()));
+                        put(new BondInput.Taken(bytes.length()));
                     }
-                    case StreamEffect.DeliverEnd() -> heardEnd = true;
-                    case StreamEffect.OpenLeg() -> wantsLeg = true;
-                    case StreamEffect.CloseLeg(int leg) -> closing.add(leg);
-                    case StreamEffect.DropLeg(int leg) -> throw new AssertionError("leg " + leg + " was dropped");
-                    case StreamEffect.Over end -> over = end;
+                    case BondEffect.DeliverEnd() -> heardEnd = true;
+                    case BondEffect.OpenLeg() -> wantsLeg = true;
+                    case BondEffect.CloseLeg(int leg) -> closing.add(leg);
+                    case BondEffect.DropLeg(int leg) -> throw new AssertionError("leg " + leg + " was dropped");
+                    case BondEffect.Over end -> over = end;
                 }
             }
         }
@@ -110,16 +110,16 @@ class BondOverCircuitsTest {
                     case ForwardingEffect.StreamData(long ref, byte[] data) -> {
                         int leg = legOf(ref);
                         mesh.put(node, new ForwardingInput.StreamTaken(ref, 1));
-                        for (StreamMessage message :
+                        for (BondMessage message :
                                 readers.get(leg).read(data).asOptional().orElseThrow()) {
-                            put(new StreamInput.Heard(leg, message));
+                            put(new BondInput.Heard(leg, message));
                         }
                     }
                     case ForwardingEffect.StreamEnded(long ref, EndReason reason, String ignored) ->
                         put(
                                 reason == EndReason.DONE
-                                        ? new StreamInput.LegEnded(legOf(ref))
-                                        : new StreamInput.LegDown(legOf(ref)));
+                                        ? new BondInput.LegEnded(legOf(ref))
+                                        : new BondInput.LegDown(legOf(ref)));
                     default -> {}
                 }
             }
@@ -137,7 +137,7 @@ class BondOverCircuitsTest {
             streams.put(leg, ref);
             queues.put(leg, new ArrayDeque<>());
             readers.put(leg, new MessageReader());
-            put(new StreamInput.LegUp(leg, drainAtMicros));
+            put(new BondInput.LegUp(leg, drainAtMicros));
         }
     }
 
@@ -175,12 +175,12 @@ class BondOverCircuitsTest {
         long steps = 11 * 60_000 / STEP_MILLIS;
         for (long step = 0; step < steps; step++) {
             mesh.pass(STEP_MILLIS);
-            byte[] buffer = new byte[StreamMessage.SEGMENT_HEAD_BYTES + PIECE_BYTES];
+            byte[] buffer = new byte[BondMessage.SEGMENT_HEAD_BYTES + PIECE_BYTES];
             random.nextBytes(buffer);
-            for (int i = StreamMessage.SEGMENT_HEAD_BYTES; i < buffer.length; i++) {
+            for (int i = BondMessage.SEGMENT_HEAD_BYTES; i < buffer.length; i++) {
                 written = 31 * written + buffer[i];
             }
-            far.put(new StreamInput.Send(buffer, PIECE_BYTES));
+            far.put(new BondInput.Send(buffer, PIECE_BYTES));
             settle();
         }
         assertThat(origin.delivered).isEqualTo(steps * PIECE_BYTES);
@@ -190,13 +190,13 @@ class BondOverCircuitsTest {
         ForwardingCore.Figures figures = mesh.plane(ORIGIN).figures();
         assertThat(figures.hopCycles()).isGreaterThanOrEqualTo(3 * 9);
         assertThat(origin.over).isNull();
-        far.put(new StreamInput.Finish());
-        origin.put(new StreamInput.Finish());
+        far.put(new BondInput.Finish());
+        origin.put(new BondInput.Finish());
         for (int step = 0; step < 10; step++) {
             mesh.pass(STEP_MILLIS);
             settle();
         }
-        assertThat(origin.over).isEqualTo(new StreamEffect.Over(EndReason.DONE, ""));
+        assertThat(origin.over).isEqualTo(new BondEffect.Over(EndReason.DONE, ""));
         assertThat(far.over).isEqualTo(origin.over);
     }
 
@@ -205,8 +205,8 @@ class BondOverCircuitsTest {
             far.exchange();
             origin.exchange();
         }
-        far.put(new StreamInput.Tick());
-        origin.put(new StreamInput.Tick());
+        far.put(new BondInput.Tick());
+        origin.put(new BondInput.Tick());
         endOldCircuits();
         if (origin.wantsLeg) {
             origin.wantsLeg = false;

@@ -37,7 +37,7 @@ class BondedStreamTest {
         TestBond.Writer down = bond.new Writer(TestBond.SERVER, 3_000_000, 60_000);
         bond.pass(5 * SECOND);
         assertComplete(bond, up, down);
-        assertThat(bond.ends[TestBond.OPENER].over).isEqualTo(new StreamEffect.Over(EndReason.DONE, ""));
+        assertThat(bond.ends[TestBond.OPENER].over).isEqualTo(new BondEffect.Over(EndReason.DONE, ""));
         assertThat(bond.ends[TestBond.SERVER].over).isEqualTo(bond.ends[TestBond.OPENER].over);
         assertThat(bond.legsOpened).isEqualTo(1);
         assertThat(bond.ends[TestBond.SERVER].resent).isZero();
@@ -72,7 +72,7 @@ class BondedStreamTest {
         for (TestBond.End end : bond.ends) {
             assertThat(end.heldMost)
                     .as("held, seed %d", seed)
-                    .isLessThanOrEqualTo(2L * WINDOW + StreamMessage.MAX_SEGMENT_BYTES);
+                    .isLessThanOrEqualTo(2L * WINDOW + BondMessage.MAX_SEGMENT_BYTES);
             assertThat(end.reorderMost).isLessThanOrEqualTo(WINDOW);
         }
         assertThat(bond.ends[TestBond.OPENER].lost).isPositive();
@@ -105,16 +105,16 @@ class BondedStreamTest {
         TestBond.Wire far = bond.leg(80_000, 20);
         TestBond.Wire near = bond.leg(2_000, 1);
         bond.pass(SECOND);
-        byte[] small = new byte[StreamMessage.SEGMENT_HEAD_BYTES + 10];
-        List<StreamEffect> few = bond.ends[TestBond.SERVER].stream.step(new StreamInput.Send(small, 10), bond.now);
-        assertThat(few).singleElement().isEqualTo(new StreamEffect.ToLeg(near.number, small, small.length));
+        byte[] small = new byte[BondMessage.SEGMENT_HEAD_BYTES + 10];
+        List<BondEffect> few = bond.ends[TestBond.SERVER].stream.step(new BondInput.Send(small, 10), bond.now);
+        assertThat(few).singleElement().isEqualTo(new BondEffect.ToLeg(near.number, small, small.length));
         boolean overflowed = false;
         for (int i = 0; i < 4; i++) {
-            byte[] large = new byte[StreamMessage.MAX_SEGMENT_BYTES];
-            int length = large.length - StreamMessage.SEGMENT_HEAD_BYTES;
-            for (StreamEffect effect :
-                    bond.ends[TestBond.SERVER].stream.step(new StreamInput.Send(large, length), bond.now)) {
-                overflowed |= effect instanceof StreamEffect.ToLeg to && to.leg() == far.number;
+            byte[] large = new byte[BondMessage.MAX_SEGMENT_BYTES];
+            int length = large.length - BondMessage.SEGMENT_HEAD_BYTES;
+            for (BondEffect effect :
+                    bond.ends[TestBond.SERVER].stream.step(new BondInput.Send(large, length), bond.now)) {
+                overflowed |= effect instanceof BondEffect.ToLeg to && to.leg() == far.number;
             }
         }
         assertThat(overflowed).isTrue();
@@ -145,12 +145,12 @@ class BondedStreamTest {
         TestBond.Writer up = bond.new Writer(TestBond.OPENER, 2_000_000, 60_000);
         bond.pass(10 * SECOND);
         TestBond.End opener = bond.ends[TestBond.OPENER];
-        assertThat(opener.untaken).isBetween((long) WINDOW - StreamMessage.MAX_SEGMENT_BYTES, (long) WINDOW);
+        assertThat(opener.untaken).isBetween((long) WINDOW - BondMessage.MAX_SEGMENT_BYTES, (long) WINDOW);
         assertThat(bond.ends[TestBond.SERVER].digest).isEqualTo(up.digest);
         assertThat(bond.ends[TestBond.SERVER].heldMost)
-                .isLessThanOrEqualTo(2L * WINDOW + StreamMessage.MAX_SEGMENT_BYTES);
+                .isLessThanOrEqualTo(2L * WINDOW + BondMessage.MAX_SEGMENT_BYTES);
         opener.reads = true;
-        bond.input(TestBond.OPENER, new StreamInput.Taken((int) opener.untaken));
+        bond.input(TestBond.OPENER, new BondInput.Taken((int) opener.untaken));
         bond.pass(10 * SECOND);
         assertThat(opener.delivered).isEqualTo(5_000_000);
     }
@@ -254,7 +254,7 @@ class BondedStreamTest {
         TestBond bond = new TestBond(3, ONE_LEG, WINDOW);
         bond.leg(1_000, 20);
         bond.pass(SECOND);
-        bond.input(TestBond.SERVER, new StreamInput.Fail(EndReason.FAILED));
+        bond.input(TestBond.SERVER, new BondInput.Fail(EndReason.FAILED));
         bond.pass(SECOND);
         assertThat(bond.ends[TestBond.OPENER].over.reason()).isEqualTo(EndReason.FAILED);
         assertThat(bond.ends[TestBond.OPENER].heardEnd).isFalse();
@@ -264,7 +264,7 @@ class BondedStreamTest {
     void noMoreLegsThanEightAreTaken() {
         TestBond bond = new TestBond(3, ONE_LEG, WINDOW);
         for (int leg = 1; leg <= StreamLimits.MAX_LEGS + 3; leg++) {
-            bond.ends[TestBond.SERVER].stream.step(new StreamInput.LegUp(leg, Long.MAX_VALUE), 0);
+            bond.ends[TestBond.SERVER].stream.step(new BondInput.LegUp(leg, Long.MAX_VALUE), 0);
         }
         assertThat(bond.ends[TestBond.SERVER].stream.legs()).isEqualTo(StreamLimits.MAX_LEGS);
     }

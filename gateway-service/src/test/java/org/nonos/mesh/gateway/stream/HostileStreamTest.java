@@ -18,24 +18,24 @@ class HostileStreamTest {
 
     private final BondedStream stream =
             new BondedStream(false, new StreamLimits(1, WINDOW, 0, 20_000, 15_000), WINDOW, StreamTally.NONE, 0);
-    private StreamEffect.Over over;
+    private BondEffect.Over over;
     private int sent;
 
-    private void heard(StreamMessage message) {
-        for (StreamEffect effect : stream.step(new StreamInput.Heard(1, message), 1)) {
-            if (effect instanceof StreamEffect.Over end) {
+    private void heard(BondMessage message) {
+        for (BondEffect effect : stream.step(new BondInput.Heard(1, message), 1)) {
+            if (effect instanceof BondEffect.Over end) {
                 over = end;
             }
-            sent += effect instanceof StreamEffect.ToLeg ? 1 : 0;
+            sent += effect instanceof BondEffect.ToLeg ? 1 : 0;
         }
     }
 
     private void start() {
-        stream.step(new StreamInput.LegUp(1, Long.MAX_VALUE), 0);
+        stream.step(new BondInput.LegUp(1, Long.MAX_VALUE), 0);
     }
 
-    private static StreamMessage.Segment segment(long position, int length) {
-        return new StreamMessage.Segment(position, new Slice(new byte[length], 0, length));
+    private static BondMessage.Segment segment(long position, int length) {
+        return new BondMessage.Segment(position, new Slice(new byte[length], 0, length));
     }
 
     /** The reorder bomb: all but the first byte of the window, and then one more than may be. */
@@ -74,15 +74,15 @@ class HostileStreamTest {
         BondedStream other =
                 new BondedStream(false, new StreamLimits(1, WINDOW, 0, 20_000, 15_000), WINDOW, StreamTally.NONE, 0);
         start();
-        other.step(new StreamInput.LegUp(1, Long.MAX_VALUE), 0);
+        other.step(new BondInput.LegUp(1, Long.MAX_VALUE), 0);
         long delivered = 0;
         for (int i = 0; i <= StreamLimits.MAX_SEGMENTS; i++) {
             heard(segment(1 + 2L * i, 1));
-            for (StreamEffect effect : other.step(new StreamInput.Heard(1, segment(100L * i, 100)), 1)) {
-                assertThat(effect).isNotInstanceOf(StreamEffect.Over.class);
-                if (effect instanceof StreamEffect.Deliver(Slice bytes)) {
+            for (BondEffect effect : other.step(new BondInput.Heard(1, segment(100L * i, 100)), 1)) {
+                assertThat(effect).isNotInstanceOf(BondEffect.Over.class);
+                if (effect instanceof BondEffect.Deliver(Slice bytes)) {
                     delivered += bytes.length();
-                    other.step(new StreamInput.Taken(bytes.length()), 1);
+                    other.step(new BondInput.Taken(bytes.length()), 1);
                 }
             }
         }
@@ -100,9 +100,9 @@ class HostileStreamTest {
         }
         assertThat(over).isNull();
         assertThat(stream.heldBytes()).isLessThanOrEqualTo(63_000);
-        long delivered = stream.step(new StreamInput.Heard(1, segment(0, 63_000)), 1).stream()
-                .filter(StreamEffect.Deliver.class::isInstance)
-                .mapToLong(effect -> ((StreamEffect.Deliver) effect).bytes().length())
+        long delivered = stream.step(new BondInput.Heard(1, segment(0, 63_000)), 1).stream()
+                .filter(BondEffect.Deliver.class::isInstance)
+                .mapToLong(effect -> ((BondEffect.Deliver) effect).bytes().length())
                 .sum();
         assertThat(delivered).isEqualTo(63_000);
         assertThat(stream.heldBytes()).isZero();
@@ -111,14 +111,14 @@ class HostileStreamTest {
     @Test
     void whoAcknowledgesWhatWasNeverSentIsBrokenOff() {
         start();
-        heard(new StreamMessage.Received(1, WINDOW));
+        heard(new BondMessage.Received(1, WINDOW));
         assertThat(over.reason()).isEqualTo(EndReason.PROTOCOL);
     }
 
     @Test
     void whoContradictsHimselfAboutTheLengthIsBrokenOff() {
         start();
-        heard(new StreamMessage.End(10));
+        heard(new BondMessage.End(10));
         assertThat(over).isNull();
         heard(segment(5, 6));
         assertThat(over.reason()).isEqualTo(EndReason.PROTOCOL);
@@ -129,20 +129,19 @@ class HostileStreamTest {
     void aFloodOfQuestionsIsAnsweredOnlyAsFarAsTheLegTakesAnswers() {
         start();
         for (int i = 0; i < 1_000_000; i++) {
-            heard(new StreamMessage.Ping(i));
+            heard(new BondMessage.Ping(i));
         }
         assertThat(over).isNull();
-        assertThat(sent).isLessThan(4 * StreamMessage.MAX_SEGMENT_BYTES / 9 + 2);
+        assertThat(sent).isLessThan(4 * BondMessage.MAX_SEGMENT_BYTES / 9 + 2);
     }
 
     @Test
     void aLegCannotHoldBackOthersForEver() {
         start();
-        stream.step(new StreamInput.LegUp(2, Long.MAX_VALUE), 0);
+        stream.step(new BondInput.LegUp(2, Long.MAX_VALUE), 0);
         boolean dropped = false;
         for (long at = 0; at <= 20_000_000; at += 100_000) {
-            dropped |=
-                    stream.step(new StreamInput.Tick(), at).stream().anyMatch(StreamEffect.DropLeg.class::isInstance);
+            dropped |= stream.step(new BondInput.Tick(), at).stream().anyMatch(BondEffect.DropLeg.class::isInstance);
         }
         assertThat(dropped).isTrue();
     }
@@ -156,8 +155,8 @@ class HostileStreamTest {
             random.nextBytes(bytes);
             bytes[0] = (byte) random.nextInt(9);
             MessageReader reader = new MessageReader();
-            if (reader.read(bytes) instanceof Decoded.Ok<List<StreamMessage>>(List<StreamMessage> messages)) {
-                for (StreamMessage message : messages) {
+            if (reader.read(bytes) instanceof Decoded.Ok<List<BondMessage>>(List<BondMessage> messages)) {
+                for (BondMessage message : messages) {
                     assertThat(message).isNotNull();
                 }
             }
@@ -166,18 +165,18 @@ class HostileStreamTest {
 
     @Test
     void messagesComeOutAsTheyWentInHoweverTheyAreCut() {
-        List<StreamMessage> all = List.of(
-                new StreamMessage.Received(7, Long.MAX_VALUE),
-                new StreamMessage.End(9),
-                new StreamMessage.Ping(1),
-                new StreamMessage.Pong(2),
-                new StreamMessage.Drain(),
-                new StreamMessage.Reset(EndReason.TIMEOUT));
+        List<BondMessage> all = List.of(
+                new BondMessage.Received(7, Long.MAX_VALUE),
+                new BondMessage.End(9),
+                new BondMessage.Ping(1),
+                new BondMessage.Pong(2),
+                new BondMessage.Drain(),
+                new BondMessage.Reset(EndReason.TIMEOUT));
         MessageReader reader = new MessageReader();
-        for (StreamMessage message : all) {
-            StreamMessage heard = null;
+        for (BondMessage message : all) {
+            BondMessage heard = null;
             for (byte each : message.encode()) {
-                List<StreamMessage> out =
+                List<BondMessage> out =
                         reader.read(new byte[] {each}).asOptional().orElseThrow();
                 heard = out.isEmpty() ? heard : out.getFirst();
             }
@@ -186,8 +185,8 @@ class HostileStreamTest {
         byte[] encoded = segment(1L << 40, 500).encode();
         long next = 1L << 40;
         for (byte each : encoded) {
-            for (StreamMessage out : reader.read(new byte[] {each}).asOptional().orElseThrow()) {
-                StreamMessage.Segment part = (StreamMessage.Segment) out;
+            for (BondMessage out : reader.read(new byte[] {each}).asOptional().orElseThrow()) {
+                BondMessage.Segment part = (BondMessage.Segment) out;
                 assertThat(part.position()).isEqualTo(next);
                 next += part.bytes().length();
             }
@@ -205,6 +204,6 @@ class HostileStreamTest {
             assertThat(reader.read(chunk).refusalCode()).isEqualTo("stream-message");
             random.nextBytes(chunk);
         }
-        assertThat(reader.read(new byte[] {StreamMessage.DRAIN}).isOk()).isFalse();
+        assertThat(reader.read(new byte[] {BondMessage.DRAIN}).isOk()).isFalse();
     }
 }

@@ -46,7 +46,7 @@ final class TestBond {
         long delivered;
         int digest = 1;
         boolean heardEnd;
-        StreamEffect.Over over;
+        BondEffect.Over over;
         boolean reads = true;
         long untaken;
         long lastDeliveryAt;
@@ -104,7 +104,7 @@ final class TestBond {
                 dead = true;
                 wires.remove(number);
                 for (int end = 0; end < 2; end++) {
-                    input(end, new StreamInput.LegDown(number));
+                    input(end, new BondInput.LegDown(number));
                 }
             }
         }
@@ -133,32 +133,32 @@ final class TestBond {
         wires.put(wire.number, wire);
         legsOpened++;
         long drainAt = legLifeMicros == Long.MAX_VALUE ? Long.MAX_VALUE : now + legLifeMicros * 8 / 10;
-        input(SERVER, new StreamInput.LegUp(wire.number, serverKnowsDrain ? drainAt : Long.MAX_VALUE));
-        input(OPENER, new StreamInput.LegUp(wire.number, serverKnowsDrain ? Long.MAX_VALUE : drainAt));
+        input(SERVER, new BondInput.LegUp(wire.number, serverKnowsDrain ? drainAt : Long.MAX_VALUE));
+        input(OPENER, new BondInput.LegUp(wire.number, serverKnowsDrain ? Long.MAX_VALUE : drainAt));
         if (legLifeMicros != Long.MAX_VALUE) {
             later(legLifeMicros, wire::die);
         }
         return wire;
     }
 
-    void input(int end, StreamInput input) {
-        for (StreamEffect effect : ends[end].stream.step(input, now)) {
+    void input(int end, BondInput input) {
+        for (BondEffect effect : ends[end].stream.step(input, now)) {
             carryOut(end, effect);
         }
         ends[end].heldMost = Math.max(ends[end].heldMost, ends[end].stream.heldBytes());
     }
 
-    private void carryOut(int at, StreamEffect effect) {
+    private void carryOut(int at, BondEffect effect) {
         End end = ends[at];
         switch (effect) {
-            case StreamEffect.ToLeg(int leg, byte[] message, int bytes) -> {
+            case BondEffect.ToLeg(int leg, byte[] message, int bytes) -> {
                 Wire wire = wires.get(leg);
                 if (wire != null) {
                     wire.pipes[at].queue.add(Arrays.copyOf(message, bytes));
                     drive(wire, at);
                 }
             }
-            case StreamEffect.Deliver(Slice bytes) -> {
+            case BondEffect.Deliver(Slice bytes) -> {
                 for (int i = 0; i < bytes.length(); i++) {
                     end.digest = 31 * end.digest + bytes.array()[bytes.offset() + i];
                 }
@@ -166,37 +166,37 @@ final class TestBond {
                 end.longestGap = Math.max(end.longestGap, now - end.lastDeliveryAt);
                 end.lastDeliveryAt = now;
                 if (end.reads) {
-                    later(0, () -> input(at, new StreamInput.Taken(bytes.length())));
+                    later(0, () -> input(at, new BondInput.Taken(bytes.length())));
                 } else {
                     end.untaken += bytes.length();
                 }
             }
-            case StreamEffect.DeliverEnd() -> end.heardEnd = true;
-            case StreamEffect.OpenLeg() -> {
+            case BondEffect.DeliverEnd() -> end.heardEnd = true;
+            case BondEffect.OpenLeg() -> {
                 int delay = legDelayMicros;
                 later(Math.max(1_000, 4L * delay), () -> {
                     boolean unknown = refuses || ends[SERVER].over != null;
                     if (delay < 0 || unknown) {
-                        input(at, new StreamInput.LegRefused(unknown));
+                        input(at, new BondInput.LegRefused(unknown));
                     } else {
                         leg(delay, bytesPerMicro);
                     }
                 });
             }
-            case StreamEffect.CloseLeg(int leg) -> {
+            case BondEffect.CloseLeg(int leg) -> {
                 Wire wire = wires.get(leg);
                 if (wire != null) {
                     wire.pipes[at].closing = true;
                     drive(wire, at);
                 }
             }
-            case StreamEffect.DropLeg(int leg) -> {
+            case BondEffect.DropLeg(int leg) -> {
                 Wire wire = wires.get(leg);
                 if (wire != null) {
                     wire.die();
                 }
             }
-            case StreamEffect.Over over -> end.over = over;
+            case BondEffect.Over over -> end.over = over;
         }
     }
 
@@ -212,7 +212,7 @@ final class TestBond {
                 pipe.busy = true;
                 later(wire.delayMicros, () -> {
                     if (!wire.dead) {
-                        input(1 - from, new StreamInput.LegEnded(wire.number));
+                        input(1 - from, new BondInput.LegEnded(wire.number));
                     }
                 });
             }
@@ -224,7 +224,7 @@ final class TestBond {
             pipe.busy = false;
             if (!wire.dead) {
                 later(wire.delayMicros, () -> arrive(wire, from, next));
-                input(from, new StreamInput.LegSent(wire.number, next.length));
+                input(from, new BondInput.LegSent(wire.number, next.length));
                 drive(wire, from);
             }
         });
@@ -235,9 +235,9 @@ final class TestBond {
         for (byte[] part : List.of(Arrays.copyOf(bytes, cut), Arrays.copyOfRange(bytes, cut, bytes.length))) {
             if (!wire.dead
                     && wire.pipes[from].reader.read(part)
-                            instanceof Decoded.Ok<List<StreamMessage>>(List<StreamMessage> messages)) {
-                for (StreamMessage message : messages) {
-                    input(1 - from, new StreamInput.Heard(wire.number, message));
+                            instanceof Decoded.Ok<List<BondMessage>>(List<BondMessage> messages)) {
+                for (BondMessage message : messages) {
+                    input(1 - from, new BondInput.Heard(wire.number, message));
                 }
             }
         }
@@ -254,8 +254,8 @@ final class TestBond {
                 events.remove().run().run();
             } else if (nextTick <= now) {
                 nextTick += 100_000;
-                input(OPENER, new StreamInput.Tick());
-                input(SERVER, new StreamInput.Tick());
+                input(OPENER, new BondInput.Tick());
+                input(SERVER, new BondInput.Tick());
             }
         }
     }
@@ -278,13 +278,13 @@ final class TestBond {
         private void write() {
             while (left > 0 && ends[at].stream.hasRoom()) {
                 int length = (int) Math.min(left, 1 + random.nextInt(largest));
-                byte[] buffer = new byte[StreamMessage.SEGMENT_HEAD_BYTES + length];
+                byte[] buffer = new byte[BondMessage.SEGMENT_HEAD_BYTES + length];
                 random.nextBytes(buffer);
                 for (int i = 0; i < length; i++) {
-                    digest = 31 * digest + buffer[StreamMessage.SEGMENT_HEAD_BYTES + i];
+                    digest = 31 * digest + buffer[BondMessage.SEGMENT_HEAD_BYTES + i];
                 }
                 left -= length;
-                input(at, new StreamInput.Send(buffer, length));
+                input(at, new BondInput.Send(buffer, length));
                 if (pauseMicros > 0) {
                     break;
                 }
@@ -292,7 +292,7 @@ final class TestBond {
             if (left > 0) {
                 later(Math.max(1_000, pauseMicros), this::write);
             } else {
-                input(at, new StreamInput.Finish());
+                input(at, new BondInput.Finish());
             }
         }
     }

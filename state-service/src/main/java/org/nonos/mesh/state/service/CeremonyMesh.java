@@ -21,7 +21,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.CapsuleInfo;
 import org.nonos.mesh.state.FetchOptions;
-import org.nonos.mesh.state.Page;
+import org.nonos.mesh.state.RecordPage;
 import org.nonos.mesh.state.Reply;
 import org.nonos.mesh.state.RootsInfo;
 import org.nonos.mesh.state.StateInput;
@@ -58,7 +58,7 @@ record CeremonyMesh(StateRuntime runtime, LocalChannels channels) {
         Optional<Bytes32> next = Optional.empty();
         do {
             Optional<Bytes32> after = next;
-            Page<Manifest> page = core().ask(ask ->
+            RecordPage<Manifest> page = core().ask(ask ->
                     new StateInput.AskManifestsNamed(CeremonyLabel.PREFIX, after, LABELLED_PER_PAGE, ask));
             page.items().forEach(each);
             next = page.next();

@@ -23,8 +23,8 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.CapsuleInfo;
 import org.nonos.mesh.state.LegInfo;
-import org.nonos.mesh.state.Page;
 import org.nonos.mesh.state.ReceiptFacts;
+import org.nonos.mesh.state.RecordPage;
 import org.nonos.mesh.state.RootsInfo;
 import org.nonos.mesh.state.RootsInfo.PeerRoots;
 import org.nonos.mesh.state.Running;
@@ -57,7 +57,7 @@ final class StateViews {
         return view.build();
     }
 
-    static CapsulesResponse capsules(Page<CapsuleInfo> page) {
+    static CapsulesResponse capsules(RecordPage<CapsuleInfo> page) {
         CapsulesResponse.Builder response =
                 CapsulesResponse.newBuilder().setNextCursor(cursor(page.next())).setTotal(page.total());
         page.items().forEach(info -> response.addCapsules(capsule(info)));
@@ -92,7 +92,7 @@ final class StateViews {
                 .build();
     }
 
-    static ReceiptsResponse receipts(Page<ReceiptFacts> page) {
+    static ReceiptsResponse receipts(RecordPage<ReceiptFacts> page) {
         ReceiptsResponse.Builder response =
                 ReceiptsResponse.newBuilder().setNextCursor(cursor(page.next())).setTotal(page.total());
         page.items().forEach(facts -> response.addReceipts(receipt(facts)));

@@ -12,9 +12,9 @@ import java.util.List;
 import org.nonos.mesh.gateway.identity.SealedSeed;
 import org.nonos.mesh.gateway.service.link.FrameDecoder;
 import org.nonos.mesh.gateway.service.socks.SocksRequest;
+import org.nonos.mesh.gateway.stream.BondMessage;
 import org.nonos.mesh.gateway.stream.MessageReader;
 import org.nonos.mesh.gateway.stream.Slice;
-import org.nonos.mesh.gateway.stream.StreamMessage;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.onion.cell.EndReason;
@@ -165,44 +165,44 @@ final class GatewayTargets {
     }
 
     /** The messages of a stream's leg; what a cut leaves of a segment is a segment of its own. */
-    private static Target<List<StreamMessage>> stream() {
-        byte[] segment = new byte[StreamMessage.SEGMENT_HEAD_BYTES + 40];
-        StreamMessage.writeHead(segment, 7, 40);
+    private static Target<List<BondMessage>> stream() {
+        byte[] segment = new byte[BondMessage.SEGMENT_HEAD_BYTES + 40];
+        BondMessage.writeHead(segment, 7, 40);
         return Target.of("stream-messages", 4_096, GatewayTargets::read, "MessageReader.read")
-                .holding(Oracle.settles(messages -> joined(
-                        whole(messages).stream().map(StreamMessage::encode).toList())))
+                .holding(Oracle.settles(messages ->
+                        joined(whole(messages).stream().map(BondMessage::encode).toList())))
                 .seededWith(
-                        joined(new StreamMessage.Received(47, 100_000).encode(), segment),
-                        joined(segment, new StreamMessage.End(47).encode()),
+                        joined(new BondMessage.Received(47, 100_000).encode(), segment),
+                        joined(segment, new BondMessage.End(47).encode()),
                         joined(
-                                new StreamMessage.Ping(5).encode(),
-                                new StreamMessage.Pong(5).encode(),
-                                new StreamMessage.Drain().encode(),
-                                new StreamMessage.Reset(EndReason.TIMEOUT).encode()));
+                                new BondMessage.Ping(5).encode(),
+                                new BondMessage.Pong(5).encode(),
+                                new BondMessage.Drain().encode(),
+                                new BondMessage.Reset(EndReason.TIMEOUT).encode()));
     }
 
-    private static Decoded<List<StreamMessage>> read(byte[] input) {
+    private static Decoded<List<BondMessage>> read(byte[] input) {
         MessageReader reader = new MessageReader();
         int half = input.length / 2;
         return reader.read(Arrays.copyOf(input, half))
                 .then(first -> reader.read(Arrays.copyOfRange(input, half, input.length))
                         .then(second -> {
-                            List<StreamMessage> all = new ArrayList<>(first);
+                            List<BondMessage> all = new ArrayList<>(first);
                             all.addAll(second);
                             return Decoded.ok(all);
                         }));
     }
 
     /** A segment comes out in as many parts as its bytes came in, and where those were cut is not its encoding's. */
-    private static List<StreamMessage> whole(List<StreamMessage> messages) {
-        List<StreamMessage> whole = new ArrayList<>();
-        for (StreamMessage message : messages) {
-            if (message instanceof StreamMessage.Segment(long position, Slice bytes)
+    private static List<BondMessage> whole(List<BondMessage> messages) {
+        List<BondMessage> whole = new ArrayList<>();
+        for (BondMessage message : messages) {
+            if (message instanceof BondMessage.Segment(long position, Slice bytes)
                     && !whole.isEmpty()
-                    && whole.getLast() instanceof StreamMessage.Segment(long before, Slice first)
+                    && whole.getLast() instanceof BondMessage.Segment(long before, Slice first)
                     && before + first.length() == position) {
                 byte[] both = joined(bytes(first), bytes(bytes));
-                whole.set(whole.size() - 1, new StreamMessage.Segment(before, new Slice(both, 0, both.length)));
+                whole.set(whole.size() - 1, new BondMessage.Segment(before, new Slice(both, 0, both.length)));
             } else {
                 whole.add(message);
             }

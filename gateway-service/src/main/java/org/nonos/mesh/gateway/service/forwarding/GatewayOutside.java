@@ -50,7 +50,7 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
     public @Nullable StreamSide serve(long stream, String service) {
         ForwardingLoop plane = Objects.requireNonNull(loop);
         if (service.equals(STATE_SERVICE)) {
-            return ServedStream.open(stream, plane, channels.to(Layer.STATE));
+            return StateStream.open(stream, plane, channels.to(Layer.STATE));
         }
         StreamServices own = services;
         Consumer<MeshStream> server = own == null ? null : own.find(service);

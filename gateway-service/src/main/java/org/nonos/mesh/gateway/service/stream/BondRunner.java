@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
+import org.nonos.mesh.gateway.stream.BondEffect;
+import org.nonos.mesh.gateway.stream.BondInput;
+import org.nonos.mesh.gateway.stream.BondMessage;
 import org.nonos.mesh.gateway.stream.BondedStream;
 import org.nonos.mesh.gateway.stream.Slice;
-import org.nonos.mesh.gateway.stream.StreamEffect;
-import org.nonos.mesh.gateway.stream.StreamInput;
-import org.nonos.mesh.gateway.stream.StreamMessage;
 import org.nonos.mesh.onion.cell.EndReason;
 
 /** Runs one {@link BondedStream} under its lock, on whichever thread brings an input, and carries out what it wants of its legs. */
@@ -25,7 +25,7 @@ final class BondRunner {
     private final LegPumps pumps = new LegPumps();
     private final long startedAtNanos = System.nanoTime();
     /** What the core is to be told once it has said all it had to say. */
-    private final ArrayDeque<StreamInput> wentAtOnce = new ArrayDeque<>();
+    private final ArrayDeque<BondInput> wentAtOnce = new ArrayDeque<>();
 
     private int lastLeg;
     private long overAtMicros = Long.MAX_VALUE;
@@ -55,7 +55,7 @@ final class BondRunner {
                 int number = ++lastLeg;
                 pump = new LegPump(number, legIndex, leg, this, lock.newCondition());
                 pumps.add(pump);
-                step(new StreamInput.LegUp(number, micros(leg.carrier().drainAtNanos())));
+                step(new BondInput.LegUp(number, micros(leg.carrier().drainAtNanos())));
             }
         } finally {
             lock.unlock();
@@ -67,7 +67,7 @@ final class BondRunner {
         }
     }
 
-    void tell(StreamInput input) {
+    void tell(BondInput input) {
         lock.lock();
         try {
             step(input);
@@ -81,17 +81,17 @@ final class BondRunner {
         lock.lock();
         try {
             delivery.failing();
-            step(new StreamInput.Fail(reason));
+            step(new BondInput.Fail(reason));
         } finally {
             lock.unlock();
         }
     }
 
-    void heard(int leg, List<StreamMessage> messages) {
+    void heard(int leg, List<BondMessage> messages) {
         lock.lock();
         try {
-            for (StreamMessage message : messages) {
-                step(new StreamInput.Heard(leg, message));
+            for (BondMessage message : messages) {
+                step(new BondInput.Heard(leg, message));
             }
         } finally {
             lock.unlock();
@@ -104,7 +104,7 @@ final class BondRunner {
         try {
             if (broken) {
                 pumps.drop(pump, EndReason.FAILED);
-                step(new StreamInput.LegDown(pump.number));
+                step(new BondInput.LegDown(pump.number));
             }
             pumps.directionEnded(pump);
         } finally {
@@ -117,9 +117,9 @@ final class BondRunner {
         lock.lock();
         try {
             if (delivery.lastWordIsOverdue()) {
-                step(new StreamInput.Fail(EndReason.TIMEOUT));
+                step(new BondInput.Fail(EndReason.TIMEOUT));
             }
-            step(new StreamInput.Tick());
+            step(new BondInput.Tick());
             if (delivery.isOver() && micros(System.nanoTime()) - overAtMicros > LINGER_MICROS) {
                 pumps.dropAll();
             }
@@ -130,9 +130,9 @@ final class BondRunner {
     }
 
     /** As {@link #tell}, for who holds the lock. */
-    void step(StreamInput input) {
-        for (StreamInput next = input; next != null; next = wentAtOnce.poll()) {
-            for (StreamEffect effect : core.step(next, micros(System.nanoTime()))) {
+    void step(BondInput input) {
+        for (BondInput next = input; next != null; next = wentAtOnce.poll()) {
+            for (BondEffect effect : core.step(next, micros(System.nanoTime()))) {
                 carryOut(effect);
             }
         }
@@ -141,19 +141,19 @@ final class BondRunner {
         }
     }
 
-    private void carryOut(StreamEffect effect) {
+    private void carryOut(BondEffect effect) {
         switch (effect) {
-            case StreamEffect.ToLeg(int leg, byte[] message, int bytes) -> {
+            case BondEffect.ToLeg(int leg, byte[] message, int bytes) -> {
                 if (pumps.give(leg, message, bytes)) {
-                    wentAtOnce.add(new StreamInput.LegSent(leg, bytes));
+                    wentAtOnce.add(new BondInput.LegSent(leg, bytes));
                 }
             }
-            case StreamEffect.Deliver(Slice bytes) -> delivery.add(bytes);
-            case StreamEffect.DeliverEnd() -> delivery.heardEnd();
-            case StreamEffect.OpenLeg() -> opener.accept(pumps.vacancy());
-            case StreamEffect.CloseLeg(int leg) -> pumps.close(leg);
-            case StreamEffect.DropLeg(int leg) -> pumps.drop(leg, EndReason.TIMEOUT);
-            case StreamEffect.Over _ -> {
+            case BondEffect.Deliver(Slice bytes) -> delivery.add(bytes);
+            case BondEffect.DeliverEnd() -> delivery.heardEnd();
+            case BondEffect.OpenLeg() -> opener.accept(pumps.vacancy());
+            case BondEffect.CloseLeg(int leg) -> pumps.close(leg);
+            case BondEffect.DropLeg(int leg) -> pumps.drop(leg, EndReason.TIMEOUT);
+            case BondEffect.Over _ -> {
                 overAtMicros = micros(System.nanoTime());
                 delivery.over();
             }

@@ -6,9 +6,9 @@ import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
+import org.nonos.mesh.gateway.stream.BondInput;
+import org.nonos.mesh.gateway.stream.BondMessage;
 import org.nonos.mesh.gateway.stream.MessageReader;
-import org.nonos.mesh.gateway.stream.StreamInput;
-import org.nonos.mesh.gateway.stream.StreamMessage;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -134,7 +134,7 @@ final class LegPump implements ByteStream.Receiver {
                     return;
                 }
                 queue.remove();
-                runner.tell(new StreamInput.LegSent(number, next.bytes));
+                runner.tell(new BondInput.LegSent(number, next.bytes));
             }
             finishWhenEmpty();
         } finally {
@@ -145,7 +145,7 @@ final class LegPump implements ByteStream.Receiver {
     @Override
     public void ended(boolean broken) {
         if (!broken) {
-            runner.tell(new StreamInput.LegEnded(number));
+            runner.tell(new BondInput.LegEnded(number));
         }
         runner.pumpEnded(this, broken);
     }
@@ -156,7 +156,7 @@ final class LegPump implements ByteStream.Receiver {
         try {
             for (Outgoing next = next(); next != null; next = next()) {
                 leg.write(next.message, next.gone, next.bytes - next.gone);
-                runner.tell(new StreamInput.LegSent(number, next.bytes));
+                runner.tell(new BondInput.LegSent(number, next.bytes));
             }
             leg.finish();
             runner.pumpEnded(this, false);
@@ -187,7 +187,7 @@ final class LegPump implements ByteStream.Receiver {
             for (byte[] chunk = leg.read(Long.MAX_VALUE); chunk.length > 0; chunk = leg.read(Long.MAX_VALUE)) {
                 take(chunk);
             }
-            runner.tell(new StreamInput.LegEnded(number));
+            runner.tell(new BondInput.LegEnded(number));
             runner.pumpEnded(this, false);
         } catch (StreamFailure e) {
             runner.pumpEnded(this, true);
@@ -195,7 +195,7 @@ final class LegPump implements ByteStream.Receiver {
     }
 
     private void take(byte[] chunk) {
-        if (reader.read(chunk) instanceof Decoded.Ok<List<StreamMessage>>(List<StreamMessage> messages)) {
+        if (reader.read(chunk) instanceof Decoded.Ok<List<BondMessage>>(List<BondMessage> messages)) {
             runner.heard(number, messages);
         } else {
             runner.fail(EndReason.PROTOCOL);

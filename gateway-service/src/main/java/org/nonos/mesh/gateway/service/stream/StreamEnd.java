@@ -5,9 +5,9 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
+import org.nonos.mesh.gateway.stream.BondInput;
 import org.nonos.mesh.gateway.stream.BondedStream;
 import org.nonos.mesh.gateway.stream.Slice;
-import org.nonos.mesh.gateway.stream.StreamInput;
 import org.nonos.mesh.gateway.stream.StreamLimits;
 import org.nonos.mesh.gateway.stream.StreamTally;
 import org.nonos.mesh.onion.cell.EndReason;
@@ -72,7 +72,7 @@ public final class StreamEnd {
     boolean send(byte[] buffer, int bytes) {
         lock.lock();
         try {
-            runner.step(new StreamInput.Send(buffer, bytes));
+            runner.step(new BondInput.Send(buffer, bytes));
             boolean roomLeft = core.hasRoom();
             delivery.sent(roomLeft);
             return roomLeft;
@@ -95,7 +95,7 @@ public final class StreamEnd {
         lock.lock();
         try {
             delivery.finished();
-            runner.step(new StreamInput.Finish());
+            runner.step(new BondInput.Finish());
         } finally {
             lock.unlock();
         }
@@ -123,7 +123,7 @@ public final class StreamEnd {
     }
 
     void taken(int bytes) {
-        runner.tell(new StreamInput.Taken(bytes));
+        runner.tell(new BondInput.Taken(bytes));
     }
 
     /** Ends both directions. Does nothing once the stream is over. */
@@ -139,7 +139,7 @@ public final class StreamEnd {
 
     /** @param unknown the other end knows nothing of the stream */
     void legRefused(boolean unknown) {
-        runner.tell(new StreamInput.LegRefused(unknown));
+        runner.tell(new BondInput.LegRefused(unknown));
     }
 
     /** False when nothing is left of it. */

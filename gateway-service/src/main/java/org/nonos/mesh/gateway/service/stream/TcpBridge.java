@@ -12,8 +12,8 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.SocketChannelConfig;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.nonos.mesh.gateway.stream.BondMessage;
 import org.nonos.mesh.gateway.stream.Slice;
-import org.nonos.mesh.gateway.stream.StreamMessage;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.cell.RelayMessage;
 
@@ -23,12 +23,12 @@ import org.nonos.mesh.onion.cell.RelayMessage;
  */
 public final class TcpBridge extends ChannelInboundHandlerAdapter {
 
-    private static final int HEAD_BYTES = StreamMessage.SEGMENT_HEAD_BYTES;
+    private static final int HEAD_BYTES = BondMessage.SEGMENT_HEAD_BYTES;
     /**
      * Half a segment: eight cells to the last byte, so that none goes out nearly empty, and just under 32 KiB, the largest
      * buffer that Netty's allocator keeps for the thread.
      */
-    private static final int READ_BYTES = StreamMessage.MAX_SEGMENT_BYTES / 2 - HEAD_BYTES;
+    private static final int READ_BYTES = BondMessage.MAX_SEGMENT_BYTES / 2 - HEAD_BYTES;
     /** Pieces that go to the socket together. */
     private static final int WRITE_BYTES = 32 * 1024;
     /** One connection's turn on a thread that others wait for. */

@@ -25,7 +25,7 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
             return super.handle(exchange, handler);
         }
         ServerHttpRequest request = exchange.getRequest();
-        Endpoint endpoint = Endpoint.of(method);
+        EndpointSignature endpoint = EndpointSignature.of(method);
         endpoint.check(request.getQueryParams());
         Mono<Void> noBody = endpoint.readsBody() || !CHANGING.contains(request.getMethod())
                 ? Mono.empty()
@@ -40,7 +40,7 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
         return (type.getPackageName() + ".").startsWith(EndpointCalls.class.getPackageName() + ".");
     }
 
-    private static void refuse(byte[] body, Endpoint endpoint) {
+    private static void refuse(byte[] body, EndpointSignature endpoint) {
         if (!NOTHING.contains(new String(body, StandardCharsets.UTF_8).strip())) {
             throw Problem.badRequest(
                     "bad-request",

@@ -28,8 +28,8 @@ final class SimulatedPlane {
     private final SimulatedProcess process;
     private final Map<NodeId, SimulatedLink> links;
     private final Consumer<RoutingInput> routing;
-    private final LongFunction<CircuitStream.Listener> server;
-    private final Map<Long, CircuitStream> streams = new HashMap<>();
+    private final LongFunction<SimulatedStream.Listener> server;
+    private final Map<Long, SimulatedStream> streams = new HashMap<>();
     private final ArrayDeque<ForwardingInput> inbox = new ArrayDeque<>();
     private final CellOutlet outlet = new Outlet();
     private final SimulatedTicks ticks;
@@ -42,7 +42,7 @@ final class SimulatedPlane {
             SimulatedProcess process,
             Map<NodeId, SimulatedLink> links,
             Consumer<RoutingInput> routing,
-            LongFunction<CircuitStream.Listener> server) {
+            LongFunction<SimulatedStream.Listener> server) {
         this.core = core;
         this.process = process;
         this.links = links;
@@ -118,7 +118,7 @@ final class SimulatedPlane {
             case ForwardingEffect.CircuitUse it ->
                 routing.accept(new RoutingInput.CircuitUse(it.handle(), it.bytesIn(), it.bytesOut(), it.openStreams()));
             case ForwardingEffect.ServeStream(long stream, String service) ->
-                streams.put(stream, new CircuitStream(stream, this::tell, server.apply(stream)));
+                streams.put(stream, new SimulatedStream(stream, this::tell, server.apply(stream)));
             case ForwardingEffect.StreamWritable(long stream, int pieces) ->
                 with(stream).ifPresent(it -> it.writable(pieces));
             case ForwardingEffect.StreamData(long stream, byte[] data) ->
@@ -135,14 +135,14 @@ final class SimulatedPlane {
         }
     }
 
-    private Optional<CircuitStream> with(long stream) {
+    private Optional<SimulatedStream> with(long stream) {
         return Optional.ofNullable(streams.get(stream));
     }
 
     /** A stream to the state layer at the end of a circuit. */
-    CircuitStream open(long handle, CircuitStream.Listener listener) {
+    SimulatedStream open(long handle, SimulatedStream.Listener listener) {
         long number = ++streamNumbers;
-        CircuitStream stream = new CircuitStream(number, this::tell, listener);
+        SimulatedStream stream = new SimulatedStream(number, this::tell, listener);
         streams.put(number, stream);
         tell(new ForwardingInput.OpenStream(number, handle, "state"));
         return stream;

@@ -63,7 +63,7 @@ final class StateSide {
         long handle;
 
         @Nullable
-        CircuitStream stream;
+        SimulatedStream stream;
 
         Session(long number, NodeId peer) {
             this.number = number;
@@ -251,7 +251,7 @@ final class StateSide {
 
     private void open(Session session, LentCircuit circuit) {
         session.handle = circuit.handle();
-        CircuitStream stream = program.plane().open(circuit.handle(), new CircuitStream.Listener() {
+        SimulatedStream stream = program.plane().open(circuit.handle(), new SimulatedStream.Listener() {
             @Override
             public void message(byte[] message) {
                 loop.tell(new StateInput.SessionReply(session.number, message));
@@ -273,7 +273,7 @@ final class StateSide {
     }
 
     private static void send(Session session, byte[] message) {
-        CircuitStream stream = session.stream;
+        SimulatedStream stream = session.stream;
         if (stream == null) {
             session.waiting.add(message);
         } else {
@@ -282,7 +282,7 @@ final class StateSide {
     }
 
     private void finish(Session session) {
-        CircuitStream stream = session.stream;
+        SimulatedStream stream = session.stream;
         if (stream != null) {
             stream.finish();
         }
@@ -293,8 +293,8 @@ final class StateSide {
     }
 
     /** A far node has opened a stream to this layer. */
-    CircuitStream.Listener serve(long stream) {
-        return new CircuitStream.Listener() {
+    SimulatedStream.Listener serve(long stream) {
+        return new SimulatedStream.Listener() {
             @Override
             public void message(byte[] message) {
                 loop.tell(new StateInput.ServeRequest(stream, message));

@@ -19,7 +19,8 @@ final class ListTransfers {
     @GetMapping("/transfers")
     Mono<Page<TransferJson>> transfers(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
-        String after = Transfers.cursor(cursor);
-        return Transfers.all(layers).map(newestFirst -> Page.of(newestFirst, Transfers::byAge, limit, after));
+        String after = TransferListing.cursor(cursor);
+        return TransferListing.all(layers)
+                .map(newestFirst -> Page.of(newestFirst, TransferListing::byAge, limit, after));
     }
 }

@@ -20,7 +20,7 @@ final class ShowTransfer {
     @GetMapping("/transfers/{id}")
     Mono<TransferJson> transfer(@PathVariable String id) {
         String wanted = Params.word(id);
-        return Transfers.all(layers)
+        return TransferListing.all(layers)
                 .map(items -> items.stream()
                         .filter(transfer -> transfer.transferId().equals(wanted))
                         .findFirst()

@@ -7,7 +7,7 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
  * What the two ends of a bonded stream tell each other on a leg: {@code kind u8 | fields}. Positions count the bytes of
  * one direction from 0, as MPTCP's data sequence numbers do (RFC 8684 §3.3).
  */
-public sealed interface StreamMessage {
+public sealed interface BondMessage {
 
     int SEGMENT = 1;
     int RECEIVED = 2;
@@ -24,26 +24,26 @@ public sealed interface StreamMessage {
     int MAX_SEGMENT_BYTES = 16 * 4_041;
 
     /** Bytes of the stream; a segment that arrived in parts is as many of these. */
-    record Segment(long position, Slice bytes) implements StreamMessage {}
+    record Segment(long position, Slice bytes) implements BondMessage {}
 
     /**
      * @param received all before this position has arrived; one more than the stream's length: its end too
      * @param limit no byte at or behind this position may be sent yet
      */
-    record Received(long received, long limit) implements StreamMessage {}
+    record Received(long received, long limit) implements BondMessage {}
 
     /** The direction has so many bytes in all. */
-    record End(long length) implements StreamMessage {}
+    record End(long length) implements BondMessage {}
 
-    record Ping(long token) implements StreamMessage {}
+    record Ping(long token) implements BondMessage {}
 
-    record Pong(long token) implements StreamMessage {}
+    record Pong(long token) implements BondMessage {}
 
     /** The leg's circuit will end: bring another leg. */
-    record Drain() implements StreamMessage {}
+    record Drain() implements BondMessage {}
 
     /** The stream is over, in both directions. */
-    record Reset(EndReason reason) implements StreamMessage {}
+    record Reset(EndReason reason) implements BondMessage {}
 
     /** Writes a segment's head before its bytes, which begin at {@link #SEGMENT_HEAD_BYTES}. */
     static void writeHead(byte[] message, long position, int length) {

@@ -10,7 +10,7 @@ import org.nonos.mesh.onion.cell.RelayMessage;
 import org.nonos.mesh.state.message.MessageFraming;
 
 /** One end of a stream over a circuit: messages of the state layer, sent as fast as the plane gives leave. */
-final class CircuitStream {
+final class SimulatedStream {
 
     private final long number;
     private final Consumer<ForwardingInput> plane;
@@ -28,7 +28,7 @@ final class CircuitStream {
         void ended(String reason);
     }
 
-    CircuitStream(long number, Consumer<ForwardingInput> plane, Listener listener) {
+    SimulatedStream(long number, Consumer<ForwardingInput> plane, Listener listener) {
         this.number = number;
         this.plane = plane;
         this.listener = listener;

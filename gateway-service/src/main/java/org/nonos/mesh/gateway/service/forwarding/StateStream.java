@@ -14,17 +14,17 @@ import org.nonos.mesh.onion.cell.EndReason;
  * A stream that someone at the far end of a circuit opened to the state layer. Who that is, this node cannot know, and
  * it tells the layer nothing but the bytes.
  */
-final class ServedStream implements StreamPipe.Local, ClientResponseObserver<StreamData, StreamData> {
+final class StateStream implements StreamPipe.Local, ClientResponseObserver<StreamData, StreamData> {
 
     private final StreamPipe pipe;
     private @Nullable ClientCallStreamObserver<StreamData> upstream;
 
-    private ServedStream(long stream, ForwardingLoop loop) {
+    private StateStream(long stream, ForwardingLoop loop) {
         this.pipe = new StreamPipe(stream, loop, this);
     }
 
     static StreamSide open(long stream, ForwardingLoop loop, Channel state) {
-        ServedStream served = new ServedStream(stream, loop);
+        StateStream served = new StateStream(stream, loop);
         StateGrpc.newStub(state).serveStream(served);
         return served.pipe;
     }

@@ -11,15 +11,15 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * @param next after which id the next page begins; empty after the last
  * @param total how many there are, on all pages and before any choice
  */
-public record Page<T>(List<T> items, Optional<Bytes32> next, int total) {
+public record RecordPage<T>(List<T> items, Optional<Bytes32> next, int total) {
 
-    public Page {
+    public RecordPage {
         items = List.copyOf(items);
     }
 
     /** A page that may be the last: it is, where it is not full. */
-    static <T> Page<T> of(List<T> items, int limit, int total, Function<T, Bytes32> id) {
+    static <T> RecordPage<T> of(List<T> items, int limit, int total, Function<T, Bytes32> id) {
         Optional<Bytes32> next = items.size() < limit ? Optional.empty() : Optional.of(id.apply(items.getLast()));
-        return new Page<>(items, next, total);
+        return new RecordPage<>(items, next, total);
     }
 }

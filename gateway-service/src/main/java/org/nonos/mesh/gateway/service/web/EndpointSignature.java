@@ -16,18 +16,18 @@ import org.springframework.web.method.HandlerMethod;
  *
  * @param parameters of the query, by name
  */
-record Endpoint(List<String> parameters, boolean readsBody) {
+record EndpointSignature(List<String> parameters, boolean readsBody) {
 
-    static Endpoint of(HandlerMethod method) {
+    static EndpointSignature of(HandlerMethod method) {
         MethodParameter[] all = method.getMethodParameters();
         List<String> named = Arrays.stream(all)
                 .filter(each -> each.hasParameterAnnotation(RequestParam.class))
-                .map(Endpoint::name)
+                .map(EndpointSignature::name)
                 .toList();
         boolean readsBody = Arrays.stream(all)
                 .anyMatch(each -> each.hasParameterAnnotation(RequestBody.class)
                         || each.getParameterType().equals(ServerHttpRequest.class));
-        return new Endpoint(named, readsBody);
+        return new EndpointSignature(named, readsBody);
     }
 
     private static String name(MethodParameter parameter) {

@@ -3,24 +3,24 @@ package org.nonos.mesh.gateway.stream;
 import org.nonos.mesh.onion.cell.EndReason;
 
 /** What one end of a bonded stream wants done, in order. */
-public sealed interface StreamEffect {
+public sealed interface BondEffect {
 
     /** Not to be changed: it may have to go again. Answer with LegSent. */
-    record ToLeg(int leg, byte[] message, int bytes) implements StreamEffect {}
+    record ToLeg(int leg, byte[] message, int bytes) implements BondEffect {}
 
     /** To the local program, in order; answer with Taken. */
-    record Deliver(Slice bytes) implements StreamEffect {}
+    record Deliver(Slice bytes) implements BondEffect {}
 
     /** The other program sends no more. */
-    record DeliverEnd() implements StreamEffect {}
+    record DeliverEnd() implements BondEffect {}
 
     /** Bring another leg. Answer with LegUp or LegRefused. */
-    record OpenLeg() implements StreamEffect {}
+    record OpenLeg() implements BondEffect {}
 
     /** Send what it was given, and then end this end's direction. */
-    record CloseLeg(int leg) implements StreamEffect {}
+    record CloseLeg(int leg) implements BondEffect {}
 
-    record DropLeg(int leg) implements StreamEffect {}
+    record DropLeg(int leg) implements BondEffect {}
 
     /**
      * Nothing more will happen.
@@ -28,5 +28,5 @@ public sealed interface StreamEffect {
      * @param reason DONE when both directions came to their end
      * @param sentence for the operator; empty for an ordinary end
      */
-    record Over(EndReason reason, String sentence) implements StreamEffect {}
+    record Over(EndReason reason, String sentence) implements BondEffect {}
 }
