@@ -1,15 +1,12 @@
 package org.nonos.mesh.discovery;
 
-import java.util.Set;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Tells from what others say whether this node's time of day is theirs. */
 record ClockComparison(Alarms alarms) {
-
-    /** Why the gateway refuses a peer's certificate when the clocks of the two nodes are hours apart. */
-    private static final Set<String> OFF_TIME_REASONS = Set.of("certificate-expired", "identity-expired");
 
     /** Of a statement that has just been signed, as a beacon is: its time is its sender's. */
     void fresh(NodeId sender, Stamp stamp, Clocks now) {
@@ -35,8 +32,8 @@ record ClockComparison(Alarms alarms) {
         }
     }
 
-    void dialFailed(NodeId peer, String reason, Clocks now) {
-        if (OFF_TIME_REASONS.contains(reason)) {
+    void dialFailed(NodeId peer, LinkEnd reason, Clocks now) {
+        if (reason.suggestsClockSkew()) {
             alarms.offTime(peer, 0, now.steadyMillis());
         }
     }

@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -44,9 +45,9 @@ public sealed interface DiscoveryInput {
     record LinkUp(NodeId peer, String remoteAddress, boolean inbound, List<String> endpoints)
             implements DiscoveryInput {}
 
-    record LinkDown(NodeId peer, String reason) implements DiscoveryInput {}
+    record LinkDown(NodeId peer, LinkEnd reason) implements DiscoveryInput {}
 
-    record DialFailed(NodeId peer, String reason) implements DiscoveryInput {}
+    record DialFailed(NodeId peer, LinkEnd reason) implements DiscoveryInput {}
 
     /** Facts of this node from its other layers; what is null stays as it was. Cycle and anchor come together. */
     record Advertise(

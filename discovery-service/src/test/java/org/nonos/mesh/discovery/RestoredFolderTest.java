@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.simulation.SimulatedDisk;
 
 /** An older copy of the data folder comes back, it is lost, or the clock was wrong: the node is believed soon. */
@@ -87,7 +88,7 @@ class RestoredFolderTest {
         SimulatedDomain.Node node = new SimulatedDomain(seed).add();
         IntStream.range(0, 3)
                 .forEach(i -> node.step(new DiscoveryInput.DialFailed(
-                        SimulatedDomain.key(random).nodeId(), "certificate-expired")));
+                        SimulatedDomain.key(random).nodeId(), LinkEnd.CERTIFICATE_EXPIRED)));
         assertThat(status(node).clockSuspect()).isTrue();
         assertThat(status(node).clockAheadMillis())
                 .as("by how much, they do not say")

@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedHost;
 import org.nonos.mesh.simulation.SimulatedLoop;
@@ -180,8 +181,8 @@ final class SimulatedDomain {
     void cut(Node a, Node b) {
         a.wires.remove(b.id).cut();
         b.wires.remove(a.id).cut();
-        a.step(new DiscoveryInput.LinkDown(b.id, "cut"));
-        b.step(new DiscoveryInput.LinkDown(a.id, "cut"));
+        a.step(new DiscoveryInput.LinkDown(b.id, LinkEnd.CONNECTION_LOST));
+        b.step(new DiscoveryInput.LinkDown(a.id, LinkEnd.CONNECTION_LOST));
     }
 
     private void datagram(Node from, DiscoveryEffect.SendDatagram it) {
@@ -234,7 +235,7 @@ final class SimulatedDomain {
                     && to.island == from.island
                     && it.endpoints().contains(to.host + ":40511");
             if (!reached) {
-                from.step(new DiscoveryInput.DialFailed(it.peer(), "unreachable"));
+                from.step(new DiscoveryInput.DialFailed(it.peer(), LinkEnd.UNREACHABLE));
             } else if (!from.links.contains(to.id)) {
                 link(from, to);
             }

@@ -6,6 +6,7 @@ import org.nonos.mesh.kit.gateway.GatewayListener;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Hands what the gateway says to the core. */
 final class DiscoveryGatewayListener implements GatewayListener {
@@ -34,7 +35,7 @@ final class DiscoveryGatewayListener implements GatewayListener {
     }
 
     @Override
-    public void onLinkDown(NodeId peer, String reason) {
+    public void onLinkDown(NodeId peer, LinkEnd reason) {
         core.accept(new DiscoveryInput.LinkDown(peer, reason));
     }
 
@@ -49,7 +50,7 @@ final class DiscoveryGatewayListener implements GatewayListener {
     }
 
     @Override
-    public void onDialFailed(NodeId peer, String reason) {
+    public void onDialFailed(NodeId peer, LinkEnd reason) {
         core.accept(new DiscoveryInput.DialFailed(peer, reason));
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** What the forwarding plane wants done, in order; cells are handed out apart, through a {@link CellOutlet}. */
 public sealed interface ForwardingEffect {
@@ -43,7 +44,7 @@ public sealed interface ForwardingEffect {
     record Penalise(NodeId peer, String reason, int weight) implements ForwardingEffect {}
 
     /** Its peer has broken the protocol so that the link is of no use any more. */
-    record CloseLink(NodeId peer, String reason) implements ForwardingEffect {}
+    record CloseLink(NodeId peer, LinkEnd reason) implements ForwardingEffect {}
 
     /** To be counted. */
     record Refused(String reason) implements ForwardingEffect {}

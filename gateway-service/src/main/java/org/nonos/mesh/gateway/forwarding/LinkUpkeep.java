@@ -8,6 +8,7 @@ import org.nonos.mesh.onion.cell.ControlBody;
 import org.nonos.mesh.onion.cell.DestroyReason;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -77,7 +78,7 @@ final class LinkUpkeep {
                 if (!fits) {
                     circuits.blame(link.peer, "link-cycle-unexpected");
                     // The two ends would never again mean the same circuit by an id.
-                    circuits.emit(new ForwardingEffect.CloseLink(link.peer, "link-cycle-unexpected"));
+                    circuits.emit(new ForwardingEffect.CloseLink(link.peer, LinkEnd.LINK_CYCLE_UNEXPECTED));
                     return;
                 }
                 advance(link, link.cycle.heardCycle());

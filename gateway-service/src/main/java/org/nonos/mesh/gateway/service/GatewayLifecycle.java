@@ -15,6 +15,7 @@ import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.local.LocalServer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -89,11 +90,11 @@ final class GatewayLifecycle implements SmartLifecycle {
         }
 
         @Override
-        public void linkDown(Link link, String reason) {
+        public void linkDown(Link link, LinkEnd reason) {
             events.publish(
                     "link-down",
                     clock.getAsLong(),
-                    Map.of("peer", link.peer().onionAddress().text(), "reason", reason));
+                    Map.of("peer", link.peer().onionAddress().text(), "reason", reason.code()));
         }
     }
 

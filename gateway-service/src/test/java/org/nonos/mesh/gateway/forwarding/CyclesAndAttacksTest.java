@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.onion.cell.ControlBody;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Cycles while streams run, padding, and what a hostile node may try. */
 class CyclesAndAttacksTest {
@@ -95,7 +96,7 @@ class CyclesAndAttacksTest {
         NodeId peer = mesh.ids.get(1);
         mesh.inject(1, 0, ControlBody.linkCycleCell(new ControlBody.LinkCycle(true, 77, new byte[32])));
         assertThat(mesh.of(0, ForwardingEffect.CloseLink.class))
-                .containsExactly(new ForwardingEffect.CloseLink(peer, "link-cycle-unexpected"));
+                .containsExactly(new ForwardingEffect.CloseLink(peer, LinkEnd.LINK_CYCLE_UNEXPECTED));
         // A peer that hurries on: five are one more than what may come at once.
         long cycle = TestPlanes.CYCLES.cycleAt(mesh.now);
         mesh.outsiders.put(peer, cell -> {});

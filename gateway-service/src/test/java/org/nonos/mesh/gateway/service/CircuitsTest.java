@@ -23,6 +23,7 @@ import org.nonos.mesh.local.shared.StreamData;
 import org.nonos.mesh.local.shared.StreamOpen;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Four gateways on real loopback sockets: A → R1 → R2 → P, with a routing that hands keys out openly. */
 class CircuitsTest {
@@ -165,7 +166,7 @@ class CircuitsTest {
         Client client = new Client(bytes);
         TestGateway.await("bytes flow", () -> client.heard.size() > 1_000_000 || !client.failure.isEmpty());
         assertThat(client.failure).isEmpty();
-        node[1].links().find(node[2].id).orElseThrow().close("test");
+        node[1].links().find(node[2].id).orElseThrow().close(LinkEnd.OTHER);
         assertThat(client.done.await(30, TimeUnit.SECONDS)).isTrue();
         assertThat(client.failure).contains("circuit closed");
         assertThat(routing[0].closed.poll(5, TimeUnit.SECONDS).getClosed().getReason())

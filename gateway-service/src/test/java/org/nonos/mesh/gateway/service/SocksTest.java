@@ -29,6 +29,7 @@ import org.nonos.mesh.gateway.service.forwarding.MeshStream;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.stream.BondedStreams;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** A program of one node reaches a public TCP service of another over three hops, through SOCKS5. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -360,7 +361,7 @@ class SocksTest {
             assertThat(connect(socket, far(), 80, "")).isZero();
             socket.getOutputStream().write(1);
             assertThat(socket.getInputStream().read()).isEqualTo(1);
-            node[1].links().find(node[2].id).orElseThrow().close("test");
+            node[1].links().find(node[2].id).orElseThrow().close(LinkEnd.OTHER);
             assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketException.class);
         }
         // For the other tests.

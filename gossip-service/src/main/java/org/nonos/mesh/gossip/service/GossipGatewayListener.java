@@ -8,6 +8,7 @@ import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkQuality;
 import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Turns what the gateway says into inputs of the core. */
 final class GossipGatewayListener implements GatewayListener {
@@ -38,7 +39,7 @@ final class GossipGatewayListener implements GatewayListener {
     }
 
     @Override
-    public void onLinkDown(NodeId peer, String reason) {
+    public void onLinkDown(NodeId peer, LinkEnd reason) {
         core.accept(new GossipInput.LinkDown(peer));
     }
 

@@ -38,6 +38,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.LentCircuit;
@@ -219,7 +220,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
     }
 
     @Override
-    public void onLinkDown(NodeId peer, String reason) {
+    public void onLinkDown(NodeId peer, LinkEnd reason) {
         give(new RoutingInput.LinkDown(peer));
     }
 

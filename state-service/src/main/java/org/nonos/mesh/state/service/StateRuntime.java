@@ -27,6 +27,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.state.StateInput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -173,7 +174,7 @@ final class StateRuntime implements GatewayListener, AutoCloseable {
     }
 
     @Override
-    public synchronized void onLinkDown(NodeId peer, String reason) {
+    public synchronized void onLinkDown(NodeId peer, LinkEnd reason) {
         links.remove(peer);
         with(new StateInput.LinkDown(peer));
     }

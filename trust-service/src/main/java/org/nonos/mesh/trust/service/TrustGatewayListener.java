@@ -1,20 +1,17 @@
 package org.nonos.mesh.trust.service;
 
-import java.util.Set;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.gateway.GatewayListener;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.TrustInput;
 
 /** Hands what the gateway tells to the trust core. */
 final class TrustGatewayListener implements GatewayListener {
-
-    /** How a link ends when nobody meant it to. Every other reason is somebody's decision, and blames nobody. */
-    private static final Set<String> UNEXPECTED = Set.of("peer-closed", "connection-lost", "idle-timeout", "slow-peer");
 
     private final Consumer<TrustInput> core;
     private final Findings findings;
@@ -45,8 +42,8 @@ final class TrustGatewayListener implements GatewayListener {
     }
 
     @Override
-    public void onLinkDown(NodeId peer, String reason) {
-        core.accept(new TrustInput.LinkDown(peer, !UNEXPECTED.contains(reason)));
+    public void onLinkDown(NodeId peer, LinkEnd reason) {
+        core.accept(new TrustInput.LinkDown(peer, reason.isOrderly()));
     }
 
     @Override

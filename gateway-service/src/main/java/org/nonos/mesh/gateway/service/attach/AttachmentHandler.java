@@ -18,6 +18,7 @@ import org.nonos.mesh.local.gateway.SendFrame;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** What one attached layer asks of the gateway. */
 public final class AttachmentHandler implements StreamObserver<LayerUp> {
@@ -95,7 +96,8 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
             case CLOSE ->
                 node(message.getClose().getNodeId())
                         .flatMap(parts.links()::find)
-                        .ifPresent(link -> link.close(word(message.getClose().getReason())));
+                        .ifPresent(link ->
+                                link.close(LinkEnd.ofCode(message.getClose().getReason())));
             case PENALISE ->
                 node(message.getPenalise().getNodeId())
                         .ifPresent(peer -> parts.links()

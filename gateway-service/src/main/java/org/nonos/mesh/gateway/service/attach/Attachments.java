@@ -20,6 +20,7 @@ import org.nonos.mesh.local.gateway.Welcome;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** The attached layers, at most one line each: a new one takes the place of the old. */
 public final class Attachments implements LinkListener {
@@ -64,11 +65,11 @@ public final class Attachments implements LinkListener {
     }
 
     @Override
-    public void linkDown(Link link, String reason) {
+    public void linkDown(Link link, LinkEnd reason) {
         toAll(LayerDown.newBuilder()
                 .setLinkDown(LinkDown.newBuilder()
                         .setNodeId(LinkViews.bytes(link.peer()))
-                        .setReason(reason))
+                        .setReason(reason.code()))
                 .build());
     }
 
@@ -98,13 +99,13 @@ public final class Attachments implements LinkListener {
     }
 
     @Override
-    public void dialFailed(NodeId peer, String reason) {
+    public void dialFailed(NodeId peer, LinkEnd reason) {
         offer(
                 Layer.DISCOVERY,
                 LayerDown.newBuilder()
                         .setDialFailed(DialFailed.newBuilder()
                                 .setNodeId(LinkViews.bytes(peer))
-                                .setReason(reason))
+                                .setReason(reason.code()))
                         .build());
     }
 

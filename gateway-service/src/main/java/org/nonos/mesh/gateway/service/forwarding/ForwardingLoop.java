@@ -22,6 +22,7 @@ import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -262,7 +263,7 @@ public final class ForwardingLoop implements LinkListener, AutoCloseable {
     }
 
     @Override
-    public void linkDown(Link link, String reason) {
+    public void linkDown(Link link, LinkEnd reason) {
         put(new Down(link));
     }
 

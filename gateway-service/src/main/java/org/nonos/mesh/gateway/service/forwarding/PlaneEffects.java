@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop.Outside;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Carries out what the forwarding plane wants done: for streams, for links and for the rest of the gateway. */
 final class PlaneEffects implements EffectHandler<ForwardingEffect> {
@@ -68,7 +69,7 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
             case ForwardingEffect.Refused(String reason) -> refusals.accept(reason);
             case ForwardingEffect.Penalise(NodeId peer, String reason, int weight) ->
                 outside.penalise(peer, reason, weight);
-            case ForwardingEffect.CloseLink(NodeId peer, String reason) ->
+            case ForwardingEffect.CloseLink(NodeId peer, LinkEnd reason) ->
                 links.to(peer).ifPresent(link -> link.close(reason));
             case ForwardingEffect.CreateIn create -> outside.toRouting(create);
             case ForwardingEffect.OriginCreated created -> outside.toRouting(created);

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.link;
 import java.util.List;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** One authenticated connection to a peer whose HELLO has been heard. Safe for all threads. */
 public interface Link {
@@ -42,7 +43,7 @@ public interface Link {
     void cellsTaken(int count);
 
     /** Says goodbye and closes. */
-    void close(String reason);
+    void close(LinkEnd reason);
 
     boolean isUp();
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Tells several listeners, in the order in which they were added. All are added before links are started. */
 public final class LinkFanout implements LinkListener {
@@ -20,7 +21,7 @@ public final class LinkFanout implements LinkListener {
     }
 
     @Override
-    public void linkDown(Link link, String reason) {
+    public void linkDown(Link link, LinkEnd reason) {
         listeners.forEach(l -> l.linkDown(link, reason));
     }
 
@@ -44,7 +45,7 @@ public final class LinkFanout implements LinkListener {
     }
 
     @Override
-    public void dialFailed(NodeId peer, String reason) {
+    public void dialFailed(NodeId peer, LinkEnd reason) {
         listeners.forEach(l -> l.dialFailed(peer, reason));
     }
 }

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.Hello;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -41,7 +43,9 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     /** Cells that go on together: what one read of a socket brings. */
     private static final int MOST_CELLS_TOGETHER = 16;
 
-    private final Links links;
+    private final LinkNode node;
+    private final LinkTable table;
+    private final LinkDialer dialer;
     private final GatewayLimits limits;
     private final boolean inbound;
     private final @Nullable NodeId expected;
@@ -51,22 +55,25 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private final List<byte[]> cells = new ArrayList<>();
     private final Bytes32 share;
     private Stage stage = Stage.TLS;
-    private String closeReason = "peer-closed";
+    private LinkEnd closeReason = LinkEnd.PEER_CLOSED;
     private @Nullable NettyLink link;
     private @Nullable NodeId peer;
     private long heardAtMillis;
 
-    LinkHandler(Links links, boolean inbound, @Nullable NodeId expected, long dialSequence) {
-        this.links = links;
-        this.limits = links.limits();
-        this.inbound = inbound;
+    /** @param expected whom this node has dialled; null where the peer has */
+    LinkHandler(LinkNode node, LinkTable table, LinkDialer dialer, @Nullable NodeId expected, long dialSequence) {
+        this.node = node;
+        this.table = table;
+        this.dialer = dialer;
+        this.limits = node.limits();
+        this.inbound = expected == null;
         this.expected = expected;
         this.dialSequence = dialSequence;
-        long now = links.now();
+        long now = node.now();
         this.frames = new TokenBucket(limits.framesPerSecond(), 4.0 * limits.framesPerSecond(), now);
         this.bytes = new TokenBucket(limits.bytesPerSecond(), limits.bytesPerSecond(), now);
         this.heardAtMillis = now;
-        this.share = links.newShare();
+        this.share = node.hello().newShare();
     }
 
     @Override
@@ -82,45 +89,45 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void secured(ChannelHandlerContext context) {
-        Decoded<NodeId> proof = PeerProof.verify(shownCertificates(context), Instant.ofEpochMilli(links.now()));
+        Decoded<NodeId> proof = PeerProof.verify(shownCertificates(context), Instant.ofEpochMilli(node.now()));
         if (!(proof instanceof Decoded.Ok<NodeId>(NodeId proven))) {
-            refuse(context, proof.refusalCode());
+            refuse(context, LinkEnd.ofCode(proof.refusalCode()));
             return;
         }
         peer = proven;
-        String refusal = judge(proven);
-        if (!refusal.isEmpty()) {
+        LinkEnd refusal = judge(proven);
+        if (refusal != null) {
             refuse(context, refusal);
             return;
         }
         stage = Stage.HELLO;
-        Hello hello = Hello.of(links.realm(), links.bootId(), dialSequence, share, links.endpoints());
+        Hello hello = node.hello().with(dialSequence, share);
         context.writeAndFlush(FrameBytes.of(context.alloc(), gatewayFrame(LinkMessage.HELLO, hello.encode())));
         context.executor()
                 .schedule(
                         () -> {
                             if (stage == Stage.HELLO) {
-                                refuse(context, "hello-timeout");
+                                refuse(context, LinkEnd.HELLO_TIMEOUT);
                             }
                         },
                         limits.helloTimeoutMillis(),
                         TimeUnit.MILLISECONDS);
     }
 
-    private String judge(NodeId proven) {
-        if (proven.equals(links.self())) {
-            return "own-node";
+    private @Nullable LinkEnd judge(NodeId proven) {
+        if (proven.equals(node.self())) {
+            return LinkEnd.OWN_NODE;
         }
         if (expected != null && !expected.equals(proven)) {
-            return "other-node-answered";
+            return LinkEnd.OTHER_NODE_ANSWERED;
         }
-        return links.admission().isBanned(proven) ? "banned" : "";
+        return node.admission().isBanned(proven) ? LinkEnd.BANNED : null;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (cells.isEmpty()) {
-            heardAtMillis = links.now();
+            heardAtMillis = node.now();
         }
         switch (message) {
             case byte[] cell -> cell(context, cell);
@@ -132,7 +139,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private void cell(ChannelHandlerContext context, byte[] cell) {
         NettyLink standing = link;
         if (stage == Stage.HELLO) {
-            refuse(context, "no-hello");
+            refuse(context, LinkEnd.NO_HELLO);
         } else if (stage == Stage.UP && standing != null && standing.isUp()) {
             count(standing, cell.length);
             cells.add(cell);
@@ -141,7 +148,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             }
             return;
         }
-        links.arena().give(cell);
+        node.arena().give(cell);
     }
 
     private void count(NettyLink standing, int payloadBytes) {
@@ -166,7 +173,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             List<byte[]> batch = List.copyOf(cells);
             cells.clear();
             standing.cellsArrived(batch.size());
-            links.listener().cells(standing, batch);
+            node.listener().cells(standing, batch);
         }
     }
 
@@ -178,8 +185,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         } else if (stage == Stage.UP && standing != null && standing.isUp()) {
             count(standing, frame.payload().length);
             if (!frames.take(1, now)) {
-                links.refused("frame-rate");
-                links.penalise(standing.peer(), "frame-rate", 1);
+                node.refused("frame-rate");
+                table.penalise(standing.peer(), "frame-rate", 1);
             } else {
                 dispatch(standing, frame);
             }
@@ -189,14 +196,17 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private void hello(ChannelHandlerContext context, Frame frame) {
         NodeId proven = peer;
         if (frame.layer() != Layer.GATEWAY.wireNumber() || frame.message() != LinkMessage.HELLO.wireNumber()) {
-            refuse(context, "no-hello");
+            refuse(context, LinkEnd.NO_HELLO);
             return;
         }
         switch (Hello.decode(frame.payload())) {
-            case Decoded.Refused<Hello>(String code, String ignored) -> refuse(context, code);
+            case Decoded.Refused<Hello>(String code, String ignored) -> {
+                node.refused(code);
+                end(context, LinkEnd.BAD_HELLO);
+            }
             case Decoded.Ok<Hello>(Hello hello) -> {
-                if (!hello.realmTagHex().equals(links.realm().tagHex())) {
-                    refuse(context, "other-realm");
+                if (!node.hello().sharesRealmWith(hello)) {
+                    refuse(context, LinkEnd.OTHER_REALM);
                 } else if (proven != null) {
                     up(context, proven, hello);
                 }
@@ -205,12 +215,12 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void up(ChannelHandlerContext context, NodeId proven, Hello hello) {
-        boolean weAreLower = links.self().compareTo(proven) < 0;
+        boolean weAreLower = node.self().compareTo(proven) < 0;
         LinkClaim claim =
                 new LinkClaim(inbound != weAreLower, hello.bootId(), inbound ? hello.dialSequence() : dialSequence);
         byte[] secret = inbound ? Hello.linkSecret(hello.share(), share) : Hello.linkSecret(share, hello.share());
         NettyLink standing = new NettyLink(
-                links,
+                node,
                 context.channel(),
                 proven,
                 claim,
@@ -218,14 +228,15 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
                 remote(context),
                 hello.endpoints(),
                 secret,
-                links.now());
+                node.now());
         link = standing;
         stage = Stage.UP;
         context.pipeline().get(FrameDecoder.class).allowFullFrames();
-        if (links.register(standing)) {
+        dialer.reached(proven);
+        if (table.register(standing)) {
             standing.startPinging(() -> heardAtMillis);
         } else {
-            standing.close("duplicate-link");
+            standing.close(LinkEnd.DUPLICATE_LINK);
         }
     }
 
@@ -233,29 +244,29 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         if (frame.layer() == Layer.GATEWAY.wireNumber()) {
             own(standing, frame);
         } else if (Layer.ofWireNumber(frame.layer()).isPresent()) {
-            links.listener().frame(standing, frame);
+            node.listener().frame(standing, frame);
         } else {
-            links.refused("unknown-layer");
+            node.refused("unknown-layer");
         }
     }
 
     private void own(NettyLink standing, Frame frame) {
         LinkMessage message = LinkMessage.ofWireNumber(frame.message()).orElse(null);
         switch (message) {
-            case null -> links.refused("unknown-message");
+            case null -> node.refused("unknown-message");
             case PING -> {
                 if (frame.payload().length == Long.BYTES) {
                     standing.send(gatewayFrame(LinkMessage.PONG, frame.payload()));
                 } else {
-                    links.refused("bad-ping");
+                    node.refused("bad-ping");
                 }
             }
             case PONG -> standing.pong(new ByteReader(frame.payload()).i64());
             case GOODBYE -> {
-                closeReason = "peer-said-goodbye";
+                closeReason = LinkEnd.PEER_SAID_GOODBYE;
                 standing.channelClose();
             }
-            case HELLO -> links.refused("second-hello");
+            case HELLO -> node.refused("second-hello");
         }
     }
 
@@ -263,31 +274,31 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext context) {
         NettyLink standing = link;
         if (stage == Stage.TLS) {
-            links.refused("closed-in-tls");
+            node.refused("closed-in-tls");
         }
         passCells();
         boolean wasUp = stage == Stage.UP;
-        if (!wasUp) {
-            links.neverUp(this, stage == Stage.CLOSED ? closeReason : "closed-before-hello");
+        if (!wasUp && expected != null) {
+            dialer.attemptFailed(expected, stage == Stage.CLOSED ? closeReason : LinkEnd.CLOSED_BEFORE_HELLO);
         }
         stage = Stage.CLOSED;
         if (wasUp && standing != null) {
-            links.unregister(standing, standing.reasonOr(closeReason));
+            table.unregister(standing, standing.reasonOr(closeReason));
         }
         context.fireChannelInactive();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        String reason =
+        LinkEnd reason =
                 switch (cause) {
-                    case FrameDecoder.RefusedFrame refused -> refused.code();
+                    case FrameDecoder.RefusedFrame refused -> LinkEnd.ofCode(refused.code());
                     case DecoderException decoding -> handshakeRefusal(decoding);
-                    default -> "connection-lost";
+                    default -> LinkEnd.CONNECTION_LOST;
                 };
         NodeId proven = peer;
         if (cause instanceof FrameDecoder.RefusedFrame && proven != null) {
-            links.penalise(proven, reason, 50);
+            table.penalise(proven, reason.code(), 50);
         }
         if (stage == Stage.CLOSED) {
             context.close();
@@ -296,14 +307,16 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** For dials: whom this connection was meant to reach. */
-    @Nullable
-    NodeId expected() {
-        return expected;
+    boolean inbound() {
+        return inbound;
     }
 
-    private void refuse(ChannelHandlerContext context, String reason) {
-        links.refused(reason);
+    private void refuse(ChannelHandlerContext context, LinkEnd reason) {
+        node.refused(reason.code());
+        end(context, reason);
+    }
+
+    private void end(ChannelHandlerContext context, LinkEnd reason) {
         closeReason = reason;
         NettyLink standing = link;
         if (standing != null) {
@@ -330,18 +343,18 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private static String handshakeRefusal(Throwable cause) {
+    private static LinkEnd handshakeRefusal(Throwable cause) {
         Throwable at = cause;
         for (int depth = 0; at != null && depth < 16; depth++) {
             if (at instanceof PeerTrustManager.RefusedPeer refused) {
-                return refused.code();
+                return LinkEnd.ofCode(refused.code());
             }
-            if (at instanceof io.netty.handler.ssl.SslHandshakeTimeoutException) {
-                return "handshake-timeout";
+            if (at instanceof SslHandshakeTimeoutException) {
+                return LinkEnd.HANDSHAKE_TIMEOUT;
             }
             at = at.getCause();
         }
-        return "tls-handshake";
+        return LinkEnd.TLS_HANDSHAKE;
     }
 
     private static String remote(ChannelHandlerContext context) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.link;
 import java.util.List;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /**
  * Told of what happens on links. For one peer, up and down come in order. Called on event loops: it must not block.
@@ -11,7 +12,7 @@ public interface LinkListener {
 
     default void linkUp(Link link) {}
 
-    default void linkDown(Link link, String reason) {}
+    default void linkDown(Link link, LinkEnd reason) {}
 
     /** A frame of a layer other than the gateway's own. */
     default void frame(Link link, Frame frame) {}
@@ -25,5 +26,5 @@ public interface LinkListener {
     /** The link takes cells again. */
     default void writable(Link link) {}
 
-    default void dialFailed(NodeId peer, String reason) {}
+    default void dialFailed(NodeId peer, LinkEnd reason) {}
 }

@@ -3,16 +3,19 @@ package org.nonos.mesh.gateway.service.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.link.LinkClaim;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
@@ -28,7 +31,7 @@ final class NettyLink implements Link {
 
     private static final long CELL_BYTES_LOW = 256 * 1024;
 
-    private final Links links;
+    private final LinkNode node;
     private final GatewayLimits limits;
     private final Channel channel;
     private final NodeId peer;
@@ -45,7 +48,7 @@ final class NettyLink implements Link {
     private final AtomicLong writtenAtMillis = new AtomicLong();
     private final AtomicInteger cellsWaiting = new AtomicInteger();
     private volatile boolean up = true;
-    private volatile String reason = "";
+    private volatile @Nullable LinkEnd reason;
     private volatile int rttMicros;
     private volatile long bestBytesPerSecond;
     private boolean pausedForCells;
@@ -57,7 +60,7 @@ final class NettyLink implements Link {
     private long lastTickMillis;
 
     NettyLink(
-            Links links,
+            LinkNode node,
             Channel channel,
             NodeId peer,
             LinkClaim claim,
@@ -66,8 +69,8 @@ final class NettyLink implements Link {
             List<String> endpoints,
             byte[] secret,
             long nowMillis) {
-        this.links = links;
-        this.limits = links.limits();
+        this.node = node;
+        this.limits = node.limits();
         this.channel = channel;
         this.peer = peer;
         this.claim = claim;
@@ -88,7 +91,7 @@ final class NettyLink implements Link {
     public boolean send(Frame frame) {
         int size = FrameBytes.HEAD_BYTES + frame.payload().length;
         if (!up || queued.get() + size > roomFor(frame.layer())) {
-            links.refused("outbound-queue-full");
+            node.refused("outbound-queue-full");
             return false;
         }
         queued.addAndGet(size);
@@ -135,12 +138,12 @@ final class NettyLink implements Link {
             queued.addAndGet(-size);
             if (done.isSuccess()) {
                 bytesOut.addAndGet(size);
-                writtenAtMillis.set(links.now());
+                writtenAtMillis.set(node.now());
             }
             if (cells) {
                 long left = queuedCells.addAndGet(-size);
                 if (left <= CELL_BYTES_LOW && left + size > CELL_BYTES_LOW) {
-                    links.listener().writable(this);
+                    node.listener().writable(this);
                 }
             }
         });
@@ -177,7 +180,7 @@ final class NettyLink implements Link {
     void pauseReading(long millis) {
         if (!pausedForRate) {
             pausedForRate = true;
-            links.refused("byte-rate");
+            node.refused("byte-rate");
             readIfFree();
             channel.eventLoop()
                     .schedule(
@@ -203,12 +206,13 @@ final class NettyLink implements Link {
         if (!up || !channel.isActive()) {
             return;
         }
-        long now = links.now();
+        long now = node.now();
         boolean silent = channel.config().isAutoRead() && now - heardAtMillis.getAsLong() > limits.idleTimeoutMillis();
         boolean stuck = queued.get() > 0 && now - writtenAtMillis.get() > limits.idleTimeoutMillis();
         if (silent || stuck) {
-            links.refused(silent ? "idle-timeout" : "slow-peer");
-            noteReason(silent ? "idle-timeout" : "slow-peer");
+            LinkEnd why = silent ? LinkEnd.IDLE_TIMEOUT : LinkEnd.SLOW_PEER;
+            node.refused(why.code());
+            noteReason(why);
             channel.close();
             return;
         }
@@ -249,14 +253,14 @@ final class NettyLink implements Link {
         }
     }
 
-    void noteReason(String why) {
-        if (reason.isEmpty()) {
+    void noteReason(LinkEnd why) {
+        if (reason == null) {
             reason = why;
         }
     }
 
-    String reasonOr(String otherwise) {
-        return reason.isEmpty() ? otherwise : reason;
+    LinkEnd reasonOr(LinkEnd otherwise) {
+        return Objects.requireNonNullElse(reason, otherwise);
     }
 
     void markDown() {
@@ -268,7 +272,7 @@ final class NettyLink implements Link {
     }
 
     @Override
-    public void close(String why) {
+    public void close(LinkEnd why) {
         noteReason(why);
         Frame goodbye = new Frame(Layer.GATEWAY, LinkMessage.GOODBYE.wireNumber(), new byte[0]);
         ByteBuf bytes = FrameBytes.of(channel.alloc(), goodbye);
@@ -294,7 +298,7 @@ final class NettyLink implements Link {
 
     @Override
     public boolean postQuantum() {
-        return links.postQuantumRequired();
+        return node.settings().postQuantumRequired();
     }
 
     @Override

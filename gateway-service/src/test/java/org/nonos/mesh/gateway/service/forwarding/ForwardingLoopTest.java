@@ -25,6 +25,7 @@ import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.time.ProofCycles;
 
 class ForwardingLoopTest {
@@ -100,8 +101,8 @@ class ForwardingLoopTest {
         }
 
         @Override
-        public void close(String reason) {
-            closed.add(reason);
+        public void close(LinkEnd reason) {
+            closed.add(reason.code());
         }
 
         @Override

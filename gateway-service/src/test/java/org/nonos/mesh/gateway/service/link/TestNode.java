@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** A node's links over real loopback sockets, remembering what its listener heard. */
 final class TestNode implements AutoCloseable, LinkListener {
@@ -89,8 +90,8 @@ final class TestNode implements AutoCloseable, LinkListener {
     }
 
     @Override
-    public void linkDown(Link link, String reason) {
-        log.add("down " + link.peer() + " " + reason);
+    public void linkDown(Link link, LinkEnd reason) {
+        log.add("down " + link.peer() + " " + reason.code());
     }
 
     @Override
@@ -107,8 +108,8 @@ final class TestNode implements AutoCloseable, LinkListener {
     }
 
     @Override
-    public void dialFailed(NodeId peer, String reason) {
-        log.add("failed " + peer + " " + reason);
+    public void dialFailed(NodeId peer, LinkEnd reason) {
+        log.add("failed " + peer + " " + reason.code());
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.nonos.mesh.local.gateway.SendDatagram;
 import org.nonos.mesh.local.gateway.SendFrame;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -90,6 +91,12 @@ public final class GatewayAttachment implements SmartLifecycle {
                 .build());
     }
 
+    public void closeLink(NodeId peer, LinkEnd reason) {
+        closeLink(peer, reason.code());
+    }
+
+    /** @deprecated use {@link #closeLink(NodeId, LinkEnd)}; a word that is none of its codes is told as "other" */
+    @Deprecated
     public void closeLink(NodeId peer, String reason) {
         enqueue(LayerUp.newBuilder()
                 .setClose(CloseLink.newBuilder()
@@ -177,7 +184,7 @@ public final class GatewayAttachment implements SmartLifecycle {
             case LINK_DOWN ->
                 listener.onLinkDown(
                         node(message.getLinkDown().getNodeId()),
-                        message.getLinkDown().getReason());
+                        LinkEnd.ofCode(message.getLinkDown().getReason()));
             case FRAME ->
                 listener.onFrame(
                         node(message.getFrame().getNodeId()),
@@ -191,7 +198,7 @@ public final class GatewayAttachment implements SmartLifecycle {
             case DIAL_FAILED ->
                 listener.onDialFailed(
                         node(message.getDialFailed().getNodeId()),
-                        message.getDialFailed().getReason());
+                        LinkEnd.ofCode(message.getDialFailed().getReason()));
             case MESSAGE_NOT_SET -> LOG.debug("{}: empty message from the gateway", layer.id());
         }
     }

@@ -4,6 +4,7 @@ import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkQuality;
 import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** What the gateway tells an attached layer. Calls come one at a time; they should only hand over to the layer's core. */
 public interface GatewayListener {
@@ -16,6 +17,12 @@ public interface GatewayListener {
 
     default void onLinkUp(NodeId peer, LinkUp link) {}
 
+    default void onLinkDown(NodeId peer, LinkEnd reason) {
+        onLinkDown(peer, reason.code());
+    }
+
+    /** @deprecated override {@link #onLinkDown(NodeId, LinkEnd)} */
+    @Deprecated
     default void onLinkDown(NodeId peer, String reason) {}
 
     default void onFrame(NodeId peer, int message, byte[] payload) {}
@@ -25,5 +32,11 @@ public interface GatewayListener {
 
     default void onQuality(NodeId peer, LinkQuality quality) {}
 
+    default void onDialFailed(NodeId peer, LinkEnd reason) {
+        onDialFailed(peer, reason.code());
+    }
+
+    /** @deprecated override {@link #onDialFailed(NodeId, LinkEnd)} */
+    @Deprecated
     default void onDialFailed(NodeId peer, String reason) {}
 }

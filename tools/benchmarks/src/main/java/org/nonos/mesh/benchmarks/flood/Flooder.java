@@ -17,6 +17,7 @@ import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Takes the place of a node's gossip layer, under that node's own identity and links, and pushes false receipts. */
 final class Flooder implements GatewayListener, AutoCloseable {
@@ -70,7 +71,7 @@ final class Flooder implements GatewayListener, AutoCloseable {
     }
 
     @Override
-    public void onLinkDown(NodeId peer, String reason) {
+    public void onLinkDown(NodeId peer, LinkEnd reason) {
         links.remove(peer);
     }
 

@@ -39,6 +39,7 @@ import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.RoutingCore;
@@ -238,16 +239,16 @@ final class NodeProgram {
         state.linkUp(id);
     }
 
-    void linkDown(NodeId peer, String reason) {
+    void linkDown(NodeId peer, LinkEnd reason) {
         plane.tell(new ForwardingInput.LinkDown(peer));
         discovery.tell(new DiscoveryInput.LinkDown(peer, reason));
-        trust.tell(new TrustInput.LinkDown(peer, reason.equals("closed")));
+        trust.tell(new TrustInput.LinkDown(peer, reason.isOrderly()));
         routing.tell(new RoutingInput.LinkDown(peer));
         gossip.tell(new GossipInput.LinkDown(peer));
         state.linkDown(peer);
     }
 
-    void dialFailed(NodeId peer, String reason) {
+    void dialFailed(NodeId peer, LinkEnd reason) {
         discovery.tell(new DiscoveryInput.DialFailed(peer, reason));
     }
 

@@ -3,6 +3,7 @@ package org.nonos.mesh.simulator.mesh;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.simulation.SimulatedWire;
 import org.nonos.mesh.simulation.VirtualTime;
 
@@ -56,7 +57,7 @@ final class SimulatedLink {
     }
 
     /** Ends both directions. */
-    void close(String reason) {
+    void close(LinkEnd reason) {
         if (wire.isOpen()) {
             wire.cut();
 

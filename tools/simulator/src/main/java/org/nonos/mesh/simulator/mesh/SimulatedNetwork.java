@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.simulation.VirtualTime;
 
 /** What lies between the nodes: who reaches whom, how long it takes, and how often something is sent twice. */
@@ -56,7 +57,7 @@ final class SimulatedNetwork {
         nodes.values().stream()
                 .flatMap(node -> List.copyOf(node.links().values()).stream())
                 .filter(link -> !together.test(link.from(), link.to()))
-                .forEach(link -> link.close("timeout"));
+                .forEach(link -> link.close(LinkEnd.IDLE_TIMEOUT));
     }
 
     void heal() {
@@ -79,18 +80,18 @@ final class SimulatedNetwork {
     void dial(SimulatedNode from, NodeId to, List<String> endpoints) {
         SimulatedNode target = nodes.get(to);
         if (target == null || !reaches.test(from, target)) {
-            from.after(DIAL_MICROS, () -> from.dialFailed(to, "unreachable"));
+            from.after(DIAL_MICROS, () -> from.dialFailed(to, LinkEnd.UNREACHABLE));
         } else if (target.isAlive() && target.acceptsLinks() && endpoints.contains(target.endpoint())) {
             // TCP's and TLS's handshakes take two round trips.
             from.after(4 * delayMicros(from, target), () -> connected(from, target));
         } else {
-            from.after(REFUSED_MICROS, () -> from.dialFailed(to, "unreachable"));
+            from.after(REFUSED_MICROS, () -> from.dialFailed(to, LinkEnd.UNREACHABLE));
         }
     }
 
     private void connected(SimulatedNode from, SimulatedNode to) {
         if (!to.isAlive() || !reaches.test(from, to) || !to.admits(from) || !from.admits(to)) {
-            from.dialFailed(to.id(), "unreachable");
+            from.dialFailed(to.id(), LinkEnd.UNREACHABLE);
             return;
         }
         if (from.isLinked(to.id())) {
@@ -108,6 +109,6 @@ final class SimulatedNetwork {
 
     /** The process of a node has ended: its peers see that. */
     void died(SimulatedNode node) {
-        List.copyOf(node.links().values()).forEach(link -> link.close("closed"));
+        List.copyOf(node.links().values()).forEach(link -> link.close(LinkEnd.PEER_SAID_GOODBYE));
     }
 }

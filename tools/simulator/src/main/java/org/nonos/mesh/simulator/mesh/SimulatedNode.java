@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedHost;
 import org.nonos.mesh.simulation.SimulatedProcess;
@@ -155,7 +156,7 @@ final class SimulatedNode {
             penalties.merge(
                     reason + (link.to().isHonest() ? " of an honest peer" : " of a hostile peer"), 1, Integer::sum);
             if (bans.penalise(peer, weight, time.nowMillis())) {
-                after(0, () -> link.close("banned"));
+                after(0, () -> link.close(LinkEnd.BANNED));
             }
         }
     }
@@ -220,12 +221,12 @@ final class SimulatedNode {
         program().linkUp(link.to(), weOpened, secret, rttMicros);
     }
 
-    void linkDown(NodeId peer, String reason) {
+    void linkDown(NodeId peer, LinkEnd reason) {
         links.remove(peer);
         program().linkDown(peer, reason);
     }
 
-    void dialFailed(NodeId peer, String reason) {
+    void dialFailed(NodeId peer, LinkEnd reason) {
         program().dialFailed(peer, reason);
     }
 

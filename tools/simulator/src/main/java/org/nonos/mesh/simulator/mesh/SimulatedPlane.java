@@ -14,6 +14,7 @@ import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.simulation.SimulatedProcess;
@@ -126,7 +127,7 @@ final class SimulatedPlane {
             case ForwardingEffect.StreamEnded(long stream, var reason, String detail) ->
                 Optional.ofNullable(streams.remove(stream))
                         .ifPresent(it -> it.heardEnd(detail.isEmpty() ? reason.name() : detail));
-            case ForwardingEffect.CloseLink(NodeId peer, String reason) ->
+            case ForwardingEffect.CloseLink(NodeId peer, LinkEnd reason) ->
                 Optional.ofNullable(links.get(peer)).ifPresent(link -> link.close(reason));
             case ForwardingEffect.CircuitReady _,
                     ForwardingEffect.StreamConnected _,

@@ -1,0 +1,83 @@
+package org.nonos.mesh.gateway.service.link;
+
+import io.netty.channel.Channel;
+import io.netty.channel.socket.SocketChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.protocol.link.LinkEnd;
+
+/** Listens for the connections of peers, and knows where it can be reached. */
+final class LinkAcceptor {
+    private final LinkNode node;
+    private final LinkSockets sockets;
+    private final LinkTable table;
+    private final LinkDialer dialer;
+    private @Nullable Channel server;
+
+    LinkAcceptor(LinkNode node, LinkSockets sockets, LinkTable table, LinkDialer dialer) {
+        this.node = node;
+        this.sockets = sockets;
+        this.table = table;
+        this.dialer = dialer;
+    }
+
+    /** Listens. @throws OperatorError when the port is taken */
+    void start() {
+        try {
+            server = sockets.listen(this::accept).syncUninterruptibly().channel();
+        } catch (Exception e) {
+            throw new OperatorError(
+                    "link-port-taken",
+                    "links cannot listen on " + Endpoints.format(node.settings().bind()) + " (" + e.getMessage()
+                            + "); end what holds the port, or set mesh.gateway.link-port to a free one",
+                    e);
+        }
+        node.hello().listensAt(ownEndpoints());
+    }
+
+    /** The port that the listener has. */
+    int port() {
+        Channel listening = server;
+        return listening != null && listening.localAddress() instanceof InetSocketAddress address
+                ? address.getPort()
+                : node.settings().bind().getPort();
+    }
+
+    private List<String> ownEndpoints() {
+        if (!node.settings().advertised().isEmpty()) {
+            return List.copyOf(node.settings().advertised());
+        }
+        InetAddress bound = node.settings().bind().getAddress();
+        boolean everywhere = bound == null || bound.isAnyLocalAddress();
+        if (node.settings().loopback() || !everywhere) {
+            InetAddress address = everywhere ? InetAddress.getLoopbackAddress() : bound;
+            return List.of(Endpoints.format(new InetSocketAddress(address, port())));
+        }
+        return Endpoints.ofInterfaces(port());
+    }
+
+    private void accept(SocketChannel channel) {
+        InetAddress address = channel.remoteAddress().getAddress();
+        String refusal = table.isClosed()
+                ? LinkEnd.SHUTTING_DOWN.code()
+                : node.admission().admitInbound(address);
+        if (!refusal.isEmpty()) {
+            node.refused(refusal);
+            channel.close();
+            return;
+        }
+
+        channel.pipeline().addLast(new HttpVisitor());
+        sockets.assemble(channel, address, new LinkHandler(node, table, dialer, null, 0));
+    }
+
+    void close() {
+        Channel listening = server;
+        if (listening != null) {
+            listening.close().syncUninterruptibly();
+        }
+    }
+}

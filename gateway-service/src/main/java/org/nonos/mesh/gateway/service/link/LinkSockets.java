@@ -1,0 +1,96 @@
+package org.nonos.mesh.gateway.service.link;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.nonos.mesh.protocol.link.Hello;
+
+/** The threads and sockets of links, and what a connection's bytes pass through: TLS, frames, its handler. */
+final class LinkSockets {
+    private static final int BACKLOG = 128;
+    /**
+     * Batches of cells are larger than what Netty's newer, adaptive allocator pools: it would ask the system for zeroed
+     * memory with every batch.
+     */
+    private static final ByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
+
+    /** One for two cores: a hand-over between threads costs more than what a cell needs. */
+    private static final int THREADS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+
+    private final LinkNode node;
+    private final LinkTls tls;
+    private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
+            THREADS, new DefaultThreadFactory("mesh-gateway-link", true), NativeSockets.handlers());
+
+    LinkSockets(LinkNode node, LinkTls tls) {
+        this.node = node;
+        this.tls = tls;
+    }
+
+    ChannelFuture listen(Consumer<SocketChannel> accepted) {
+        return new ServerBootstrap()
+                .group(loops)
+                .channel(NativeSockets.listener())
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.ALLOCATOR, ALLOCATOR)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childHandler(initializer(accepted))
+                .bind(node.settings().bind());
+    }
+
+    ChannelFuture connect(InetSocketAddress address, Consumer<SocketChannel> opened) {
+        return new Bootstrap()
+                .group(loops)
+                .channel(NativeSockets.connection())
+                .option(ChannelOption.ALLOCATOR, ALLOCATOR)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, node.limits().dialTimeoutMillis())
+                .handler(initializer(opened))
+                .connect(address);
+    }
+
+    private static ChannelInitializer<SocketChannel> initializer(Consumer<SocketChannel> action) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(SocketChannel channel) {
+                action.accept(channel);
+            }
+        };
+    }
+
+    /** @param admitted counts as connected until the channel closes */
+    void assemble(SocketChannel channel, InetAddress admitted, LinkHandler handler) {
+        channel.closeFuture().addListener(done -> node.admission().release(admitted));
+        int timeoutMillis = node.limits().handshakeTimeoutMillis();
+        SslHandler secure = handler.inbound()
+                ? tls.serverHandler(channel.alloc(), timeoutMillis)
+                : tls.clientHandler(channel.alloc(), timeoutMillis);
+        channel.pipeline()
+                .addLast(secure)
+                .addLast(new FrameDecoder(Hello.MAX_BYTES, node.arena()))
+                .addLast(handler);
+    }
+
+    EventLoop executor() {
+        return loops.next();
+    }
+
+    void close() {
+        loops.shutdownGracefully(50, 1_500, TimeUnit.MILLISECONDS).syncUninterruptibly();
+    }
+}

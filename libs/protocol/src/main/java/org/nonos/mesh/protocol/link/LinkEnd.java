@@ -1,0 +1,86 @@
+package org.nonos.mesh.protocol.link;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Why a link went down, or why a dial led to none. The gateway tells it to the other layers. */
+public enum LinkEnd {
+    // Nobody meant the link to end.
+    PEER_CLOSED,
+    CONNECTION_LOST,
+    IDLE_TIMEOUT,
+    SLOW_PEER,
+
+    // One end decided so.
+    PEER_SAID_GOODBYE,
+    SHUTTING_DOWN,
+    REPLACED,
+    DUPLICATE_LINK,
+    BANNED,
+
+    // The peer broke the protocol.
+    FRAME_TOO_SHORT,
+    FRAME_TOO_LONG,
+    CELL_LENGTH,
+    LINK_CYCLE_UNEXPECTED,
+
+    // No connection was made.
+    NO_USABLE_ENDPOINT,
+    UNREACHABLE,
+    TOO_MANY_DIALS,
+    TOO_MANY_LINKS,
+    TOO_MANY_LINKS_FROM_ADDRESS,
+    TOO_MANY_LINKS_FROM_SUBNET,
+
+    // TLS did not prove the node that was meant.
+    TLS_HANDSHAKE,
+    HANDSHAKE_TIMEOUT,
+    NO_CERTIFICATE,
+    CERTIFICATE_CHAIN,
+    CERTIFICATE_KEY,
+    CERTIFICATE_EXPIRED,
+    CERTIFICATE_SIGNATURE,
+    NO_IDENTITY,
+    BAD_IDENTITY,
+    IDENTITY_EXPIRED,
+    IDENTITY_SIGNATURE,
+    OWN_NODE,
+    OTHER_NODE_ANSWERED,
+
+    // No HELLO of this realm followed.
+    CLOSED_BEFORE_HELLO,
+    HELLO_TIMEOUT,
+    NO_HELLO,
+    BAD_HELLO,
+    OTHER_REALM,
+
+    /** A reason that this version does not know; it blames nobody. */
+    OTHER;
+
+    private static final Map<String, LinkEnd> BY_CODE =
+            Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(LinkEnd::code, Function.identity()));
+
+    private final String code = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    public static LinkEnd ofCode(String code) {
+        return BY_CODE.getOrDefault(code, OTHER);
+    }
+
+    /** In small letters with dashes, as the local API, metrics and events have it. */
+    public String code() {
+        return code;
+    }
+
+    /** Whether the end of a link was somebody's decision, and so says nothing of the peer's uptime. */
+    public boolean isOrderly() {
+        return this != PEER_CLOSED && this != CONNECTION_LOST && this != IDLE_TIMEOUT && this != SLOW_PEER;
+    }
+
+    /** Whether this is what comes of two clocks that are hours apart. */
+    public boolean suggestsClockSkew() {
+        return this == CERTIFICATE_EXPIRED || this == IDENTITY_EXPIRED;
+    }
+}
