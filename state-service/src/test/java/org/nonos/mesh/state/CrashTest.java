@@ -22,7 +22,7 @@ class CrashTest {
         Node node = mesh.nodes.getFirst();
         List<List<Bytes32>> hashes = List.of(List.of(Hashes.sha256(new byte[] {1})));
         Manifest manifest = node.manifest("x", 1, hashes);
-        List<StateEffect> effects = node.core.step(node.publication(manifest, hashes), mesh.now);
+        List<StateEffect> effects = node.core.step(node.publication(manifest, hashes), mesh.now());
         assertThat(effects).anyMatch(StateEffect.Answer.class::isInstance);
         for (int cut = 0; cut <= effects.size(); cut++) {
             Node crashed = new SimulatedMesh(1, 1).nodes.getFirst();
@@ -30,14 +30,14 @@ class CrashTest {
             for (StateEffect effect : effects.subList(0, cut)) {
                 told |= effect instanceof StateEffect.Answer || effect instanceof StateEffect.Gossip;
                 if (effect instanceof StateEffect.Persist(List<Write> writes)) {
-                    crashed.persist(writes);
+                    crashed.store.write(writes);
                 }
             }
             crashed.restart();
             boolean there = crashed.holds(manifest.capsuleId())
                     && crashed.roots().manifests() == 1
                     && crashed.roots().receipts() == 1
-                    && crashed.store.get(Tables.GENERATION).size() == 1;
+                    && crashed.stored(Tables.GENERATION).size() == 1;
             boolean nothing =
                     crashed.roots().manifests() == 0 && crashed.roots().receipts() == 0;
             assertThat(there || nothing)
@@ -60,7 +60,7 @@ class CrashTest {
         for (int i = 0; i < 20; i++) {
             List<List<Bytes32>> hashes = List.of(List.of(Bytes32.ZERO));
             Manifest manifest = watched.manifest("n" + i, 1, hashes);
-            List<StateEffect> effects = real.step(watched.publication(manifest, hashes), mesh.now + i * 20_000L);
+            List<StateEffect> effects = real.step(watched.publication(manifest, hashes), mesh.now() + i * 20_000L);
             Map<String, Integer> first = new TreeMap<>();
             for (int at = 0; at < effects.size(); at++) {
                 first.putIfAbsent(effects.get(at).getClass().getSimpleName(), at);
@@ -97,7 +97,7 @@ class CrashTest {
     void anchorsChainFromCycleToCycleAndSurviveARestart() {
         SimulatedMesh mesh = new SimulatedMesh(5, 1);
         Node node = mesh.nodes.getFirst();
-        long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now);
+        long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
         mesh.run(61_000);
         RootsInfo one = node.roots();
         assertThat(one.anchorCycle()).isEqualTo(cycle);

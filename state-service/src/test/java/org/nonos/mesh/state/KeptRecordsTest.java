@@ -73,7 +73,7 @@ class KeptRecordsTest {
         mesh.run(20_000);
         mesh.cut(publisher, holder);
         mesh.cut(publisher, reader);
-        publisher.down = true;
+        publisher.host.kill();
 
         // The last offer of the publisher ends after a day.
         mesh.runDays(30);
@@ -81,12 +81,12 @@ class KeptRecordsTest {
         mesh.runDays(2);
         assertThat(reader.capsule(abandoned)).isInstanceOf(Reply.Refused.class);
         assertThat(reader.capsule(held)).isInstanceOf(Reply.Given.class);
-        assertThat(reader.store.get(Tables.MANIFEST)).hasSize(1);
-        assertThat(reader.store.get(Tables.RECEIPT)).hasSize(1);
-        assertThat(reader.store.get(Tables.HOLDER)).hasSize(1);
+        assertThat(reader.stored(Tables.MANIFEST)).hasSize(1);
+        assertThat(reader.stored(Tables.RECEIPT)).hasSize(1);
+        assertThat(reader.stored(Tables.HOLDER)).hasSize(1);
         assertThat(mesh.agree()).isTrue();
 
-        publisher.down = false;
+        publisher.restart();
         mesh.link(publisher, reader);
         mesh.link(publisher, holder);
         mesh.run(300_000);
@@ -136,7 +136,7 @@ class KeptRecordsTest {
             node.step(new StateInput.Gossiped(GossipKind.HOLDER, offer, Optional.empty(), true));
         }
         assertThat(node.known(capsule).holders()).containsExactly(node.id());
-        assertThat(node.store.get(Tables.HOLDER)).hasSize(1 + 2);
+        assertThat(node.stored(Tables.HOLDER)).hasSize(1 + 2);
     }
 
     private static Limits few(int manifests, int receipts, int holdersPerCapsule) {

@@ -70,7 +70,7 @@ class LostRecordsTest {
 
     @Test
     void whatWasHeldCountsAgainWhereOnlySomeRecordsAreLost() {
-        owner.store.get(Tables.HELD).clear();
+        owner.loseTable(Tables.HELD);
         owner.restart();
         assertThat(owner.holds(capsule)).isFalse();
         owner.step(new StateInput.ContentFound(
@@ -81,7 +81,7 @@ class LostRecordsTest {
 
     @Test
     void whatAFetchHasBegunIsLeftToIt() {
-        owner.store.get(Tables.HELD).clear();
+        owner.loseTable(Tables.HELD);
         owner.restart();
         owner.step(new StateInput.ContentFound(List.of(new StateInput.ContentFile(capsule, Optional.empty(), true))));
         mesh.run(1_000);

@@ -28,7 +28,7 @@ class MonthsTest {
         holder.step(SimulatedMesh.fetch(capsule));
         mesh.run(20_000);
         mesh.cut(publisher, holder);
-        publisher.down = true;
+        publisher.host.kill();
         mesh.runDays(120);
 
         newcomer.receipts.knowsRings = false;
@@ -42,7 +42,7 @@ class MonthsTest {
                 .as(newcomer.transfer().failure())
                 .isEqualTo(TransferState.DONE);
         assertThat(newcomer.content(capsule, content.length)).isEqualTo(content);
-        assertThat(newcomer.store.get(Tables.RECEIPT).values())
+        assertThat(newcomer.stored(Tables.RECEIPT))
                 .as("the publisher's own")
                 .singleElement()
                 .satisfies(receipt -> assertThat(

@@ -123,13 +123,13 @@ class PublicationProofTest {
         };
         mesh.link(later, newcomer);
         mesh.run(10_000);
-        newcomer.down = true;
+        newcomer.host.kill();
         later.step(SimulatedMesh.fetch(capsule));
         mesh.run(5_000);
         assertThat(later.observed("forged-receipt")).isEqualTo(1);
         assertThat(receipts(later)).isEmpty();
 
-        newcomer.down = false;
+        newcomer.restart();
         assertThat(outcome(later).state()).isEqualTo(TransferState.DONE);
         assertThat(later.transfer().holders()).contains(newcomer.id());
         assertThat(receipts(later)).hasSize(1);
@@ -162,7 +162,7 @@ class PublicationProofTest {
         Bytes32 capsule = publishAndLeave();
         newcomer.limits = fewReceipts();
         newcomer.restart();
-        long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now);
+        long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
         for (byte i = 0; i < 5; i++) {
             byte[] receipt = FakeReceipts.published(keeper.id(), Hashes.sha256(new byte[] {i}), cycle, cycle + 1_000)
                     .encoded();
@@ -194,8 +194,8 @@ class PublicationProofTest {
     }
 
     private void leave(Node node) {
-        List.copyOf(node.linked).forEach(peer -> mesh.cut(node, peer));
-        node.down = true;
+        List.copyOf(node.links.keySet()).forEach(peer -> mesh.cut(node, peer));
+        node.host.kill();
     }
 
     /** What became of the fetch, by a node that knows no ring and has just been linked to a holder. */

@@ -23,7 +23,7 @@ class ReceiptIntakeTest {
     private final SimulatedMesh mesh = new SimulatedMesh(31, 2);
     private final Node source = mesh.nodes.getFirst();
     private final Node asking = mesh.nodes.getLast();
-    private final long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now);
+    private final long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
 
     @Test
     void whatThisNodesGossipLayerHasVerifiedIsStoredWithoutVerifyingItAgain() {

@@ -20,7 +20,7 @@ class ReconciliationTest {
     private final SimulatedMesh mesh = new SimulatedMesh(41, 2);
     private final Node one = mesh.nodes.getFirst();
     private final Node other = mesh.nodes.getLast();
-    private final long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now);
+    private final long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
 
     @BeforeEach
     void onlyByReconciliation() {

@@ -1,18 +1,17 @@
 package org.nonos.mesh.state;
 
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
@@ -28,13 +27,21 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.simulation.SimulatedHost;
+import org.nonos.mesh.simulation.SimulatedLoop;
+import org.nonos.mesh.simulation.SimulatedProcess;
+import org.nonos.mesh.simulation.SimulatedWire;
+import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
 
-/** Several state cores under one virtual clock, with stores, disks and a network in memory, all of one seed. */
+/** State cores on the simulator's engine, with stand-ins for content files, circuits and gossip, all of one seed. */
 final class SimulatedMesh {
 
     static final ProofCycles CYCLES = ProofCycles.ofSeconds(60);
+
+    private static final long START_MILLIS = CYCLES.startMillis(1_000);
 
     /** Of receipts. */
     long lifetimeCycles = 100;
@@ -42,11 +49,9 @@ final class SimulatedMesh {
     final Random random;
     final List<Node> nodes = new ArrayList<>();
     boolean gossip = true;
-    long now = CYCLES.startMillis(1_000);
-    private final PriorityQueue<Event> events =
-            new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
+    private final VirtualTime time = new VirtualTime();
     private final Map<Long, Stream> streams = new HashMap<>();
-    private long order;
+
     private long streamNumbers;
 
     private final Map<Bytes32, ShardTree> trees = new HashMap<>();
@@ -60,12 +65,10 @@ final class SimulatedMesh {
         return fetch(capsule, FetchOptions.DEFAULT);
     }
 
-    private record Event(long at, long order, Runnable action) {}
-
     /** Where a generation's chunks lie. */
     record Place(Bytes32 capsule, int generation) {}
 
-    private record Stream(Node from, long session, Node to) {}
+    private record Stream(Node from, long session, Node to, SimulatedWire forth, SimulatedWire back) {}
 
     SimulatedMesh(long seed, int size) {
         random = new Random(seed);
@@ -77,18 +80,18 @@ final class SimulatedMesh {
     /** One node: its key, what its store and disk hold, and its core, which may be restarted. */
     final class Node {
         final IdentityKey key;
-        final Map<String, TreeMap<Bytes, byte[]>> store = new HashMap<>();
+        final SimulatedHost host = new SimulatedHost(time, START_MILLIS);
+        final SimulatedDisk store = new SimulatedDisk(0);
         final Map<Place, List<byte[]>> disk = new HashMap<>();
 
         /** Manifests that lie beside content. */
         final Map<Bytes32, byte[]> beside = new HashMap<>();
 
-        final Set<Node> linked = new HashSet<>();
+        final Map<Node, SimulatedWire> links = new LinkedHashMap<>();
         final List<StateEffect> seen = new ArrayList<>();
         final List<Object> answers = new ArrayList<>();
         UnaryOperator<byte[]> liar = UnaryOperator.identity();
         boolean silent;
-        boolean down;
 
         /** Then nothing gets signed. */
         boolean gatewayAway;
@@ -115,38 +118,48 @@ final class SimulatedMesh {
         final FakeReceipts receipts = new FakeReceipts();
         StateCore core;
 
-        /** By how much its clock is wrong. */
-        long clockAheadMillis;
+        private SimulatedProcess process;
+        private SimulatedLoop<StateInput, StateEffect> loop;
 
-        /** What its steady clock counts from, which may lie ahead. */
-        long steadySinceMillis;
+        /** Added to what its core reads of the steady clock. */
+        long steadyOffsetMillis;
 
         Node(int number) {
             byte[] seed = new byte[32];
             Arrays.fill(seed, (byte) (number + 1));
             key = new IdentityKey(seed);
-            core = fresh();
+            start();
         }
 
-        StateCore fresh() {
-            return new StateCore(
+        private void start() {
+            process = host.start();
+            core = new StateCore(
                     key.nodeId(),
                     limits,
                     Timing.defaults(),
                     CYCLES,
                     receipts,
                     new Random(random.nextLong()),
-                    now + clockAheadMillis);
+                    host.clocks().wallMillis());
+            loop = new SimulatedLoop<>(
+                    (input, clocks, out) -> core.step(
+                            input,
+                            new Clocks(clocks.wallMillis(), clocks.steadyMicros() + 1_000 * steadyOffsetMillis),
+                            out),
+                    store,
+                    process,
+                    this::carryOut);
+        }
+
+        void setClockAhead(long millis) {
+            host.moveClock(now() + millis - host.clocks().wallMillis());
         }
 
         void restart() {
             streams.values().removeIf(stream -> stream.from() == this || stream.to() == this);
-            core = fresh();
-            for (String table : Tables.RESTORED) {
-                store.getOrDefault(table, new TreeMap<>())
-                        .forEach((entry, value) -> core.restore(table, entry.bytes(), value));
-            }
-            linked.forEach(peer -> step(new StateInput.LinkUp(peer.id())));
+            start();
+            store.rows(Tables.RESTORED).forEach(row -> core.restore(row.table(), row.key(), row.value()));
+            links.keySet().forEach(peer -> step(new StateInput.LinkUp(peer.id())));
         }
 
         NodeId id() {
@@ -154,12 +167,7 @@ final class SimulatedMesh {
         }
 
         void step(StateInput input) {
-            if (!down) {
-                List<StateEffect> effects = new ArrayList<>();
-                long steadyMillis = now - steadySinceMillis;
-                core.step(input, new Clocks(now + clockAheadMillis, 1_000 * steadyMillis), effects::add);
-                effects.forEach(this::carryOut);
-            }
+            loop.tell(input);
         }
 
         <A> A ask(Function<Ask<A>, StateInput> question) {
@@ -192,16 +200,19 @@ final class SimulatedMesh {
             return capsule(capsule) instanceof Reply.Given<CapsuleInfo>(CapsuleInfo info) && info.held();
         }
 
-        void persist(List<Write> writes) {
-            for (Write write : writes) {
-                TreeMap<Bytes, byte[]> table = store.computeIfAbsent(write.table(), t -> new TreeMap<>());
-                byte[] value = write.value();
-                if (value == null) {
-                    table.remove(new Bytes(write.key()));
-                } else {
-                    table.put(new Bytes(write.key()), value);
-                }
-            }
+        List<byte[]> stored(String table) {
+            return store.rows(List.of(table)).stream().map(Write::value).toList();
+        }
+
+        void loseTable(String table) {
+            store.restore(store.rows().stream()
+                    .filter(row -> !row.table().equals(table))
+                    .toList());
+        }
+
+        /** What the shell does beside the core, in any order. */
+        private void later(Runnable action) {
+            process.after(delayMicros(), action);
         }
 
         private void carryOut(StateEffect effect) {
@@ -223,24 +234,26 @@ final class SimulatedMesh {
                 seen.add(effect);
             }
             switch (effect) {
-                case StateEffect.Persist(List<Write> writes) -> persist(writes);
                 case StateEffect.Answer<?> answer -> {
                     answers.add(answer.answer());
                     answer.deliver();
                 }
                 case StateEffect.SendFrame frame ->
-                    linked.stream()
-                            .filter(peer -> frame.peer().isEmpty()
-                                    || peer.id().equals(frame.peer().get()))
-                            .forEach(peer -> later(() -> {
-                                if (linked.contains(peer)) {
-                                    peer.step(new StateInput.FrameIn(id(), frame.message(), frame.payload()));
-                                }
-                            }));
+                    links.forEach((peer, wire) -> {
+                        if (frame.peer().map(peer.id()::equals).orElse(true)) {
+                            wire.send(
+                                    frame.payload().length,
+                                    () -> peer.step(new StateInput.FrameIn(id(), frame.message(), frame.payload())));
+                        }
+                    });
                 case StateEffect.Gossip item -> {
                     if (gossip) {
-                        linked.forEach(peer -> later(() -> peer.step(
-                                new StateInput.Gossiped(item.kind(), item.payload(), Optional.of(id()), false))));
+                        // Items take ways of their own, and overtake each other.
+                        links.keySet()
+                                .forEach(peer -> wire().send(
+                                                item.payload().length,
+                                                () -> peer.step(new StateInput.Gossiped(
+                                                        item.kind(), item.payload(), Optional.of(id()), false))));
                     }
                 }
                 case StateEffect.OpenSession(long session, NodeId peer) -> open(session, peer, List.of());
@@ -253,7 +266,7 @@ final class SimulatedMesh {
                 case StateEffect.CloseSession(long session) ->
                     streams.values().removeIf(s -> s.from() == this && s.session() == session);
                 case StateEffect.ServeReply(long stream, byte[] message) -> reply(stream, message);
-                case StateEffect.ServeShard wanted -> serveShard(wanted);
+                case StateEffect.ServeShard wanted -> later(() -> serveShard(wanted));
                 case StateEffect.FindGenerations(String transfer, Bytes32 capsule, ShardLayout layout) -> {
                     BitSet present = new BitSet();
                     for (int i = 0; i < layout.generations(); i++) {
@@ -298,7 +311,7 @@ final class SimulatedMesh {
 
         /** Starts again without records, as where their file was deleted; content and what lies beside it are there. */
         void loseRecords() {
-            store.clear();
+            store.restore(List.of());
             restart();
             step(new StateInput.ContentFound(disk.keySet().stream()
                     .map(Place::capsule)
@@ -310,13 +323,13 @@ final class SimulatedMesh {
         }
 
         private boolean isRecorded(Bytes32 capsule, int generation) {
-            return store.getOrDefault(Tables.GENERATION, new TreeMap<>())
-                    .containsKey(new Bytes(Tables.generationKey(capsule, generation)));
+            return store.read(Tables.GENERATION, Tables.generationKey(capsule, generation))
+                    .isPresent();
         }
 
         private List<Bytes32> hashes(Bytes32 capsule, int generation) {
-            return Tables.readGeneration(
-                    store.get(Tables.GENERATION).get(new Bytes(Tables.generationKey(capsule, generation))));
+            return Tables.readGeneration(store.read(Tables.GENERATION, Tables.generationKey(capsule, generation))
+                    .orElseThrow());
         }
 
         private void serveShard(StateEffect.ServeShard wanted) {
@@ -365,7 +378,7 @@ final class SimulatedMesh {
                 return;
             }
             streamNumbers++;
-            streams.put(streamNumbers, new Stream(this, session, to));
+            streams.put(streamNumbers, new Stream(this, session, to, wire(), wire()));
             List<NodeId> path = new ArrayList<>(relays);
             path.removeAll(avoid);
             path.add(to.id());
@@ -382,7 +395,7 @@ final class SimulatedMesh {
         private void request(long session, byte[] message) {
             streams.forEach((number, stream) -> {
                 if (stream.from() == this && stream.session() == session) {
-                    later(() -> {
+                    stream.forth().send(message.length, () -> {
                         if (reaches(stream.from(), stream.to())) {
                             stream.to().serve(number, message);
                         }
@@ -414,7 +427,7 @@ final class SimulatedMesh {
             Stream stream = streams.get(number);
             if (stream != null && !silent && !stream.from().stalled.contains(stream.session())) {
                 byte[] said = liar.apply(message);
-                later(() -> {
+                stream.back().send(said.length, () -> {
                     if (streams.get(number) == stream && reaches(stream.from(), stream.to())) {
                         stream.from().step(new StateInput.SessionReply(stream.session(), said));
                     }
@@ -446,7 +459,7 @@ final class SimulatedMesh {
 
         /** The content of a capsule as it lies on the disk. */
         byte[] content(Bytes32 capsule, int length) {
-            java.io.ByteArrayOutputStream content = new java.io.ByteArrayOutputStream(length);
+            ByteArrayOutputStream content = new ByteArrayOutputStream(length);
             for (int i = 0; content.size() < length; i++) {
                 disk.get(new Place(capsule, i)).forEach(content::writeBytes);
             }
@@ -463,7 +476,7 @@ final class SimulatedMesh {
             return Manifest.sign(
                     new CapsuleDescription(
                             id(),
-                            CYCLES.cycleAt(now),
+                            CYCLES.cycleAt(now()),
                             length,
                             coding,
                             root,
@@ -474,7 +487,7 @@ final class SimulatedMesh {
         }
 
         StateInput.Publish publication(Manifest manifest, List<List<Bytes32>> generations) {
-            long cycle = CYCLES.cycleAt(now);
+            long cycle = CYCLES.cycleAt(now());
             return new StateInput.Publish(
                     manifest,
                     generations,
@@ -497,7 +510,7 @@ final class SimulatedMesh {
     private final Set<Set<Node>> cuts = new HashSet<>();
 
     private boolean reaches(Node a, Node b) {
-        return !a.down && !b.down && !cuts.contains(Set.of(a, b));
+        return a.host.isAlive() && b.host.isAlive() && !cuts.contains(Set.of(a, b));
     }
 
     Node node(NodeId id) {
@@ -506,7 +519,9 @@ final class SimulatedMesh {
 
     void link(Node a, Node b) {
         cuts.remove(Set.of(a, b));
-        if (a.linked.add(b) && b.linked.add(a)) {
+        if (!a.links.containsKey(b)) {
+            a.links.put(b, wire());
+            b.links.put(a, wire());
             a.step(new StateInput.LinkUp(b.id()));
             b.step(new StateInput.LinkUp(a.id()));
         }
@@ -514,7 +529,9 @@ final class SimulatedMesh {
 
     void cut(Node a, Node b) {
         cuts.add(Set.of(a, b));
-        if (a.linked.remove(b) && b.linked.remove(a)) {
+        if (a.links.containsKey(b)) {
+            a.links.remove(b).cut();
+            b.links.remove(a).cut();
             a.step(new StateInput.LinkDown(b.id()));
             b.step(new StateInput.LinkDown(a.id()));
         }
@@ -530,9 +547,17 @@ final class SimulatedMesh {
         }
     }
 
-    private void later(Runnable action) {
-        order++;
-        events.add(new Event(now + 5 + random.nextInt(40), order, action));
+    private SimulatedWire wire() {
+        return new SimulatedWire(time, this::delayMicros);
+    }
+
+    private long delayMicros() {
+        return 1_000L * (5 + random.nextInt(40));
+    }
+
+    /** The true time of day. */
+    long now() {
+        return START_MILLIS + time.nowMillis();
     }
 
     /** Lets virtual time pass; every node ticks five times a second. */
@@ -546,43 +571,18 @@ final class SimulatedMesh {
     }
 
     private void run(long millis, long tickMillis) {
-        long end = now + millis;
-        while (now < end) {
-            long tick = now + tickMillis;
-            while (!events.isEmpty() && events.peek().at() <= tick) {
-                Event event = events.poll();
-                now = Math.max(now, event.at());
-                event.action().run();
-            }
-            now = tick;
+        for (long passed = 0; passed < millis; passed += tickMillis) {
+            time.passMillis(tickMillis);
             nodes.forEach(node -> node.step(new StateInput.Tick()));
         }
     }
 
     boolean agree() {
         return nodes.stream()
-                        .filter(n -> !n.down)
+                        .filter(n -> n.host.isAlive())
                         .map(n -> n.roots().roots())
                         .distinct()
                         .count()
                 == 1;
-    }
-
-    /** A byte array that compares by content. */
-    record Bytes(byte[] bytes) implements Comparable<Bytes> {
-        @Override
-        public int compareTo(Bytes other) {
-            return Arrays.compareUnsigned(bytes, other.bytes);
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Bytes that && Arrays.equals(bytes, that.bytes);
-        }
-
-        @Override
-        public int hashCode() {
-            return Arrays.hashCode(bytes);
-        }
     }
 }

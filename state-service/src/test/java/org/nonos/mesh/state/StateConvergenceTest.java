@@ -75,7 +75,7 @@ class StateConvergenceTest {
         SimulatedMesh mesh = new SimulatedMesh(seed, 3);
         mesh.linkAll();
         Node prover = mesh.nodes.getFirst();
-        long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now);
+        long cycle = SimulatedMesh.CYCLES.cycleAt(mesh.now());
         for (int i = 0; i < 10; i++) {
             ReceiptFacts receipt = FakeReceipts.published(prover.id(), random(i), cycle, cycle + 1);
             prover.step(new StateInput.ReceiptIssued(receipt));
@@ -86,7 +86,7 @@ class StateConvergenceTest {
         mesh.run(120_000);
         assertThat(mesh.nodes).allMatch(node -> node.roots().receipts() == 0);
         assertThat(mesh.agree()).isTrue();
-        assertThat(prover.store.get(Tables.RECEIPT)).isEmpty();
+        assertThat(prover.stored(Tables.RECEIPT)).isEmpty();
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -21,9 +21,9 @@ class WrongClockTest {
         Node right = mesh.nodes.getLast();
         wrong.publish("early", new byte[] {1});
         mesh.run(10_000);
-        wrong.clockAheadMillis = DAY;
+        wrong.setClockAhead(DAY);
         mesh.run(150_000);
-        wrong.clockAheadMillis = 0;
+        wrong.setClockAhead(0);
         if (restarted) {
             wrong.restart();
         }
@@ -32,7 +32,7 @@ class WrongClockTest {
         wrong.publish("of its own", new byte[] {3});
         mesh.run(90_000);
 
-        assertThat(wrong.roots().roots().cycle()).isEqualTo(SimulatedMesh.CYCLES.cycleAt(mesh.now));
+        assertThat(wrong.roots().roots().cycle()).isEqualTo(SimulatedMesh.CYCLES.cycleAt(mesh.now()));
         assertThat(right.roots().manifests()).isEqualTo(3);
         assertThat(right.roots().receipts()).isEqualTo(3);
         assertThat(mesh.agree()).isTrue();
@@ -50,11 +50,11 @@ class WrongClockTest {
         Bytes32 capsule = publisher.publish("long", new byte[3_000_000]);
         mesh.run(2_000);
         reader.step(SimulatedMesh.fetch(capsule));
-        long began = mesh.now;
+        long began = mesh.now();
         mesh.run(400);
         assertThat(reader.transfer().progress().doneBytes()).isPositive();
 
-        reader.clockAheadMillis = millis;
+        reader.setClockAhead(millis);
         mesh.run(200);
         assertThat(reader.transfer().startedAtMillis()).isEqualTo(began + millis);
         assertThat(reader.transfer().state()).isEqualTo(TransferState.RUNNING);
@@ -67,7 +67,7 @@ class WrongClockTest {
         assertThat(reader.seen).doesNotContain(new StateEffect.Counted(StateEffect.Happening.LEG_LOST, 1));
         assertThat(reader.observed("holder-silent")).isZero();
         assertThat(reader.roots().peers())
-                .allSatisfy(peer -> assertThat(peer.heardAtMillis()).isBetween(began + millis, mesh.now + millis));
+                .allSatisfy(peer -> assertThat(peer.heardAtMillis()).isBetween(began + millis, mesh.now() + millis));
     }
 
     @ParameterizedTest(name = "wrong by {0} ms before")
@@ -81,19 +81,19 @@ class WrongClockTest {
         Bytes32 second = publisher.publish("second", new byte[] {2});
         Bytes32 third = publisher.publish("third", new byte[] {3});
         mesh.run(2_000);
-        reader.clockAheadMillis = millis;
+        reader.setClockAhead(millis);
         reader.step(SimulatedMesh.fetch(first));
         mesh.run(10_000);
-        publisher.down = true;
+        publisher.host.kill();
         reader.step(SimulatedMesh.fetch(second));
         mesh.run(1_000);
 
-        reader.clockAheadMillis = 0;
+        reader.setClockAhead(0);
         reader.restart();
         mesh.run(200);
         assertThat(reader.transfer().capsuleId()).isEqualTo(second);
         assertThat(reader.transfer().state()).isEqualTo(TransferState.RUNNING);
-        assertThat(reader.transfer().startedAtMillis()).isLessThanOrEqualTo(mesh.now);
+        assertThat(reader.transfer().startedAtMillis()).isLessThanOrEqualTo(mesh.now());
         reader.step(SimulatedMesh.fetch(third));
         assertThat(reader.ask(StateInput.AskTransfers::new).stream().map(TransferInfo::capsuleId))
                 .containsExactly(third, second, first);
@@ -105,21 +105,21 @@ class WrongClockTest {
         mesh.gossip = false;
         mesh.linkAll();
         Node reader = mesh.nodes.getLast();
-        reader.clockAheadMillis = DAY;
+        reader.setClockAhead(DAY);
         mesh.run(1_000);
-        reader.clockAheadMillis = 0;
-        long before = mesh.now;
+        reader.setClockAhead(0);
+        long before = mesh.now();
         Bytes32 capsule = mesh.nodes.getFirst().publish("learned", new byte[] {1});
         mesh.run(130_000);
 
-        assertThat(reader.known(capsule).storedAtMillis()).isBetween(before, mesh.now);
+        assertThat(reader.known(capsule).storedAtMillis()).isBetween(before, mesh.now());
     }
 
     @Test
     void aSteadyClockMayBeginAnywhere() {
         SimulatedMesh mesh = new SimulatedMesh(10, 2);
         mesh.gossip = false;
-        mesh.nodes.forEach(node -> node.steadySinceMillis = mesh.now + DAY);
+        mesh.nodes.forEach(node -> node.steadyOffsetMillis = -DAY);
         mesh.linkAll();
         Bytes32 capsule = mesh.nodes.getFirst().publish("early", new byte[] {1});
         mesh.run(20_000);
