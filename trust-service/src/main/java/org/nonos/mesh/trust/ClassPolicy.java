@@ -8,13 +8,13 @@ import org.nonos.mesh.protocol.trust.EvidenceClass;
  * <p>Losses weigh more than gains where a single one proves malice: an honest node never sends a proof that does not
  * verify. Absence proves none, so uptime can only withhold score; a circuit that breaks may be another hop's fault, so
  * relaying can cast doubt and no more. Work is capped, so that a class farmed for ever adds no more than its share. The
- * shares add up to one.
+ * shares add up to one. Proofs have none: a receipt about a capsule that does not exist verifies like any other.
  */
 public enum ClassPolicy {
-    PROOF(EvidenceClass.PROOF, 8, 64, 0.40, Reach.CONDEMNS),
-    UPTIME(EvidenceClass.UPTIME, 1, 288, 0.20, Reach.WITHHOLDS),
-    RELAY(EvidenceClass.RELAY, 2, 256, 0.25, Reach.DOUBTS),
-    GOSSIP(EvidenceClass.GOSSIP, 3, 1_000, 0.15, Reach.CONDEMNS);
+    PROOF(EvidenceClass.PROOF, 8, 64, 0, Reach.CONDEMNS),
+    UPTIME(EvidenceClass.UPTIME, 1, 288, 0.30, Reach.WITHHOLDS),
+    RELAY(EvidenceClass.RELAY, 2, 256, 0.50, Reach.DOUBTS),
+    GOSSIP(EvidenceClass.GOSSIP, 3, 1_000, 0.20, Reach.CONDEMNS);
 
     private final EvidenceClass evidenceClass;
     private final double lossWeight;

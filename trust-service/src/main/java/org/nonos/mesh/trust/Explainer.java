@@ -11,15 +11,16 @@ import org.nonos.mesh.protocol.trust.EvidenceClass;
 /** Puts a score into sentences. */
 final class Explainer {
 
-    private final IndirectTrust indirect;
+    private Explainer() {}
 
-    Explainer(IndirectTrust indirect) {
-        this.indirect = indirect;
-    }
-
-    /** @param reputations of {@code seen}, decayed to now */
-    Explanation explain(
+    /**
+     * @param score by this node's own observations
+     * @param added to it by the evidence of others
+     * @param reputations of {@code seen}, decayed to now
+     */
+    static Explanation explain(
             TrustScore score,
+            double added,
             Map<EvidenceClass, Aggregate> seen,
             Map<EvidenceClass, Reputation> reputations,
             int issuers) {
@@ -39,9 +40,10 @@ final class Explainer {
             }
         });
         if (issuers > 0) {
-            reasons.add(indirect.sentence(issuers));
+            reasons.add((issuers == 1 ? "1 other node" : issuers + " other nodes")
+                    + " observed it too; as far as trusted nodes lead to them, that adds " + number(added, 3) + ".");
         }
-        return new Explanation(score, List.copyOf(parts), List.copyOf(reasons), issuers);
+        return new Explanation(score.plus(added), List.copyOf(parts), List.copyOf(reasons), issuers);
     }
 
     private static String verdict(TrustScore score, boolean nothingSeen) {
@@ -78,7 +80,8 @@ final class Explainer {
                 + number(reputation.good(), 1) + " for and " + number(reputation.bad(), 1)
                 + " against (a loss weighs " + number(policy.lossWeight(), 0) + "), adding "
                 + number(Scoring.contribution(policy, reputation), 3) + " of at most "
-                + number(policy.share(), 2) + ".";
+                + number(policy.share(), 2)
+                + (policy == ClassPolicy.GOSSIP ? ", but no more than uptime and relaying do." : ".");
     }
 
     private static String number(double value, int digits) {

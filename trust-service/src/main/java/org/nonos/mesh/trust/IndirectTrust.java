@@ -1,35 +1,84 @@
 package org.nonos.mesh.trust;
 
-import java.util.List;
-import org.nonos.mesh.protocol.trust.Evidence;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /**
- * How evidence of others enters a score. Implementations may raise a score or leave it; only what this node has seen
- * itself may make it worse.
+ * What the evidence of others adds to a score, by a {@link HittingWalk} that begins at the nodes that this one trusts. It
+ * never lowers a score and changes neither level nor tier: those follow from what this node has seen itself.
  */
-public interface IndirectTrust {
+final class IndirectTrust {
 
-    /**
-     * @param direct the score from this node's own observations
-     * @param others what others signed about the same node, at most four pieces per issuer
-     * @return the score to use: never of a worse tier than {@code direct}
-     */
-    TrustScore weigh(TrustScore direct, List<Evidence> others);
+    /** Of the score from which a node is trusted: the most that is added. */
+    private static final double MOST_OF_THRESHOLD = 0.8;
 
-    /** Says to the operator what became of evidence by this many other nodes. */
-    String sentence(int issuers);
+    /** Added for each unit of chance. The chances of all nodes add up to 1.5 at most. */
+    private static final double GAIN = 4;
 
-    /** Takes no account of it: a score is what this node has seen. */
-    IndirectTrust DIRECT_ONLY = new IndirectTrust() {
-        @Override
-        public TrustScore weigh(TrustScore direct, List<Evidence> others) {
-            return direct;
+    /** A smaller chance is mostly noise. This also bounds how many nodes are raised: 1,500. */
+    private static final double LEAST_CHANCE = 0.001;
+
+    /** Before the first walk, and between two at least. */
+    static final long PAUSE_MILLIS = 600_000;
+
+    private final Vouches vouches;
+    private final Pace pace;
+    private final double mostAdded;
+    private final long seed;
+    private Map<NodeId, Double> chances = Map.of();
+    private long nextMillis = Long.MIN_VALUE;
+
+    IndirectTrust(Vouches vouches, Pace pace, double trustedFrom, RandomGenerator random) {
+        this.vouches = vouches;
+        this.pace = pace;
+        this.mostAdded = MOST_OF_THRESHOLD * trustedFrom;
+        this.seed = random.nextLong();
+    }
+
+    long nextMillis() {
+        return nextMillis;
+    }
+
+    /** Walks once in the time in which each issuer states a batch; answers whose scores may have moved. */
+    Set<NodeId> tick(NodeId self, Map<NodeId, TrustScore> direct, Clocks now) {
+        if (nextMillis == Long.MIN_VALUE) {
+            nextMillis = now.steadyMillis() + PAUSE_MILLIS;
         }
-
-        @Override
-        public String sentence(int issuers) {
-            String nodes = issuers == 1 ? "1 other node" : issuers + " other nodes";
-            return nodes + " observed it too; that evidence is kept and takes no part in the score.";
+        if (now.steadyMillis() < nextMillis) {
+            return Set.of();
         }
-    };
+        nextMillis = now.steadyMillis() + Math.max(PAUSE_MILLIS, pace.batchMillis());
+        Set<NodeId> moved = new TreeSet<>(chances.keySet());
+        chances = HittingWalk.from(
+                self, node -> node.equals(self) ? trusted(direct) : believed(node, direct, now.wallMillis()), seed);
+        chances.values().removeIf(chance -> chance < LEAST_CHANCE);
+        moved.addAll(chances.keySet());
+        return moved;
+    }
+
+    private static Map<NodeId, Double> trusted(Map<NodeId, TrustScore> direct) {
+        Map<NodeId, Double> weights = new TreeMap<>();
+        direct.values().stream()
+                .filter(score -> score.verdict() == TrustLevel.TRUSTED)
+                .forEach(score -> weights.put(score.node(), score.score()));
+        return weights;
+    }
+
+    private Map<NodeId, Double> believed(NodeId issuer, Map<NodeId, TrustScore> direct, long wallMillis) {
+        TrustScore seen = direct.get(issuer);
+        return seen != null && seen.tier() > TrustScore.UNKNOWN_TIER ? Map.of() : vouches.of(issuer, wallMillis);
+    }
+
+    /** Nothing for a node of which this one has seen more bad than good. */
+    double added(TrustScore direct) {
+        return direct.tier() > TrustScore.UNKNOWN_TIER
+                ? 0
+                : Math.min(Math.min(mostAdded, 1 - direct.score()), GAIN * chances.getOrDefault(direct.node(), 0.0));
+    }
 }

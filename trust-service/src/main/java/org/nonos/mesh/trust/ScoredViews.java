@@ -10,7 +10,7 @@ record ScoredViews(Scores scores, EvidenceSet evidence) implements Views {
 
     @Override
     public TrustLevel level(NodeId node) {
-        return scores.of(node).verdict();
+        return scores.level(node);
     }
 
     @Override

@@ -8,8 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 
@@ -29,8 +29,10 @@ final class Scores {
     private final EvidenceSet evidence;
     private final IndirectTrust indirect;
     private final Scoring scoring;
-    private final Explainer explainer;
+
+    /** By this node's own observations. */
     private final Map<NodeId, TrustScore> current = new HashMap<>();
+
     private final Map<NodeId, TrustScore> announced = new HashMap<>();
     private final Deque<NodeId> toRefresh = new ArrayDeque<>();
     private final Map<NodeId, Double> gathered = new HashMap<>();
@@ -51,7 +53,6 @@ final class Scores {
         this.evidence = evidence;
         this.indirect = indirect;
         this.scoring = scoring;
-        this.explainer = new Explainer(indirect);
     }
 
     /** Of what the disk held: nobody needs to be told. */
@@ -101,45 +102,51 @@ final class Scores {
 
     void refresh(NodeId subject, long wallMillis, Step out) {
         TrustScore now = score(subject, wallMillis);
-        levelChanges += now.verdict() == of(subject).verdict() ? 0 : 1;
+        levelChanges += now.verdict() == level(subject) ? 0 : 1;
         gathered.remove(subject);
         current.put(subject, now);
+        tell(subject, out);
+    }
+
+    /** Lets the evidence of others move the scores, when it is time. */
+    void weighOthers(NodeId me, Clocks now, Step out) {
+        indirect.tick(me, current, now).forEach(node -> tell(node, out));
+    }
+
+    private void tell(NodeId subject, Step out) {
+        TrustScore now = of(subject);
         TrustScore before = announced.getOrDefault(subject, TrustScore.unknown(subject));
-        if (now.worthTelling(before)) {
+        if (now.worthTelling(before) || now.score() == 0 && before.score() > 0) {
             out.add(new TrustEffect.ScoreChanged(now));
             announced.put(subject, now);
         } else {
             announced.putIfAbsent(subject, before);
         }
-    }
-
-    void forget(NodeId node, Step out) {
-        levelChanges += of(node).verdict() == TrustLevel.UNSCORED ? 0 : 1;
-        gathered.remove(node);
-        current.remove(node);
-        TrustScore before = announced.remove(node);
-        if (before != null && TrustScore.unknown(node).worthTelling(before)) {
-            out.add(new TrustEffect.ScoreChanged(TrustScore.unknown(node)));
+        if (now.score() == 0 && !current.containsKey(subject)) {
+            announced.remove(subject);
         }
     }
 
-    private TrustScore score(NodeId subject, long wallMillis) {
-        TrustScore direct = scoring.score(subject, observations.reputations(subject, wallMillis));
-        return indirect.weigh(direct, heldAbout(subject));
+    void forget(NodeId node, Step out) {
+        levelChanges += level(node) == TrustLevel.UNSCORED ? 0 : 1;
+        gathered.remove(node);
+        current.remove(node);
+        tell(node, out);
     }
 
-    private List<Evidence> heldAbout(NodeId subject) {
-        NodeId me = self.id();
-        return indirect.equals(IndirectTrust.DIRECT_ONLY) || me == null
-                ? List.of()
-                : evidence.about(subject, me).stream()
-                        .map(EvidenceSlot.Held::evidence)
-                        .toList();
+    private TrustScore score(NodeId subject, long wallMillis) {
+        return scoring.score(subject, observations.reputations(subject, wallMillis));
     }
 
     /** As of the node's last notable observation, or its last turn among the ticks. */
     TrustScore of(NodeId node) {
-        return current.getOrDefault(node, TrustScore.unknown(node));
+        TrustScore direct = current.getOrDefault(node, TrustScore.unknown(node));
+        return direct.plus(indirect.added(direct));
+    }
+
+    TrustLevel level(NodeId node) {
+        TrustScore direct = current.get(node);
+        return direct == null ? TrustLevel.UNSCORED : direct.verdict();
     }
 
     /** As the others were told it. */
@@ -151,9 +158,9 @@ final class Scores {
         return told(node).verdict() == TrustLevel.DISTRUSTED;
     }
 
-    /** Of all that were observed, and of these besides. */
+    /** Of all that were observed or vouched for, and of these besides. */
     List<TrustScore> all(Set<NodeId> linked) {
-        Set<NodeId> nodes = new HashSet<>(current.keySet());
+        Set<NodeId> nodes = new HashSet<>(announced.keySet());
         nodes.addAll(linked);
         return nodes.stream().sorted().map(this::of).toList();
     }
@@ -172,8 +179,9 @@ final class Scores {
                         .map(slot -> slot.key().issuer())
                         .distinct()
                         .count();
+        TrustScore direct = score(subject, wallMillis);
         Map<EvidenceClass, Reputation> reputations = new EnumMap<>(EvidenceClass.class);
         reputations.putAll(observations.reputations(subject, wallMillis));
-        return explainer.explain(score(subject, wallMillis), observations.of(subject), reputations, issuers);
+        return Explainer.explain(direct, indirect.added(direct), observations.of(subject), reputations, issuers);
     }
 }

@@ -7,6 +7,7 @@ import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /**
  * From reputations to a score: {@code Σ share · lower 5 % bound · min(good, cap) / cap} over the classes.
+ * Anybody can make items to be the first to bring, so gossip adds no more than the other classes together.
  *
  * <p>A node is distrusted when, in a class that condemns, it is 95 % probable that its next act is rather bad than good.
  * It then scores 0. It is trusted from {@link TrustSettings#trustedFrom}.
@@ -25,7 +26,8 @@ public final class Scoring {
     /** All reputations must be decayed to the same time. */
     public TrustScore score(NodeId node, Map<EvidenceClass, Reputation> reputations) {
         double doubt = 0;
-        double sum = 0;
+        double earned = 0;
+        double gossip = 0;
         boolean ratherBad = false;
         boolean condemned = false;
         for (Map.Entry<EvidenceClass, Reputation> entry : reputations.entrySet()) {
@@ -37,12 +39,16 @@ public final class Scoring {
                 ratherBad = true;
                 condemned |= its >= CONDEMNED_FROM && policy.condemns();
             }
-            sum += contribution(policy, reputation);
+            if (policy == ClassPolicy.GOSSIP) {
+                gossip = contribution(policy, reputation);
+            } else {
+                earned += contribution(policy, reputation);
+            }
         }
         if (condemned) {
             return new TrustScore(node, TrustLevel.DISTRUSTED, 0, TrustScore.WORST_TIER);
         }
-        double score = Math.min(1, sum);
+        double score = total(earned, gossip);
         if (ratherBad) {
             return new TrustScore(node, TrustLevel.UNSCORED, score, doubt >= DOUBTED_FROM ? 6 : 5);
         }
@@ -55,10 +61,14 @@ public final class Scoring {
         return trustedFrom;
     }
 
+    static double total(double earned, double gossip) {
+        return Math.min(1, earned + Math.min(earned, gossip));
+    }
+
     /** What one class adds to the score. */
     public static double contribution(ClassPolicy policy, Reputation reputation) {
         double work = Math.min(reputation.good(), policy.workCap()) / policy.workCap();
-        return work == 0 ? 0 : policy.share() * reputation.lowerBound() * work;
+        return work == 0 || policy.share() == 0 ? 0 : policy.share() * reputation.lowerBound() * work;
     }
 
     private static int trustedTier(double score) {

@@ -19,7 +19,7 @@ import org.nonos.mesh.trust.ring.RingSettings;
 
 /**
  * The trust layer: takes observations, signs them into evidence, keeps and reconciles the evidence of others, and
- * scores nodes by what this node has seen itself.
+ * scores nodes by what this node has seen itself and, within a bound, by what others have.
  *
  * <p>This class only hands each input to the part that it is for: {@link Witness} what this node has seen,
  * {@link EvidenceIntake} what is stated, {@link Scores} what follows, {@link PeerFrames} what peers send,
@@ -31,6 +31,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     private final Calendar calendar;
     private final OwnObservations observations;
     private final EvidenceSet evidence;
+    private final IndirectTrust indirect;
     private final Scores scores;
     private final Witness witness;
     private final EvidenceIntake intake;
@@ -56,7 +57,6 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     public TrustCore(
             TrustSettings settings,
             TrustLimits limits,
-            IndirectTrust indirect,
             RingSettings ringSettings,
             KeyCheck keyCheck,
             RandomGenerator random,
@@ -67,6 +67,8 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         this.evidence = new EvidenceSet(limits);
         Pace pace = new Pace(this::meshSize, settings.reconcileMillis());
         this.reconciler = new Reconciler(evidence, limits, pace, random);
+        this.indirect = new IndirectTrust(
+                new Vouches(evidence, calendar, settings.halfLifeMillis()), pace, settings.trustedFrom(), random);
         this.scores = new Scores(
                 self, observations, evidence, indirect, new Scoring(settings.trustedFrom()), settings.halfLifeMillis());
         this.witness = new Witness(self, calendar, observations, evidence, scores, reconciler::isLinked);
@@ -106,7 +108,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     @Override
     public long idleMillis(Clocks now) {
         long nextMillis = Math.min(
-                Math.min(probes.nextMillis(), root.nextMillis()),
+                Math.min(probes.nextMillis(), Math.min(root.nextMillis(), indirect.nextMillis())),
                 Math.min(reconciler.nextMillis(), Math.min(ringExchange.nextMillis(), keyExchange.nextMillis())));
         long idleMillis = Math.min(
                 rings.idleMillis(now), Math.min(publisher.idleMillis(now), scores.idleMillis(now.wallMillis())));
@@ -183,6 +185,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         NodeId me = self.id();
         if (me != null) {
             publisher.tick(me, now, out);
+            scores.weighOthers(me, now, out);
         }
         scores.refreshSome(now.wallMillis(), out);
         rings.tick(now, out::ring);

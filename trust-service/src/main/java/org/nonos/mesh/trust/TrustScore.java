@@ -27,6 +27,11 @@ public record TrustScore(NodeId node, TrustLevel verdict, double score, int tier
         return new TrustScore(node, TrustLevel.UNSCORED, 0, UNKNOWN_TIER);
     }
 
+    /** Of the same level and tier. */
+    TrustScore plus(double added) {
+        return new TrustScore(node, verdict, Math.min(1, score + added), tier);
+    }
+
     /** Whether watchers of the other score should hear of this one. */
     public boolean worthTelling(TrustScore before) {
         return verdict != before.verdict || tier != before.tier || Math.abs(score - before.score) > ANNOUNCED_CHANGE;

@@ -1,6 +1,6 @@
 /**
  * Trust as a deterministic protocol: what this node has seen of others, what others sign about each other, and the
- * scores that follow from the first.
+ * scores that follow.
  */
 @NullMarked
 package org.nonos.mesh.trust;

@@ -79,8 +79,11 @@ class ReputationTest {
     void farmedPositivesAreCappedAtTheirShare() {
         for (ClassPolicy policy : ClassPolicy.values()) {
             Reputation farmed = Reputation.unknown(0).plus(Reputation.MAX_UNITS, 0);
-            double score = score(Map.of(policy.evidenceClass(), farmed)).score();
-            assertThat(score).as("%s", policy).isLessThan(policy.share()).isCloseTo(policy.share(), within(1e-5));
+            double score = Scoring.contribution(policy, farmed);
+            assertThat(score)
+                    .as("%s", policy)
+                    .isLessThanOrEqualTo(policy.share())
+                    .isCloseTo(policy.share(), within(1e-5));
         }
         double shares = Arrays.stream(ClassPolicy.values())
                 .mapToDouble(ClassPolicy::share)
@@ -90,9 +93,9 @@ class ReputationTest {
 
     @Test
     void aScoreFollowsTheFormula() {
-        Reputation proofs = Reputation.unknown(0).plus(32, 0);
-        double expected = 0.40 * Math.pow(0.05, 1.0 / 33) * 32 / 64;
-        assertThat(score(Map.of(EvidenceClass.PROOF, proofs)).score()).isCloseTo(expected, within(1e-9));
+        Reputation relayed = Reputation.unknown(0).plus(32, 0);
+        double expected = 0.50 * Math.pow(0.05, 1.0 / 33) * 32 / 256;
+        assertThat(score(Map.of(EvidenceClass.RELAY, relayed)).score()).isCloseTo(expected, within(1e-9));
     }
 
     @Test
@@ -113,18 +116,32 @@ class ReputationTest {
     }
 
     @Test
-    void oneInvalidProofCostsAFriendMoreThanSevenGoodOnesGave() {
-        Reputation good = Reputation.unknown(0).plus(30, 0);
-        Reputation fallen = good.plus(0, 8);
-        double before = score(Map.of(EvidenceClass.PROOF, good)).score();
-        TrustScore after = score(Map.of(EvidenceClass.PROOF, fallen));
+    void oneInvalidProofCostsAFriendItsTrustUnlessEightGoodOnesStandAgainstIt() {
+        Reputation relayed = Reputation.unknown(0).plus(100, 0);
+        assertThat(score(Map.of(EvidenceClass.RELAY, relayed, EvidenceClass.PROOF, new Reputation(7, 8, 0)))
+                        .verdict())
+                .isEqualTo(TrustLevel.UNSCORED);
+        assertThat(score(Map.of(EvidenceClass.RELAY, relayed, EvidenceClass.PROOF, new Reputation(8, 8, 0)))
+                        .verdict())
+                .isEqualTo(TrustLevel.TRUSTED);
+    }
 
-        assertThat(after.verdict()).isNotEqualTo(TrustLevel.DISTRUSTED);
-        assertThat(after.score())
-                .isLessThan(
-                        score(Map.of(EvidenceClass.PROOF, Reputation.unknown(0).plus(23, 0)))
-                                .score())
-                .isLessThan(before);
+    @Test
+    void receiptsAndItemsThatCostNothingGiveAStrangerNoScore() {
+        Reputation farmed = Reputation.unknown(0).plus(Reputation.MAX_UNITS, 0);
+        Reputation anHour = Reputation.unknown(0).plus(12, 0);
+
+        assertThat(score(Map.of(EvidenceClass.PROOF, farmed, EvidenceClass.GOSSIP, farmed)))
+                .isEqualTo(TrustScore.unknown(NODE));
+        assertThat(score(Map.of(
+                                EvidenceClass.PROOF,
+                                farmed,
+                                EvidenceClass.GOSSIP,
+                                farmed,
+                                EvidenceClass.UPTIME,
+                                anHour))
+                        .score())
+                .isEqualTo(2 * score(Map.of(EvidenceClass.UPTIME, anHour)).score());
     }
 
     @Test

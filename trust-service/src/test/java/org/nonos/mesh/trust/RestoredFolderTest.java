@@ -243,7 +243,6 @@ class RestoredFolderTest {
         TrustCore core = new TrustCore(
                 SETTINGS,
                 TrustLimits.defaults(),
-                IndirectTrust.DIRECT_ONLY,
                 Nodes.RINGS,
                 Nodes.ANY_KEY,
                 new Random(random.nextLong()),

@@ -228,6 +228,7 @@ class RingMeshTest {
         mesh.run(10_000);
         NodeId culprit = mesh.node(2).id();
         SimulatedMesh.Node judge = mesh.node(0);
+        judge.observe(culprit, EvidenceClass.RELAY, 256, 0);
         judge.give(new TrustInput.Observed(
                 List.of(new Observation(culprit, EvidenceClass.PROOF, 5_000, 0, "verified-receipt")), kept -> true));
         assertThat(judge.score(culprit).verdict()).isEqualTo(TrustLevel.TRUSTED);

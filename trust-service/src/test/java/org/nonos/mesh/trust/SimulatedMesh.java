@@ -98,7 +98,6 @@ final class SimulatedMesh {
             TrustCore core = new TrustCore(
                     settings,
                     limits,
-                    IndirectTrust.DIRECT_ONLY,
                     Nodes.RINGS,
                     Nodes.BOUND_KEY,
                     new Random(dice.nextLong()),

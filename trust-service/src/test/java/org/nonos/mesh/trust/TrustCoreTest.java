@@ -127,7 +127,7 @@ class TrustCoreTest {
     }
 
     @Test
-    void evidenceOfOthersIsCountedAndTakesNoPartInTheScore() {
+    void evidenceOfStrangersIsCountedAndTakesNoPartInTheScore() {
         for (int issuer = 10; issuer < 13; issuer++) {
             gossip(Nodes.evidence(Nodes.key(issuer), PEER, 0, 1, 1, 0, 1_000));
         }
@@ -488,8 +488,7 @@ class TrustCoreTest {
     /** Old enough to state what it sees. */
     private static TrustCore core(TrustLimits limits, List<Write> disk) {
         long began = START - CYCLE;
-        TrustCore core = new TrustCore(
-                SETTINGS, limits, IndirectTrust.DIRECT_ONLY, Nodes.RINGS, Nodes.BOUND_KEY, new Random(42), disk, began);
+        TrustCore core = new TrustCore(SETTINGS, limits, Nodes.RINGS, Nodes.BOUND_KEY, new Random(42), disk, began);
         core.step(new TrustInput.Identified(SELF.nodeId()), began);
         return core;
     }

@@ -33,7 +33,6 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.trust.IndirectTrust;
 import org.nonos.mesh.trust.TrustCore;
 import org.nonos.mesh.trust.TrustEffect;
 import org.nonos.mesh.trust.TrustInput;
@@ -91,7 +90,6 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         TrustCore core = new TrustCore(
                 settings,
                 properties.limits().toLimits(),
-                IndirectTrust.DIRECT_ONLY,
                 ringSettings,
                 proofs.map(Proofs::keys).orElse((node, key) -> false),
                 random,

@@ -45,7 +45,6 @@ import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.Explanation;
-import org.nonos.mesh.trust.IndirectTrust;
 import org.nonos.mesh.trust.Observation;
 import org.nonos.mesh.trust.TrustCore;
 import org.nonos.mesh.trust.TrustEffect;
@@ -85,7 +84,6 @@ class MemberSlashingTest {
             core = new TrustCore(
                     SETTINGS,
                     TrustLimits.defaults(),
-                    IndirectTrust.DIRECT_ONLY,
                     new RingSettings(REALM.value(), SETTINGS.cycles(), 50, 10),
                     KeyCheck.of(REALM),
                     new Random(number),
@@ -96,8 +94,10 @@ class MemberSlashingTest {
                 core.step(new TrustInput.KeyTold(node.nodeId(), proofKey(node)), NOW);
                 core.step(
                         new TrustInput.Observed(
-                                List.of(new Observation(
-                                        node.nodeId(), EvidenceClass.PROOF, 5_000, 0, "verified-receipt")),
+                                List.of(
+                                        new Observation(
+                                                node.nodeId(), EvidenceClass.PROOF, 5_000, 0, "verified-receipt"),
+                                        new Observation(node.nodeId(), EvidenceClass.RELAY, 256, 0, "")),
                                 kept -> true),
                         NOW);
             }

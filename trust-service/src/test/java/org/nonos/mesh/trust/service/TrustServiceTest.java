@@ -10,10 +10,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -93,7 +95,7 @@ class TrustServiceTest {
     void anObservationBecomesAScoreEvidenceInGossipAndARootInTheBeacon() {
         // Nothing is stated in the cycle in which a node starts.
         run(context().withPropertyValues("mesh.cycle-seconds=1"), () -> {
-            observe(EvidenceClass.PROOF, 60, 0);
+            observe(EvidenceClass.RELAY, 180, 0);
 
             TrustScore score = trust.scores(Empty.getDefaultInstance()).getScores(0);
             assertThat(score.getVerdict()).isEqualTo(TrustVerdict.TRUSTED);
@@ -103,7 +105,7 @@ class TrustServiceTest {
             EvidenceStatement statement =
                     Evidence.decode(item).asOptional().orElseThrow().statement();
             assertThat(statement.key().issuer()).isEqualTo(neighbours.identity.nodeId());
-            assertThat(statement.positives()).isEqualTo(60);
+            assertThat(statement.positives()).isEqualTo(180);
             await(() -> trust.status(Empty.getDefaultInstance())
                     .getFactsOrThrow("evidence")
                     .equals("1"));
@@ -133,7 +135,7 @@ class TrustServiceTest {
     @Test
     void watchersGetAllScoresAndThenTheChanges() {
         run(() -> {
-            observe(EvidenceClass.PROOF, 60, 0);
+            observe(EvidenceClass.RELAY, 180, 0);
             Iterator<TrustScore> scores = trust.watchScores(Empty.getDefaultInstance());
             assertThat(scores.next().getVerdict()).isEqualTo(TrustVerdict.TRUSTED);
             observe(EvidenceClass.PROOF, 0, 100);
@@ -226,14 +228,11 @@ class TrustServiceTest {
     }
 
     private static Receipt receipt(Triptych system, Ring ring, ProverKey key, int capsule) {
-        Bytes32 what = Bytes32.of(java.util.Arrays.copyOf(new byte[] {(byte) capsule}, 32));
+        Bytes32 what = Bytes32.of(Arrays.copyOf(new byte[] {(byte) capsule}, 32));
         Attestation said = new Attestation(key.realm(), ReceiptKind.RELAYED, what, 1_000, 1_010, Bytes32.ZERO);
         Statement statement = system.state(said, ring, 3, key);
         return new Receipt(
-                system.id(),
-                said,
-                statement.publicInputs(),
-                system.prove(statement, key, new java.util.Random(capsule)));
+                system.id(), said, statement.publicInputs(), system.prove(statement, key, new Random(capsule)));
     }
 
     @Test

@@ -53,7 +53,6 @@ import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
-import org.nonos.mesh.trust.IndirectTrust;
 import org.nonos.mesh.trust.Observation;
 import org.nonos.mesh.trust.TrustCore;
 import org.nonos.mesh.trust.TrustEffect;
@@ -150,7 +149,6 @@ final class NodeProgram {
         return new TrustCore(
                 wanted,
                 TrustLimits.defaults(),
-                IndirectTrust.DIRECT_ONLY,
                 new RingSettings(
                         realm.value(),
                         settings.cycles(),
