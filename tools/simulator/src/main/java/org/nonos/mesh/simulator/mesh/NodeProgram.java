@@ -30,6 +30,7 @@ import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.core.LayerCore;
+import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
@@ -322,6 +323,10 @@ final class NodeProgram {
         discovery.tell(new DiscoveryInput.AcceptInvitation(invitation, host -> true));
     }
 
+    private <I> void sign(Signing<I> wanted, SimulatedLoop<I, ?> layer) {
+        process.after(Cryptography.SIGNATURE_MICROS, () -> layer.tell(wanted.signedBy(node.key())));
+    }
+
     private void carryOut(DiscoveryEffect effect) {
         switch (effect) {
             case DiscoveryEffect.SendFrame it ->
@@ -347,7 +352,7 @@ final class NodeProgram {
             }
             case DiscoveryEffect.Wake it ->
                 process.after(1_000 * it.delayMillis(), () -> discovery.tell(new DiscoveryInput.Tick(it.wakeId())));
-            case DiscoveryEffect.Sign it -> discovery.tell(it.signedBy(node.key()));
+            case DiscoveryEffect.Sign it -> sign(it, discovery);
             case DiscoveryEffect.Answer<?> it -> it.deliver();
             default -> {
                 // Counted and shown by a real node; no other layer hears of it.
@@ -388,8 +393,8 @@ final class NodeProgram {
                 }
             }
             case TrustEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
-            case TrustEffect.Sign it -> trust.tell(it.signedBy(node.key()));
-            case TrustEffect.SignRing it -> trust.tell(it.signedBy(node.key()));
+            case TrustEffect.Sign it -> sign(it, trust);
+            case TrustEffect.SignRing it -> sign(it, trust);
             case TrustEffect.Publish(byte[] evidence) -> publish(GossipKind.EVIDENCE, evidence);
             case TrustEffect.PublishRing(byte[] record) -> {
                 if (settings.fault() != PlantedFault.UNTOLD_RING) {
@@ -419,9 +424,9 @@ final class NodeProgram {
         }
         switch (effect) {
             case RoutingEffect.Dial it -> node.network().dial(node, it.peer(), it.endpoints());
-            case RoutingEffect.SignLinkState it -> routing.tell(it.signedBy(node.key()));
+            case RoutingEffect.SignLinkState it -> sign(it, routing);
             case RoutingEffect.PublishLinkState(byte[] encoded) -> publish(GossipKind.LINK_STATE, encoded);
-            case RoutingEffect.SignRollLine it -> routing.tell(it.signedBy(node.key()));
+            case RoutingEffect.SignRollLine it -> sign(it, routing);
             case RoutingEffect.PublishRollLine(byte[] encoded) -> publish(GossipKind.ROLL_LINE, encoded);
             case RoutingEffect.Send(NodeId peer, var message) ->
                 node.send(List.of(peer), Layer.ROUTING, message.number(), message.encode());

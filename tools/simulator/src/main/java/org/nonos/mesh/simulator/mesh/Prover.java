@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.nonos.mesh.gossip.ItemVerifiers;
 import org.nonos.mesh.proof.Claim;
 import org.nonos.mesh.proof.ProofSystem;
@@ -116,11 +117,11 @@ final class Prover {
 
     /** All rings that trust accepts now. */
     void accept(List<RingView> views) {
-        Set<Bytes32> valid = new HashSet<>();
-        views.forEach(view -> valid.add(view.root()));
+        Set<Bytes32> valid = views.stream().map(RingView::root).collect(Collectors.toSet());
         known.stream().filter(root -> !valid.contains(root)).forEach(rings::remove);
+        known.retainAll(valid);
         for (RingView view : views.reversed()) {
-            if (known.contains(view.root())) {
+            if (!known.add(view.root())) {
                 continue;
             }
             Map<PublicBytes, NodeId> owners = new HashMap<>();
