@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.LinkState;
-import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -81,7 +81,7 @@ record ItemRules(
             case RING -> signed(RingRecord::decode, record -> record.statement().proposer());
             case LINK_STATE ->
                 signed(LinkState::decode, LinkState::issuer, (state, now) -> state.isFresh(now.millis()));
-            case ROLL_LINE -> signed(RollLine::decode, RollLine::node, (line, now) -> line.isCurrent(now.millis()));
+            case ROLL_LINE -> signed(RollEntry::decode, RollEntry::node, (line, now) -> line.isCurrent(now.millis()));
             case OPERATOR_EVENT ->
                 signed(OperatorEvent::decode, OperatorEvent::issuer).onPage();
         };

@@ -54,7 +54,8 @@ final class CircuitRefusals {
         }
         if (last.equals("no-path")) {
             return Decoded.refused(
-                    "no-path", "no path to " + name + ": no linked peer reaches it over edges that both ends sign");
+                    "no-path",
+                    "no path to " + name + ": no linked peer reaches it by the roll or over edges that both ends sign");
         }
         String why = last.isEmpty() ? "" : "; the last failed with " + last;
         return Decoded.refused("build-failed", "no circuit to " + name + " was ready in time" + why);

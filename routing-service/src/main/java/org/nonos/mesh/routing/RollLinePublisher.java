@@ -78,7 +78,7 @@ final class RollLinePublisher {
         boolean signing = signingSinceMillis != Long.MIN_VALUE && steadyMillis - signingSinceMillis < SIGNER_MILLIS;
         long upMillis = steadyMillis - beganAtMillis;
         boolean tooYoung = roll.size() >= MANY_LINES && upMillis < LEAST_UP_MILLIS;
-        if (endpoint == null || keys == null || steadyMillis >= reachedUntilMillis || signing || tooYoung) {
+        if (endpoint == null || keys == null || !isReached(steadyMillis) || signing || tooYoung) {
             return;
         }
         long minute = Math.clamp(clocks.wallMillis() / MINUTE_MILLIS, 0, 0xffff_ffffL);
@@ -101,5 +101,9 @@ final class RollLinePublisher {
                 && line.onionKeys().equals(claim.onionKeys())
                 && line.relays() == claim.relays();
         return age >= APART_MINUTES && (!same || 4 * age >= 3L * line.holdsMinutes());
+    }
+
+    boolean isReached(long steadyMillis) {
+        return reachedAt != null && steadyMillis < reachedUntilMillis;
     }
 }

@@ -2,7 +2,7 @@ package org.nonos.mesh.routing;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -16,8 +16,8 @@ public sealed interface RollMessage {
 
     byte[] encode();
 
-    /** Asks for slices from this one on: {@code first u8}. */
-    record Ask(int first) implements RollMessage {
+    /** Asks for slices from this one on: {@code first u8 | digest u63}. Who has the same digest tells no entries. */
+    record Ask(int first, long digest) implements RollMessage {
         static final int NUMBER = 1;
 
         @Override
@@ -27,7 +27,22 @@ public sealed interface RollMessage {
 
         @Override
         public byte[] encode() {
-            return new byte[] {(byte) first};
+            return new ByteWriter(9).u8(first).u63(digest).toArray();
+        }
+    }
+
+    /** {@link Roll#digest} of the sender: {@code digest u63}. */
+    record Digest(long digest) implements RollMessage {
+        static final int NUMBER = 3;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            return new ByteWriter(8).u63(digest).toArray();
         }
     }
 
@@ -49,7 +64,7 @@ public sealed interface RollMessage {
 
         @Override
         public byte[] encode() {
-            ByteWriter out = new ByteWriter(3 + lines.size() * (1 + RollLine.MAX_BYTES))
+            ByteWriter out = new ByteWriter(3 + lines.size() * (1 + DoorList.MAX_BYTES))
                     .u8(first)
                     .u16(slices);
             lines.forEach(line -> out.u8(line.length).bytes(line));
@@ -63,7 +78,12 @@ public sealed interface RollMessage {
         return switch (number) {
             case Ask.NUMBER -> {
                 int first = in.u8();
-                yield in.finish(() -> new Ask(first));
+                long digest = in.u63();
+                yield in.finish(() -> new Ask(first, digest));
+            }
+            case Digest.NUMBER -> {
+                long digest = in.u63();
+                yield in.finish(() -> new Digest(digest));
             }
             case Slices.NUMBER -> slices(in);
             default -> Decoded.refused("unknown-message", "routing message " + number);

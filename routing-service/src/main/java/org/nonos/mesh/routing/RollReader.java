@@ -8,12 +8,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.routing.topology.Nodes;
@@ -22,7 +23,7 @@ import org.nonos.mesh.routing.topology.Roll;
 
 /**
  * Reads the roll from peers, and lets them read it: after a start from three, of different introducers where there are
- * such, then from one an hour, so that halves of a mesh that were apart know each other's nodes. All who read on one day
+ * such, then from one an hour, and from those whose roll differs ({@link RollDifferences}). All who read on one day
  * begin with the same slice, so newcomers who know a part of the roll know the same part.
  */
 final class RollReader {
@@ -41,6 +42,7 @@ final class RollReader {
     private final TokenBuckets<NodeId> answers = new TokenBuckets<>(2, 64, MAX_ASKING);
     private final Map<NodeId, Reading> readings = new HashMap<>();
     private final Set<NodeId> asked = new HashSet<>();
+    private final RollDifferences differences;
     private int finished;
     private boolean whole;
     private long againAtMillis;
@@ -49,12 +51,15 @@ final class RollReader {
         private int next;
         private int left = Roll.SLICES;
         private long askedAtMillis;
+        private int entries;
+        private int news;
     }
 
     RollReader(Nodes nodes, Roll roll, RandomGenerator random) {
         this.nodes = nodes;
         this.roll = roll;
         this.random = random;
+        this.differences = new RollDifferences(nodes, roll);
     }
 
     /** As many as were to be read have been, or as many as there are. */
@@ -65,6 +70,8 @@ final class RollReader {
     void tick(Clocks clocks, Effects<RoutingEffect> out) {
         long nowMillis = clocks.steadyMillis();
         readings.entrySet().removeIf(reading -> nowMillis - reading.getValue().askedAtMillis > ANSWER_MILLIS);
+        // Where the last of the first readings fell silent, those before it count.
+        whole |= finished > 0 && readings.isEmpty();
         if (finished >= PEERS && nowMillis >= againAtMillis) {
             asked.clear();
             finished = PEERS - 1;
@@ -72,10 +79,19 @@ final class RollReader {
         while (finished + readings.size() < PEERS && begin(clocks, out)) {
             // One more.
         }
+        if (readings.size() < PEERS) {
+            differences
+                    .next(nowMillis)
+                    .filter(peer -> !readings.containsKey(peer))
+                    .ifPresent(peer -> read(peer, clocks, out));
+        }
+        if (whole) {
+            differences.tell(nowMillis, out);
+        }
     }
 
     long dueAtMillis() {
-        long due = Long.MAX_VALUE;
+        long due = differences.dueAtMillis();
         for (Reading reading : readings.values()) {
             due = Math.min(due, reading.askedAtMillis + ANSWER_MILLIS);
         }
@@ -95,12 +111,16 @@ final class RollReader {
         Relay peer = open.stream()
                 .min(Comparator.comparing(node -> introducers.contains(introducer(node.id()))))
                 .orElseThrow();
+        read(peer.id(), clocks, out);
+        return true;
+    }
+
+    private void read(NodeId peer, Clocks clocks, Effects<RoutingEffect> out) {
         Reading reading = new Reading();
         reading.next = firstSlice(clocks.wallMillis());
-        readings.put(peer.id(), reading);
-        asked.add(peer.id());
-        ask(peer.id(), reading, clocks.steadyMillis(), out);
-        return true;
+        readings.put(peer, reading);
+        asked.add(peer);
+        ask(peer, reading, clocks.steadyMillis(), out);
     }
 
     private NodeId introducer(NodeId peer) {
@@ -113,16 +133,25 @@ final class RollReader {
                 .at(0);
     }
 
-    private static void ask(NodeId peer, Reading reading, long steadyMillis, Effects<RoutingEffect> out) {
+    private void ask(NodeId peer, Reading reading, long steadyMillis, Effects<RoutingEffect> out) {
         reading.askedAtMillis = steadyMillis;
-        out.add(new RoutingEffect.Send(peer, new RollMessage.Ask(reading.next)));
+        out.add(new RoutingEffect.Send(peer, new RollMessage.Ask(reading.next, roll.digest())));
     }
 
-    /** Whether this peer was asked for these slices; then the next are. */
-    boolean heard(NodeId peer, RollMessage.Slices slices, Clocks clocks, Effects<RoutingEffect> out) {
+    void heard(NodeId peer, RollMessage.Digest digest) {
+        differences.heard(peer, digest.digest());
+    }
+
+    /** @param take is given each entry if this peer was asked for these slices, and says whether it was news */
+    void heard(
+            NodeId peer, RollMessage.Slices slices, Predicate<byte[]> take, Clocks clocks, Effects<RoutingEffect> out) {
         Reading reading = readings.get(peer);
         if (reading == null || reading.next != slices.first()) {
-            return false;
+            return;
+        }
+        for (byte[] entry : slices.lines()) {
+            reading.entries++;
+            reading.news += take.test(entry) ? 1 : 0;
         }
         reading.left -= slices.slices();
         reading.next = (slices.first() + slices.slices()) % Roll.SLICES;
@@ -133,8 +162,8 @@ final class RollReader {
             finished++;
             whole |= finished >= PEERS || readings.isEmpty();
             againAtMillis = clocks.steadyMillis() + AGAIN_MILLIS;
+            differences.read(reading.entries, reading.news, clocks.steadyMillis());
         }
-        return true;
     }
 
     void answer(NodeId peer, RollMessage.Ask ask, Clocks clocks, Effects<RoutingEffect> out) {
@@ -142,10 +171,15 @@ final class RollReader {
             out.add(new RoutingEffect.Refused("roll-rate"));
             return;
         }
+        if (ask.digest() == roll.digest()) {
+            out.add(new RoutingEffect.Send(peer, new RollMessage.Slices(ask.first(), Roll.SLICES, List.of())));
+            return;
+        }
+        List<List<RollEntry>> all = roll.slices();
         List<byte[]> lines = new ArrayList<>();
         int slices = 0;
         while (slices < Roll.SLICES) {
-            List<RollLine> slice = roll.slice((ask.first() + slices) % Roll.SLICES);
+            List<RollEntry> slice = all.get((ask.first() + slices) % Roll.SLICES);
             if (slices > 0 && lines.size() + slice.size() > RollMessage.Slices.MOST_LINES) {
                 break;
             }
@@ -159,5 +193,6 @@ final class RollReader {
     void linkDown(NodeId peer) {
         readings.remove(peer);
         asked.remove(peer);
+        differences.linkDown(peer);
     }
 }

@@ -3,10 +3,13 @@ package org.nonos.mesh.routing;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.DoorList;
+import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.topology.Nodes;
@@ -39,6 +42,7 @@ final class RollSide {
 
     void tick(Clocks clocks, Effects<RoutingEffect> out) {
         roll.upkeep(clocks.wallMillis());
+        nodes.doors().upkeep(clocks.wallMillis());
         reader.tick(clocks, out);
         nodes.rollIsWhole(reader.isWhole());
         publisher.tick(clocks, out);
@@ -59,15 +63,25 @@ final class RollSide {
         return publisher.reached(reached.endpoints(), reached.relays(), steadyMillis);
     }
 
-    void signed(Optional<RollLine> line, long nowMillis, Effects<RoutingEffect> out) {
-        line.filter(own -> roll.refusal(own, nowMillis).isEmpty()).ifPresent(own -> {
-            roll.add(own);
+    void signed(Optional<RollEntry> entry, long nowMillis, Effects<RoutingEffect> out) {
+        entry.filter(own -> refusal(own, nowMillis).isEmpty()).ifPresent(own -> {
+            add(own);
             out.add(new RoutingEffect.PublishRollLine(own.encode()));
         });
     }
 
     void publishAgain(Effects<RoutingEffect> out) {
-        roll.find(self).ifPresent(own -> out.add(new RoutingEffect.PublishRollLine(own.encode())));
+        Stream.<RollEntry>concat(roll.find(self).stream(), nodes.doors().find(self).stream())
+                .forEach(own -> out.add(new RoutingEffect.PublishRollLine(own.encode())));
+    }
+
+    boolean hasOwnEntry() {
+        return roll.find(self).isPresent() || nodes.doors().find(self).isPresent();
+    }
+
+    /** A line from before a restart may name a place that the node has left. */
+    boolean needsDoors(long steadyMillis) {
+        return !publisher.isReached(steadyMillis) || !roll.isEnoughFor(self);
     }
 
     // Those of others
@@ -78,12 +92,26 @@ final class RollSide {
 
     /** Signatures are looked at last, and only those of lines that are news. */
     private Optional<String> take(byte[] encoded, long nowMillis) {
-        Decoded<RollLine> taken = RollLine.read(encoded)
-                .then(line -> roll.refusal(line, nowMillis)
-                        .<Decoded<RollLine>>map(code -> Decoded.refused(code, "no news"))
-                        .orElseGet(() -> RollLine.decode(encoded)));
-        taken.asOptional().ifPresent(roll::add);
+        Decoded<RollEntry> taken = RollEntry.read(encoded)
+                .then(entry -> refusal(entry, nowMillis)
+                        .<Decoded<RollEntry>>map(code -> Decoded.refused(code, "no news"))
+                        .orElseGet(() -> RollEntry.decode(encoded)));
+        taken.asOptional().ifPresent(this::add);
         return taken.isOk() ? Optional.empty() : Optional.of(taken.refusalCode());
+    }
+
+    private Optional<String> refusal(RollEntry entry, long nowMillis) {
+        return switch (entry) {
+            case RollLine line -> roll.refusal(line, nowMillis);
+            case DoorList list -> nodes.doors().refusal(list, nowMillis);
+        };
+    }
+
+    private void add(RollEntry entry) {
+        switch (entry) {
+            case RollLine line -> roll.add(line);
+            case DoorList list -> nodes.doors().add(list);
+        }
     }
 
     void frame(RoutingInput.FrameIn frame, Clocks clocks, Effects<RoutingEffect> out) {
@@ -93,12 +121,14 @@ final class RollSide {
         switch (RollMessage.decode(frame.message(), frame.payload())) {
             case Decoded.Refused<RollMessage>(String code, String ignored) -> out.add(new RoutingEffect.Refused(code));
             case Decoded.Ok<RollMessage>(RollMessage.Ask ask) -> reader.answer(frame.peer(), ask, clocks, out);
-            case Decoded.Ok<RollMessage>(RollMessage.Slices slices) -> {
-                if (reader.heard(frame.peer(), slices, clocks, out)) {
-                    // What is no news, or kept by others only, is as it should be.
-                    slices.lines().forEach(line -> take(line, clocks.wallMillis()));
-                }
-            }
+            case Decoded.Ok<RollMessage>(RollMessage.Slices slices) ->
+                reader.heard(
+                        frame.peer(),
+                        slices,
+                        entry -> take(entry, clocks.wallMillis()).isEmpty(),
+                        clocks,
+                        out);
+            case Decoded.Ok<RollMessage>(RollMessage.Digest digest) -> reader.heard(frame.peer(), digest);
         }
     }
 

@@ -17,14 +17,17 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.path.DoorChoice;
 import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.PathChooser;
 import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
+import org.nonos.mesh.routing.path.RollUse;
 import org.nonos.mesh.routing.path.Suspects;
 import org.nonos.mesh.routing.path.Weights;
+import org.nonos.mesh.routing.topology.DoorTable;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Roll;
@@ -36,18 +39,24 @@ import org.nonos.mesh.routing.topology.TopologyTable;
  */
 public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect> {
 
+    /** Those whose rows the core is given at its start. */
+    public static final List<String> TABLES = List.of(Guards.TABLE, FirstSeen.TABLE, Roll.TABLE, DoorTable.TABLE);
+
     /** What has no deadline of its own, such as expiry and the retry of guards, is looked after this often. */
     private static final long UPKEEP_MILLIS = 120_000;
 
     private static final long SMALL_MESH_UPKEEP_MILLIS = 5_000;
 
     private final UpkeepTimer timer = new UpkeepTimer();
-    private final int smallMeshNodes;
+    private final PathPolicy policy;
     private final NodeId self;
     private final Nodes nodes;
     private final TopologyTable topology;
     private final LinkStatePublisher publisher;
+    private final LinkStateNeed linkStateNeed;
     private final RollSide rollSide;
+    private final RelayDialler dialler;
+    private final DoorKeeper doors;
     private final CreateResponder responder;
     private final FirstSeen seen;
     private final Guards guards;
@@ -74,7 +83,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             int keyBytes,
             RandomGenerator random) {
         this.self = self;
-        this.smallMeshNodes = policy.smallMeshNodes();
+        this.policy = policy;
         this.nodes = new Nodes(self, limits.maxNodes());
         this.topology = new TopologyTable(limits.maxNodes());
         this.publisher = new LinkStatePublisher(limits, cycles, nodes, topology);
@@ -83,6 +92,9 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.rollSide = new RollSide(self, new Roll(realm, nodes, limits.maxNodes()), nodes, random);
         Weights weights = new Weights(policy, nodes, topology);
         this.guards = new Guards(guardPolicy, policy, nodes, seen, weights, random);
+        this.linkStateNeed = new LinkStateNeed(nodes);
+        this.dialler = new RelayDialler(nodes);
+        this.doors = new DoorKeeper(self, nodes, new DoorChoice(nodes, weights, guards, policy, random), dialler);
         stored.forEach(this::restore);
         PathChooser chooser = new PathChooser(self, nodes, topology, policy, weights, guards, random);
         // Handles begin anywhere, so that the gateway cannot mistake one of a former run for one of this.
@@ -104,6 +116,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         byte[] value = row.value();
         if (value != null && row.table().equals(Roll.TABLE)) {
             rollSide.restore(value);
+        } else if (value != null && row.table().equals(DoorTable.TABLE)) {
+            nodes.doors().restore(value);
         } else if (value != null && row.table().equals(Guards.TABLE)) {
             guards.restore(row.key(), value);
         } else if (value != null && row.table().equals(FirstSeen.TABLE)) {
@@ -144,6 +158,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.LinkQuality _,
                     RoutingInput.CircuitUse _,
                     RoutingInput.CreateIn _,
+                    RoutingInput.DialFailed _,
                     RoutingInput.RollLineIn _,
                     RoutingInput.Describe _ -> false;
             case RoutingInput.LinkStateIn _ -> isSmall();
@@ -152,7 +167,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     }
 
     private boolean isSmall() {
-        return nodes.hops() + 1 < smallMeshNodes;
+        return nodes.hops() + 1 < policy.smallMeshNodes();
     }
 
     private void take(RoutingInput input, Clocks clocks, Effects<RoutingEffect> out) {
@@ -175,10 +190,16 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.OwnAnchor own -> responder.anchor(own.anchor());
             case RoutingInput.CircuitLineUp ignored -> circuits.lineUp(clocks, out);
             case RoutingInput.CircuitLineDown ignored -> circuits.lineDown();
-            case RoutingInput.LinksUnknown ignored -> nodes.allLinksDown();
+            case RoutingInput.LinksUnknown ignored -> {
+                nodes.linked().forEach(peer -> rollSide.linkDown(peer.id()));
+                nodes.allLinksDown();
+            }
+            case RoutingInput.LinkWanted(NodeId peer) -> dialler.wanted(peer, clocks.steadyMillis(), out);
+            case RoutingInput.DialFailed(NodeId peer) -> dialler.failed(peer, clocks.steadyMillis(), out);
             case RoutingInput.LinkUp up -> {
                 nodes.linkUp(up.peer(), up.remoteAddress());
                 guards.linked(up.peer());
+                dialler.linked(up.peer());
                 publisher.linksChanged(clocks.steadyMillis());
             }
             case RoutingInput.LinkDown down -> {
@@ -225,17 +246,34 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         rollSide.tick(clocks, out);
         int guardsBefore = guards.size();
         keepGuards(clocks.wallMillis(), out);
-        publisher.tick(clocks, out);
+        // Guards are drawn one a tick, and all before any door: a door is public, and should be none of them.
+        boolean drawing = guards.size() != guardsBefore;
+        long reachDueAtMillis = stayReachable(!drawing, clocks, out);
+        dialler.tick(clocks.steadyMillis(), out);
         circuits.tick(clocks, out);
         out.add(new RoutingEffect.Facts(report.facts(responder.ready(), clocks.wallMillis())));
-        // Guards are drawn one a tick.
-        timer.restUntil(guards.size() == guardsBefore ? dueAtMillis(clocks.steadyMillis()) : Long.MIN_VALUE, clocks);
+        long dueAtMillis = Math.min(reachDueAtMillis, dueAtMillis(clocks.steadyMillis()));
+        timer.restUntil(drawing ? Long.MIN_VALUE : dueAtMillis, clocks);
+    }
+
+    /** By doors, by link-states, or by both; answers when these are due next. */
+    private long stayReachable(boolean guardsDrawn, Clocks clocks, Effects<RoutingEffect> out) {
+        long steadyMillis = clocks.steadyMillis();
+        RollUse use = RollUse.of(nodes, policy);
+        if (guardsDrawn) {
+            doors.tick(use != RollUse.NONE && rollSide.needsDoors(steadyMillis), clocks, out);
+        }
+        if (!linkStateNeed.exists(use, rollSide.hasOwnEntry(), steadyMillis)) {
+            return doors.dueAtMillis();
+        }
+        publisher.tick(clocks, out);
+        return Math.min(doors.dueAtMillis(), publisher.dueAtMillis(steadyMillis));
     }
 
     private long dueAtMillis(long steadyMillis) {
         long due = steadyMillis + (isSmall() ? SMALL_MESH_UPKEEP_MILLIS : UPKEEP_MILLIS);
         due = Math.min(due, rollSide.dueAtMillis());
-        due = Math.min(due, publisher.dueAtMillis(steadyMillis));
+        due = Math.min(due, dialler.dueAtMillis());
         return Math.min(due, circuits.dueAtMillis(steadyMillis));
     }
 
@@ -244,6 +282,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         List<Write> writes = new ArrayList<>(guards.changes(nowMillis));
         writes.addAll(seen.changes(nowMillis));
         writes.addAll(rollSide.changes());
+        writes.addAll(nodes.doors().changes());
         if (!writes.isEmpty()) {
             out.add(new RoutingEffect.Persist(writes));
         }

@@ -10,6 +10,7 @@ import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -20,8 +21,11 @@ public sealed interface RoutingEffect {
 
     record Persist(List<Write> writes) implements RoutingEffect, Durable {}
 
-    /** A link with a guard is wanted. */
+    /** A link with a guard, a door or the next hop of a circuit is wanted. */
     record Dial(NodeId peer, List<String> endpoints) implements RoutingEffect {}
+
+    /** Circuits that wait for a link with this node wait in vain. */
+    record RefuseLink(NodeId peer) implements RoutingEffect {}
 
     record CreateOrigin(long handle, NodeId firstHop, byte[] handshake) implements RoutingEffect {}
 
@@ -89,6 +93,20 @@ public sealed interface RoutingEffect {
         }
     }
 
+    /** This node's door list. */
+    record SignDoors(long issuedMillis, List<NodeId> doors) implements RoutingEffect, Signing<RoutingInput> {
+        @Override
+        public RoutingInput signedBy(Signer signer) {
+            return new RoutingInput.RollLineSigned(Optional.of(DoorList.signed(signer, issuedMillis, doors)));
+        }
+
+        @Override
+        public RoutingInput unsigned() {
+            return new RoutingInput.RollLineSigned(Optional.empty());
+        }
+    }
+
+    /** A line or a door list. */
     record PublishRollLine(byte[] encoded) implements RoutingEffect {}
 
     /** A frame of this layer to a linked peer that understands it. */

@@ -12,7 +12,7 @@ import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
-import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -38,6 +38,12 @@ public sealed interface RoutingInput {
     record LinkUp(NodeId peer, String remoteAddress) implements RoutingInput {}
 
     record LinkDown(NodeId peer) implements RoutingInput {}
+
+    /** A dial of any layer. */
+    record DialFailed(NodeId peer) implements RoutingInput {}
+
+    /** A circuit is to be extended to a node with which there is no link. */
+    record LinkWanted(NodeId peer) implements RoutingInput, FromAfar {}
 
     record LinkQuality(NodeId peer, long rttMicros, long bytesPerSecond) implements RoutingInput {}
 
@@ -82,11 +88,11 @@ public sealed interface RoutingInput {
     /** Gossip did not take our list. */
     record LinkStateUnpublished() implements RoutingInput {}
 
-    /** A line of the roll from gossip, as bytes of unknown origin. */
+    /** A line or a door list from gossip, as bytes of unknown origin. */
     record RollLineIn(byte[] encoded) implements RoutingInput, FromAfar {}
 
-    /** The own line that was to be signed; empty when the signer did not answer. */
-    record RollLineSigned(Optional<RollLine> line) implements RoutingInput {}
+    /** The own line or door list that was to be signed; empty when the signer did not answer. */
+    record RollLineSigned(Optional<RollEntry> line) implements RoutingInput {}
 
     /** Gossip did not take our line. */
     record RollLineUnpublished() implements RoutingInput {}

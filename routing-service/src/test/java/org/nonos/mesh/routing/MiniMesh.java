@@ -132,7 +132,7 @@ final class MiniMesh {
         return core(node, new Random(node), node, List.of());
     }
 
-    private static RoutingCore core(int node, Random keys, long seed, List<Write> stored) {
+    static RoutingCore core(int node, Random keys, long seed, List<Write> stored) {
         return new RoutingCore(
                 id(node),
                 new Realm("test"),

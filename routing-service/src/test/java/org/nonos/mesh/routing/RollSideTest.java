@@ -2,7 +2,6 @@ package org.nonos.mesh.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -10,14 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Roll;
+import org.nonos.mesh.simulation.SimulatedHost;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /** Nodes 0 to 4 are linked with each other; what one sends arrives at once. */
 class RollSideTest {
@@ -26,8 +27,8 @@ class RollSideTest {
     private static final int PEERS = 5;
 
     private final Map<NodeId, Node> mesh = new HashMap<>();
-    private final ArrayDeque<Runnable> work = new ArrayDeque<>();
-    private long nowMillis = MINUTE * 60_000;
+    private final VirtualTime time = new VirtualTime();
+    private final SimulatedHost host = new SimulatedHost(time, MINUTE * 60_000);
 
     private final class Node {
         final IdentityKey key;
@@ -44,20 +45,22 @@ class RollSideTest {
         }
 
         void tick() {
-            side.tick(Clocks.at(nowMillis), this::carryOut);
-            while (!work.isEmpty()) {
-                work.poll().run();
-            }
+            side.tick(host.clocks(), this::carryOut);
+            time.passMillis(0);
         }
 
         void carryOut(RoutingEffect effect) {
             seen.add(effect);
             if (effect instanceof RoutingEffect.Send(NodeId peer, RollMessage message)) {
                 RoutingInput.FrameIn frame = new RoutingInput.FrameIn(key.nodeId(), message.number(), message.encode());
-                work.add(() -> mesh.get(peer).side.frame(frame, Clocks.at(nowMillis), mesh.get(peer)::carryOut));
+                time.after(0, () -> mesh.get(peer).side.frame(frame, host.clocks(), mesh.get(peer)::carryOut));
             } else if (effect instanceof RoutingEffect.SignRollLine sign) {
-                work.add(() -> side.signed(
-                        ((RoutingInput.RollLineSigned) sign.signedBy(key)).line(), nowMillis, this::carryOut));
+                time.after(
+                        0,
+                        () -> side.signed(
+                                ((RoutingInput.RollLineSigned) sign.signedBy(key)).line(),
+                                host.clocks().wallMillis(),
+                                this::carryOut));
             }
         }
     }
@@ -71,7 +74,7 @@ class RollSideTest {
         assertThat(newcomer.roll.size()).isEqualTo(600);
         assertThat(newcomer.nodes.rollServes()).isTrue();
         assertThat(newcomer.seen.stream()
-                        .filter(effect -> effect instanceof RoutingEffect.Send)
+                        .filter(effect -> effect instanceof RoutingEffect.Send(NodeId _, RollMessage.Ask _))
                         .map(effect -> ((RoutingEffect.Send) effect).peer())
                         .distinct())
                 .hasSize(3);
@@ -87,12 +90,42 @@ class RollSideTest {
         newcomer.tick();
         newcomer.seen.clear();
         for (int minute = 0; minute < 120; minute++) {
-            nowMillis += 60_000;
+            time.passMillis(60_000);
             newcomer.tick();
         }
-        assertThat(newcomer.seen.stream().filter(effect -> effect instanceof RoutingEffect.Send))
+        assertThat(newcomer.seen.stream()
+                        .filter(effect -> effect instanceof RoutingEffect.Send(NodeId _, RollMessage.Ask _)))
                 .hasSizeBetween(1, 3);
         assertThat(newcomer.nodes.rollServes()).isTrue();
+    }
+
+    @Test
+    void whatANewPeerKnowsMoreReachesEverybodyWithinAMinute() {
+        Node away = mesh(3);
+        passSeconds(90);
+        NodeId hidden = key(78).nodeId();
+        away.roll.add(line(77, "17.0.0.1:1"));
+        away.nodes.doors().add(DoorList.signed(key(78), host.clocks().wallMillis(), List.of(key(77).nodeId())));
+
+        // Its link with node 1 is a new one.
+        away.side.linkDown(key(1).nodeId());
+        passSeconds(60);
+
+        assertThat(mesh.values()).allSatisfy(node -> {
+            assertThat(node.roll.size()).isEqualTo(4);
+            assertThat(node.nodes.doors().find(hidden)).isPresent();
+        });
+        passSeconds(60);
+        mesh.values().forEach(node -> node.seen.clear());
+        passSeconds(600);
+        assertThat(mesh.values()).allSatisfy(node -> assertThat(node.seen).isEmpty());
+    }
+
+    private void passSeconds(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            time.passMillis(1_000);
+            mesh.values().forEach(Node::tick);
+        }
     }
 
     @Test
@@ -104,12 +137,10 @@ class RollSideTest {
         NodeId peer = key(1).nodeId();
         RollMessage.Slices slices = new RollMessage.Slices(0, 256, List.of(good));
         newcomer.side.frame(
-                new RoutingInput.FrameIn(peer, slices.number(), slices.encode()),
-                Clocks.at(nowMillis),
-                newcomer::carryOut);
-        newcomer.side.gossiped(forged, nowMillis, newcomer::carryOut);
+                new RoutingInput.FrameIn(peer, slices.number(), slices.encode()), host.clocks(), newcomer::carryOut);
+        newcomer.side.gossiped(forged, host.clocks().wallMillis(), newcomer::carryOut);
         assertThat(newcomer.roll.size()).isZero();
-        newcomer.side.gossiped(good, nowMillis, newcomer::carryOut);
+        newcomer.side.gossiped(good, host.clocks().wallMillis(), newcomer::carryOut);
         assertThat(newcomer.roll.size()).isEqualTo(1);
     }
 
@@ -119,11 +150,11 @@ class RollSideTest {
         node.side.onionKeys(new byte[1_216]);
         node.tick();
         assertThat(own(node)).isEmpty();
-        node.side.reached(new RoutingInput.Reached(List.of(new Endpoint("11.0.0.1", 40_512)), true), nowMillis);
+        node.side.reached(new RoutingInput.Reached(List.of(new Endpoint("11.0.0.1", 40_512)), true), time.nowMillis());
         List<Long> issued = new ArrayList<>();
         for (int minute = 0; minute < 24 * 60; minute++) {
             node.tick();
-            nowMillis += 60_000;
+            time.passMillis(60_000);
         }
         own(node).forEach(line -> issued.add(line.issuedMinute() - MINUTE));
         assertThat(own(node).getFirst().holdsMinutes()).isEqualTo(15);

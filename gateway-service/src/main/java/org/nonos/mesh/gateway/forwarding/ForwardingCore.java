@@ -87,6 +87,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
             case ForwardingInput.DestroyOrigin(long handle, String reason) -> origins.destroy(handle, reason);
             case ForwardingInput.InstallRelay install -> relays.install(install);
             case ForwardingInput.RefuseRelay(long request, String ignored) -> relays.refuse(request);
+            case ForwardingInput.RefuseLink(NodeId peer) -> relays.linkRefused(peer);
             case ForwardingInput.Tick() -> tick();
         }
         memory.check();

@@ -12,6 +12,9 @@ public sealed interface ForwardingEffect {
     /** To routing: a peer wants a hop of this node. */
     record CreateIn(long request, NodeId peer, byte[] handshake) implements ForwardingEffect {}
 
+    /** To routing: an EXTEND waits for a link with this node. */
+    record LinkWanted(NodeId peer) implements ForwardingEffect {}
+
     record OriginCreated(long handle, byte[] reply) implements ForwardingEffect {}
 
     record OriginExtended(long handle, byte[] reply) implements ForwardingEffect {}
@@ -43,7 +46,7 @@ public sealed interface ForwardingEffect {
 
     record Penalise(NodeId peer, String reason, int weight) implements ForwardingEffect {}
 
-    /** Its peer has broken the protocol so that the link is of no use any more. */
+    /** The link is of no use any more: its peer broke the protocol, or the circuits that it was opened for are over. */
     record CloseLink(NodeId peer, LinkEnd reason) implements ForwardingEffect {}
 
     /** To be counted. */

@@ -62,6 +62,9 @@ public sealed interface ForwardingInput {
 
     record RefuseRelay(long request, String reason) implements ForwardingInput {}
 
+    /** Answers {@code LinkWanted}: there will be none. */
+    record RefuseLink(NodeId peer) implements ForwardingInput {}
+
     /** @param stream a number that the shell chose, new for this plane and positive */
     record OpenStream(long stream, long handle, String service) implements ForwardingInput {}
 

@@ -46,6 +46,7 @@ final class LinkSide {
                 new LinkPadding(circuits.random, nowMillis));
         circuits.links.put(peer, link);
         upkeep.begin(link);
+        relays.linkUp(link, weOpened);
     }
 
     void down(NodeId peer) {

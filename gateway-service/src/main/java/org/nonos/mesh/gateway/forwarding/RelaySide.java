@@ -23,6 +23,7 @@ final class RelaySide {
     private final CircuitStreams streams;
     private final HopCycles hopCycles;
     private final RelayCryptography cryptography;
+    private final OnDemandLinks onDemand;
     private boolean routingAttached;
     private long lastRequest;
 
@@ -33,6 +34,7 @@ final class RelaySide {
             HopCycles hopCycles,
             RelayCryptography cryptography) {
         this.self = self;
+        this.onDemand = new OnDemandLinks(circuits);
         this.circuits = circuits;
         this.streams = streams;
         this.hopCycles = hopCycles;
@@ -183,11 +185,16 @@ final class RelaySide {
     private void extend(Relayed circuit, CellCommand command, RelayMessage.Extend extend) {
         NodeId to = extend.next();
         boolean turnsBack = to.equals(self) || to.equals(circuit.streamLeg().link.peer);
-        if (command != CellCommand.RELAY_EARLY || circuit.next != null || !circuit.streams.isEmpty() || turnsBack) {
+        boolean again = circuit.next != null || onDemand.holds(circuit);
+        if (command != CellCommand.RELAY_EARLY || again || !circuit.streams.isEmpty() || turnsBack) {
             circuits.protocol(circuit);
             return;
         }
         PlaneLink link = circuits.links.get(to);
+        if (link == null && routingAttached) {
+            onDemand.await(circuit, extend);
+            return;
+        }
         if (link == null) {
             circuits.refused("extend-unreachable");
             circuits.sendTo(circuit, new RelayMessage.ExtendFailed(DestroyReason.UNREACHABLE));
@@ -205,6 +212,14 @@ final class RelaySide {
         circuit.askedAtMillis = circuits.nowMillis;
         setAlarm(circuit);
         circuits.send(next, ControlBody.createCell(0, slot.get().index(), extend.handshake()));
+    }
+
+    void linkUp(PlaneLink link, boolean weOpened) {
+        onDemand.up(link, weOpened, (circuit, extend) -> extend(circuit, CellCommand.RELAY_EARLY, extend));
+    }
+
+    void linkRefused(NodeId peer) {
+        onDemand.refused(peer);
     }
 
     /** False when nobody had asked for it. */
@@ -235,6 +250,7 @@ final class RelaySide {
             }
         }
         circuits.requests.values().removeIf(circuit -> circuit.closed);
+        onDemand.tick();
     }
 
     private void setAlarm(Relayed circuit) {

@@ -63,6 +63,7 @@ class ForwardingCoreTest {
         mesh.build(1, 1);
         mesh.put(0, new ForwardingInput.ExtendOrigin(1, mesh.ids.get(3), mesh.material(1, 1)));
         mesh.run();
+
         assertThat(mesh.of(0, ForwardingEffect.CircuitClosed.class).getFirst().end())
                 .isEqualTo(CircuitEnd.EXTEND_FAILED_UNREACHABLE);
     }

@@ -38,6 +38,9 @@ final class TestPlanes {
     Watch watch = (from, to, cell) -> {};
     long now = 1_000_000_000L;
     boolean answersHandshakes = true;
+    /** As a routing layer with an empty roll. */
+    boolean refusesLinks = true;
+
     boolean skipsIdleTicks;
     long ticks;
     private final Map<NodeId, Long> idleUntil = new HashMap<>();
@@ -130,6 +133,9 @@ final class TestPlanes {
         mostWaitingBytes = Math.max(mostWaitingBytes, plane.figures().waitingBytes());
         for (ForwardingEffect effect : effects) {
             seen.get(at).add(effect);
+            if (refusesLinks && effect instanceof ForwardingEffect.LinkWanted(NodeId peer)) {
+                put(at, new ForwardingInput.RefuseLink(peer));
+            }
             if (answersHandshakes && effect instanceof ForwardingEffect.CreateIn create) {
                 put(at, new ForwardingInput.InstallRelay(create.request(), create.handshake(), new byte[] {1}));
             }

@@ -168,6 +168,10 @@ final class FakeRouting extends RoutingGrpc.RoutingImplBase implements StreamObs
                                 .setKeyMaterial(message.getCreateIn().getHandshake())
                                 .setReply(ByteString.copyFromUtf8("ok")))
                         .build());
+            case LINK_WANTED ->
+                plane.onNext(CircuitUp.newBuilder()
+                        .setRefuseLink(message.getLinkWanted())
+                        .build());
             case CREATED, EXTENDED -> answers.add(message);
             case CLOSED -> {
                 answers.add(message);

@@ -29,7 +29,7 @@ final class GuardCandidates {
     /** Those outside of {@code kept}, apart from the networks and branches of these while there are any such. */
     List<Relay> beside(Collection<NodeId> kept, Weights weights, long nowMillis) {
         List<Relay> worthy = worthy(nowMillis).stream()
-                .filter(node -> !kept.contains(node.id()))
+                .filter(node -> !kept.contains(node.id()) && !nodes.isOwnDoor(node.id()))
                 .filter(node -> node.linked() || !node.endpoints().isEmpty())
                 .toList();
         List<Relay> apart = worthy.stream()

@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 
 /**
  * The hops of a circuit, first hop first; the last is the destination. A full path has three; four, where the guard has
- * no neighbour in common with the destination.
+ * no neighbour in common with the destination, or where that is behind a door.
  *
  * @param reduced whether it hides less than a full path over a kept guard in distinct networks does
  * @param anonymity for people: "3 hops", or "reduced anonymity: ..." with the reason

@@ -3,6 +3,7 @@ package org.nonos.mesh.routing.path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -12,7 +13,8 @@ import org.nonos.mesh.routing.topology.Subnet;
 import org.nonos.mesh.routing.topology.TopologyTable;
 
 /**
- * Draws paths. The first hop is a guard with which a link stands, each next pair of hops is an edge that both ends sign,
+ * Draws paths. The first hop is a guard with which a link stands, each next hop is dialled from the roll
+ * ({@link RollDraw}) or lies behind an edge that both ends sign,
  * the last hop is the destination, and no node, network or branch of introducers occurs twice. Where the first guard has
  * no neighbour in common with the destination, a second middle hop joins their neighbours; then the next guard is tried.
  *
@@ -142,14 +144,31 @@ public final class PathChooser {
         return nodes.find(id);
     }
 
+    Nodes nodes() {
+        return nodes;
+    }
+
+    RollUse rollUse() {
+        return RollUse.of(nodes, policy);
+    }
+
     TopologyTable topology() {
         return topology;
     }
 
     /** A quarter of the middle hops are drawn whatever their weight. */
     Relay pickMiddle(List<Relay> candidates) {
+        return pickMiddle(candidates, weights::of);
+    }
+
+    /** Likewise, without bandwidth: only that of own peers is known, and to favour them would point at this node. */
+    Relay pickListed(List<Relay> candidates) {
+        return pickMiddle(candidates, weights::trust);
+    }
+
+    private Relay pickMiddle(List<Relay> candidates, ToDoubleFunction<Relay> weight) {
         boolean unbiased = random.nextDouble() < policy.unbiasedMiddleShare();
-        return candidates.get(draw.pick(candidates, unbiased ? node -> 1.0 : weights::of, weights.branches()));
+        return candidates.get(draw.pick(candidates, unbiased ? node -> 1.0 : weight, weights.branches()));
     }
 
     Relay pick(List<Relay> candidates) {

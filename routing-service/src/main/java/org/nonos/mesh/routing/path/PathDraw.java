@@ -38,6 +38,20 @@ final class PathDraw {
 
     /** Three hops, or four. */
     Optional<List<NodeId>> full(List<Relay> firsts, Apart apart) {
+        RollDraw roll = new RollDraw(
+                chooser,
+                chooser.nodes(),
+                last,
+                this::isMiddle,
+                constraints.avoid().contains(last.id()));
+        return switch (chooser.rollUse()) {
+            case NONE -> overEdges(firsts, apart);
+            case FALLBACK -> overEdges(firsts, apart).or(() -> roll.full(firsts, apart));
+            case FIRST -> roll.full(firsts, apart).or(() -> overEdges(firsts, apart));
+        };
+    }
+
+    private Optional<List<NodeId>> overEdges(List<Relay> firsts, Apart apart) {
         return threeHops(firsts, apart).or(() -> fourHops(firsts, apart));
     }
 

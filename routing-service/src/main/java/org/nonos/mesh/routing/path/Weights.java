@@ -73,7 +73,7 @@ public final class Weights {
         return branches;
     }
 
-    private double trust(Relay node) {
+    double trust(Relay node) {
         return switch (node.verdict()) {
             case TRUSTED -> policy.unscoredTrust() + (1 - policy.unscoredTrust()) * node.score();
             case UNSCORED -> policy.unscoredTrust();

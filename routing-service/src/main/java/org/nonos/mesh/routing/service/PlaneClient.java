@@ -128,6 +128,9 @@ final class PlaneClient implements AutoCloseable {
                 core.accept(new RoutingInput.CircuitUse(
                         use.getHandle(), use.getBytesIn(), use.getBytesOut(), use.getOpenStreams()));
             }
+            case LINK_WANTED ->
+                core.accept(new RoutingInput.LinkWanted(
+                        NodeId.of(message.getLinkWanted().toByteArray())));
             case MESSAGE_NOT_SET -> {}
         }
     }
@@ -183,6 +186,10 @@ final class PlaneClient implements AutoCloseable {
         send(CircuitUp.newBuilder()
                 .setRefuseRelay(
                         RefuseRelay.newBuilder().setRequest(refuse.request()).setReason(refuse.reason())));
+    }
+
+    void refuseLink(RoutingEffect.RefuseLink refuse) {
+        send(CircuitUp.newBuilder().setRefuseLink(bytes(refuse.peer())));
     }
 
     static ByteString bytes(NodeId node) {

@@ -57,6 +57,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
                 // Durable already.
             }
             case RoutingEffect.Dial dial -> gateway.dial(dial.peer(), dial.endpoints());
+            case RoutingEffect.RefuseLink refuse -> line.refuseLink(refuse);
             case RoutingEffect.CreateOrigin create -> line.create(create);
             case RoutingEffect.ExtendOrigin extend -> line.extend(extend);
             case RoutingEffect.InstallHop install -> line.installHop(install);
@@ -84,6 +85,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
                         GossipKind.LINK_STATE,
                         publish.encoded(),
                         outcome -> published(outcome, new RoutingInput.LinkStateUnpublished()));
+            case RoutingEffect.SignDoors sign -> loop.get().sign(sign);
             case RoutingEffect.SignRollLine sign -> loop.get().sign(sign);
             case RoutingEffect.PublishRollLine publish ->
                 gossip.publish(

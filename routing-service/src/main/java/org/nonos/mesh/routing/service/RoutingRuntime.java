@@ -48,9 +48,6 @@ import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.RoutingView;
-import org.nonos.mesh.routing.path.Guards;
-import org.nonos.mesh.routing.topology.FirstSeen;
-import org.nonos.mesh.routing.topology.Roll;
 
 /**
  * Runs the routing core. It begins once the gateway has said who this node is; until then calls are answered as with
@@ -200,7 +197,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
 
     private List<Write> stored() {
         List<Write> rows = new ArrayList<>();
-        for (String table : List.of(Guards.TABLE, FirstSeen.TABLE, Roll.TABLE)) {
+        for (String table : RoutingCore.TABLES) {
             store.scan(table, (key, value) -> rows.add(Write.put(table, key, value)));
         }
         return rows;
@@ -222,6 +219,11 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
     @Override
     public void onLinkDown(NodeId peer, LinkEnd reason) {
         give(new RoutingInput.LinkDown(peer));
+    }
+
+    @Override
+    public void onDialFailed(NodeId peer, LinkEnd reason) {
+        give(new RoutingInput.DialFailed(peer));
     }
 
     @Override

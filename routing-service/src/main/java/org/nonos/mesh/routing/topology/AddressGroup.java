@@ -15,7 +15,7 @@ record AddressGroup(String prefix) {
     private static final int IPV4_BYTES = 3;
     private static final int IPV6_BYTES = 6;
 
-    /** Empty for addresses that mean something in one network only: private, shared, loopback and link-local ones. */
+    /** Empty for addresses that mean something in one network only: private, shared, loopback, multicast and link-local ones. */
     static Optional<AddressGroup> of(Endpoint endpoint) {
         byte[] encoded = endpoint.encode();
         byte[] address = Arrays.copyOfRange(encoded, 1, encoded.length - 2);
@@ -29,15 +29,17 @@ record AddressGroup(String prefix) {
         int first = address[0] & 0xff;
         int second = address[1] & 0xff;
         if (kind == 4) {
-            return first == 10
+            return first == 0
+                    || first >= 224
+                    || first == 10
                     || first == 127
                     || first == 172 && second >> 4 == 1
                     || first == 192 && second == 168
                     || first == 169 && second == 254
                     || first == 100 && second >> 6 == 1;
         }
-        boolean loopback = Arrays.equals(address, 0, 15, new byte[15], 0, 15) && address[15] == 1;
-        return loopback || first >> 1 == 0x7e || first == 0xfe && second >> 6 == 2;
+        // Loopback, and the forms that stand for an IPv4 address, begin with a zero.
+        return first == 0 || first == 0xff || first >> 1 == 0x7e || first == 0xfe && second >> 6 == 2;
     }
 
     byte[] bytes() {

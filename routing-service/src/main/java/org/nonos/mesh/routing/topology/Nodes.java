@@ -31,15 +31,22 @@ public final class Nodes {
     /** Where fewer than one hop in so many is listed, who is would be on too many paths. */
     private static final int ROLL_SHARE = 3;
 
+    /** So many are enough whatever their share: records of nodes that have left outlast their lines. */
+    private static final int MANY_LISTED = 16;
+
     private long version;
     private int hops;
     private int listed;
+    private int listedRelays;
+    private int notDialling;
+    private final DoorTable doors;
     private int localLinks;
     private boolean rollIsWhole;
 
     public Nodes(NodeId self, int limit) {
         this.self = self;
         this.limit = limit;
+        this.doors = new DoorTable(limit, id -> id.equals(self) || byId.containsKey(id));
     }
 
     public Optional<Relay> find(NodeId id) {
@@ -70,7 +77,26 @@ public final class Nodes {
 
     /** Whether the roll is known as widely as others know it, so that relays may be drawn from it. */
     public boolean rollServes() {
-        return rollIsWhole && ROLL_SHARE * listed >= hops;
+        return rollIsWhole && (ROLL_SHARE * listed >= hops || listed >= MANY_LISTED);
+    }
+
+    /** Relays on the roll whose onion keys are known. */
+    public int listedRelays() {
+        return listedRelays;
+    }
+
+    /** Whether no known node depends on link-states. */
+    public boolean allDial() {
+        return notDialling == 0;
+    }
+
+    /** Whether this node has named it as a door. */
+    public boolean isOwnDoor(NodeId id) {
+        return doors.find(self).filter(list -> list.doors().contains(id)).isPresent();
+    }
+
+    public DoorTable doors() {
+        return doors;
     }
 
     /** @param whole as far as peers could tell */
@@ -84,6 +110,7 @@ public final class Nodes {
             version += node.isListed() ? 0 : 1;
             count(node, -1);
             node.line = line;
+            node.lineScope = AddressScope.of(line.endpoint());
             count(node, 1);
             node.lineSubnet = Subnet.ofEndpoint(line.endpoint().text()).orElse(null);
         }
@@ -237,6 +264,8 @@ public final class Nodes {
     private void count(Relay node, int by) {
         hops += node.isHop() ? by : 0;
         listed += node.isListed() ? by : 0;
+        listedRelays += node.isListedRelay() && node.hasOnionKey() ? by : 0;
+        notDialling += node.hasOnionKey() && !node.dials ? by : 0;
         localLinks += node.linked && node.linkIsLocal ? by : 0;
     }
 }

@@ -32,6 +32,7 @@ public final class Relay {
     @Nullable
     Subnet lineSubnet;
 
+    AddressScope lineScope = AddressScope.IPV4;
     boolean dials;
     boolean linkIsLocal;
 
@@ -81,7 +82,22 @@ public final class Relay {
 
     /** Whether it extends circuits to nodes on the roll with which it has no link. */
     public boolean dials() {
-        return dials || line != null;
+        return hasOnionKey() ? dials : line != null;
+    }
+
+    /** It is on the roll, and its operator lets it relay. */
+    public boolean isListedRelay() {
+        return line != null && line.relays();
+    }
+
+    /** Of its line, or else of our link with it. */
+    public AddressScope scope() {
+        return line != null ? lineScope : linked && linkIsLocal ? AddressScope.LOCAL : AddressScope.IPV4;
+    }
+
+    /** Whether it would open a link to the other for a circuit. */
+    public boolean canDial(Relay other) {
+        return dials() && other.isListed() && (other.scope() == AddressScope.IPV4 || other.scope() == scope());
     }
 
     /** By the address that we see, or else by the one at which others dial it, or else by its record's. */

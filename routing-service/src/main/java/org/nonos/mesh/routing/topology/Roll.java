@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -38,6 +40,7 @@ public final class Roll {
     private long firstEndMillis = Long.MAX_VALUE;
     private long sweptAtMillis = Long.MAX_VALUE;
     private int localLines;
+    private final EntryDigest digest = new EntryDigest();
 
     private record Entry(RollLine line, Optional<AddressGroup> group, int slice) {}
 
@@ -96,12 +99,14 @@ public final class Roll {
         byNode.put(line.node(), new Entry(line, group, slice));
         firstEndMillis = Math.min(firstEndMillis, line.endsAtMillis());
         localLines += group.isEmpty() ? 1 : 0;
+        digest.toggle(line);
         nodes.listed(line);
     }
 
     private void remove(NodeId node) {
         Entry gone = byNode.remove(node);
         if (gone != null) {
+            digest.toggle(gone.line);
             localLines -= gone.group.isEmpty() ? 1 : 0;
             gone.group.ifPresent(it -> groups.computeIfPresent(it, (group, count) -> count == 1 ? null : count - 1));
         }
@@ -138,12 +143,31 @@ public final class Roll {
         return byNode.size();
     }
 
-    /** The lines whose place begins with this byte, ascending by node. */
-    public List<RollLine> slice(int number) {
-        return byNode.values().stream()
-                .filter(entry -> entry.slice == number)
-                .map(Entry::line)
-                .toList();
+    /** Lines by the first byte of their place, then door lists by the first byte of their node's id. */
+    public List<List<RollEntry>> slices() {
+        List<List<RollEntry>> slices =
+                Stream.<List<RollEntry>>generate(ArrayList::new).limit(SLICES).toList();
+        byNode.values().forEach(entry -> slices.get(entry.slice).add(entry.line));
+        nodes.doors().all().forEach(list -> slices.get(list.node().key().at(0)).add(list));
+        return slices;
+    }
+
+    /** Of lines and door lists; 63 bits. */
+    public long digest() {
+        return (digest.value() ^ nodes.doors().digest()) & Long.MAX_VALUE;
+    }
+
+    /** Whether every relay can be expected to hold this node's line and to reach its address. */
+    public boolean isEnoughFor(NodeId node) {
+        Entry entry = byNode.get(node);
+        if (entry == null) {
+            return false;
+        }
+        // Of a full group, others may have known another line first.
+        return entry.group
+                .map(group -> groups.getOrDefault(group, 0) < LINES_IN_GROUP
+                        && AddressScope.of(entry.line.endpoint()) == AddressScope.IPV4)
+                .orElse(groups.isEmpty());
     }
 
     /** What is to be made durable since the last call. */

@@ -125,6 +125,17 @@ class RoutingShellTest {
     }
 
     @Test
+    void theGatewayIsAskedToDialWhatTheRollNamesAndHearsOfRefusals() {
+        acquire(StandInMesh.id(3).toArray());
+
+        mesh.wantLink(9);
+        mesh.wantLink(2);
+
+        await(() -> mesh.refusedLinks().equals(List.of(bytes(9), bytes(2))));
+        assertThat(mesh.dialled()).containsExactly("198.51.100.2:7");
+    }
+
+    @Test
     void anUnknownDestinationIsRefusedWithASentence() {
         byte[] unknown = new byte[32];
         Arrays.fill(unknown, (byte) 0x55);

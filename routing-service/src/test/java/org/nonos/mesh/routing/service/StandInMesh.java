@@ -24,6 +24,7 @@ import org.nonos.mesh.local.gateway.CircuitUp;
 import org.nonos.mesh.local.gateway.CreateIn;
 import org.nonos.mesh.local.gateway.DeriveSecretRequest;
 import org.nonos.mesh.local.gateway.DeriveSecretResponse;
+import org.nonos.mesh.local.gateway.DialFailed;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LayerDown;
@@ -49,11 +50,14 @@ import org.nonos.mesh.onion.handshake.HopRenewal;
 import org.nonos.mesh.onion.handshake.OnionKeyPeriod;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.onion.relay.RelayCryptography;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
+import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.topology.LinkState;
+import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -68,6 +72,8 @@ final class StandInMesh {
     private final List<ByteString> linkStates = new CopyOnWriteArrayList<>();
     private final BlockingQueue<String> relayAnswers = new ArrayBlockingQueue<>(16);
     private volatile StreamObserver<CircuitDown> line;
+    private final List<String> dialled = new CopyOnWriteArrayList<>();
+    private final List<ByteString> refusedLinks = new CopyOnWriteArrayList<>();
     private volatile boolean broken;
     private volatile boolean ownAnchorTold;
 
@@ -125,6 +131,19 @@ final class StandInMesh {
         return linkStates;
     }
 
+    /** Only node 2 is on the roll, and every dial fails. */
+    void wantLink(int node) {
+        line.onNext(CircuitDown.newBuilder().setLinkWanted(bytes(node)).build());
+    }
+
+    List<String> dialled() {
+        return dialled;
+    }
+
+    List<ByteString> refusedLinks() {
+        return refusedLinks;
+    }
+
     boolean ownAnchorTold() {
         return ownAnchorTold;
     }
@@ -175,7 +194,18 @@ final class StandInMesh {
                                     LinkUp.newBuilder().setNodeId(bytes(peer)).setRemoteAddress("127.0.0.1:" + peer))
                             .build());
                 }
-                return ignoring();
+                return new Ignoring<>() {
+                    @Override
+                    public void onNext(LayerUp message) {
+                        if (message.hasDial()) {
+                            dialled.addAll(message.getDial().getEndpointsList());
+                            down.onNext(LayerDown.newBuilder()
+                                    .setDialFailed(DialFailed.newBuilder()
+                                            .setNodeId(message.getDial().getNodeId()))
+                                    .build());
+                        }
+                    }
+                };
             }
 
             @Override
@@ -243,6 +273,7 @@ final class StandInMesh {
                         .build());
             }
             case INSTALL_HOP -> hops.merge(message.getInstallHop().getHandle(), 1, Integer::sum);
+            case REFUSE_LINK -> refusedLinks.add(message.getRefuseLink());
             case READY -> ready.add(message.getReady().getHandle());
             case INSTALL_RELAY -> relayAnswers.add("installed");
             case REFUSE_RELAY -> relayAnswers.add(message.getRefuseRelay().getReason());
@@ -308,6 +339,18 @@ final class StandInMesh {
             @Override
             public void subscribe(SubscribeRequest request, StreamObserver<GossipItem> observer) {
                 long now = System.currentTimeMillis();
+                RollLine.Claim claim = new RollLine.Claim(
+                        now / 60_000,
+                        60,
+                        true,
+                        0,
+                        RollLine.hashOf(onionKeys(2).publicKey()),
+                        new Endpoint("198.51.100.2", 7));
+                observer.onNext(GossipItem.newBuilder()
+                        .setKindValue(GossipKind.ROLL_LINE.wireNumber())
+                        .setPayload(ByteString.copyFrom(
+                                RollLine.signed(key(2), claim).encode()))
+                        .build());
                 for (int peer = 1; peer <= 3; peer++) {
                     int own = peer;
                     List<LinkState.Edge> edges = IntStream.rangeClosed(0, 3)

@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.topology.RollLine;
 
 class RollTest {
@@ -96,7 +97,8 @@ class RollTest {
         offer(line(3, "192.168.0.1:1", MINUTE), NOW);
         int lines = 0;
         for (int slice = 0; slice < Roll.SLICES; slice++) {
-            List<NodeId> of = roll.slice(slice).stream().map(RollLine::node).toList();
+            List<NodeId> of =
+                    roll.slices().get(slice).stream().map(RollEntry::node).toList();
             lines += of.size();
             assertThat(of.contains(key(1).nodeId())).isEqualTo(of.contains(key(2).nodeId()));
         }

@@ -3,6 +3,7 @@ package org.nonos.mesh.fuzz;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
@@ -11,6 +12,7 @@ import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.CreateMessage;
+import org.nonos.mesh.routing.RollMessage;
 import org.nonos.mesh.state.message.MessageFraming;
 import org.nonos.mesh.state.message.RootsFrame;
 import org.nonos.mesh.state.message.StreamCodec;
@@ -27,7 +29,7 @@ final class LayerTargets {
     private LayerTargets() {}
 
     static List<Target<?>> all() {
-        return List.of(gossip(), trust(), slot(), create(), roots(), stream(), framing());
+        return List.of(gossip(), trust(), slot(), create(), roll(), roots(), stream(), framing());
     }
 
     private static Target<GossipFrame> gossip() {
@@ -104,6 +106,17 @@ final class LayerTargets {
 
     private static EvidenceSlot contradiction() {
         return new EvidenceSlot.Contradicted(RecordTargets.EVIDENCE, RecordTargets.evidence(1, 6));
+    }
+
+    private static Target<RollMessage> roll() {
+        Function<RollMessage, byte[]> encoder = it -> Samples.numbered(it.number(), it.encode());
+        return Target.<RollMessage>of(
+                        "roll-message", 4_096, input -> numbered(input, RollMessage::decode), "RollMessage.decode")
+                .holding(Oracle.canonical(encoder))
+                .seededWith(
+                        encoder.apply(new RollMessage.Ask(7, 9)),
+                        encoder.apply(new RollMessage.Digest(9)),
+                        encoder.apply(new RollMessage.Slices(7, 256, List.of(Samples.bytes(128, 96)))));
     }
 
     private static Target<CreateMessage> create() {

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
@@ -18,7 +19,10 @@ import org.nonos.mesh.protocol.onionservice.DescriptorContent;
 import org.nonos.mesh.protocol.onionservice.IntroductionPoint;
 import org.nonos.mesh.protocol.onionservice.ServiceDescriptor;
 import org.nonos.mesh.protocol.onionservice.ServicePeriod;
+import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.topology.LinkState;
+import org.nonos.mesh.protocol.topology.RollEntry;
+import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
@@ -38,7 +42,15 @@ final class RecordTargets {
 
     static List<Target<?>> all() {
         return List.of(
-                manifest(), holder(), event(), linkState(), evidence(), ring(), descriptor(), descriptorContent());
+                manifest(),
+                holder(),
+                event(),
+                linkState(),
+                rollEntry(),
+                evidence(),
+                ring(),
+                descriptor(),
+                descriptorContent());
     }
 
     private static Target<Manifest> manifest() {
@@ -110,6 +122,32 @@ final class RecordTargets {
                 .mapToObj(i -> new LinkState.Edge(new NodeId(Samples.hash(30 + i)), 1_000L * i, 1_000_000L * i))
                 .toList();
         return LinkState.signed(Samples.KEY, 9, Samples.CYCLE, Samples.TIME, all);
+    }
+
+    private static Target<RollEntry> rollEntry() {
+        RollLine.Claim claim = new RollLine.Claim(
+                Samples.TIME / 60_000, 60, true, 0, RollLine.hashOf(new byte[1_216]), new Endpoint("198.51.100.7", 7));
+        return signed(
+                Target.of(
+                        "roll-entry",
+                        DoorList.MAX_BYTES + 8,
+                        RollEntry::decode,
+                        "RollEntry.decode",
+                        "RollEntry.read",
+                        "RollLine.decode",
+                        "RollLine.read",
+                        "DoorList.decode",
+                        "DoorList.read"),
+                SignatureDomain.ROLL_LINE,
+                1,
+                // A line may have flags that this version does not sign.
+                Oracle.canonicalWhenSigned((it, signer) -> it instanceof DoorList list
+                        ? DoorList.signed(signer, list.issuedMillis(), list.doors())
+                                .encode()
+                        : it.encode()),
+                RollLine.signed(Samples.KEY, claim).encode(),
+                DoorList.signed(Samples.KEY, Samples.TIME, List.of(Samples.OTHER))
+                        .encode());
     }
 
     private static Target<Evidence> evidence() {

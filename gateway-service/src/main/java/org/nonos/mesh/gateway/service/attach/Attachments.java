@@ -100,13 +100,12 @@ public final class Attachments implements LinkListener {
 
     @Override
     public void dialFailed(NodeId peer, LinkEnd reason) {
-        offer(
-                Layer.DISCOVERY,
-                LayerDown.newBuilder()
-                        .setDialFailed(DialFailed.newBuilder()
-                                .setNodeId(LinkViews.bytes(peer))
-                                .setReason(reason.code()))
-                        .build());
+        LayerDown failed = LayerDown.newBuilder()
+                .setDialFailed(
+                        DialFailed.newBuilder().setNodeId(LinkViews.bytes(peer)).setReason(reason.code()))
+                .build();
+        offer(Layer.DISCOVERY, failed);
+        offer(Layer.ROUTING, failed);
     }
 
     /** Tells every layer how its links do. */

@@ -71,6 +71,7 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
                 outside.penalise(peer, reason, weight);
             case ForwardingEffect.CloseLink(NodeId peer, LinkEnd reason) ->
                 links.to(peer).ifPresent(link -> link.close(reason));
+            case ForwardingEffect.LinkWanted wanted -> outside.toRouting(wanted);
             case ForwardingEffect.CreateIn create -> outside.toRouting(create);
             case ForwardingEffect.OriginCreated created -> outside.toRouting(created);
             case ForwardingEffect.OriginExtended extended -> outside.toRouting(extended);

@@ -130,6 +130,8 @@ public final class RoutingHandler {
                                 .setBytesOut(bytesOut)
                                 .setOpenStreams(streams))
                         .build();
+            case ForwardingEffect.LinkWanted(NodeId peer) ->
+                down.setLinkWanted(ByteString.copyFrom(peer.toArray())).build();
             default -> null;
         };
     }
@@ -172,6 +174,7 @@ public final class RoutingHandler {
                 Optional.of(new ForwardingInput.RefuseRelay(
                         message.getRefuseRelay().getRequest(),
                         message.getRefuseRelay().getReason()));
+            case REFUSE_LINK -> node(message.getRefuseLink()).map(ForwardingInput.RefuseLink::new);
             case MESSAGE_NOT_SET -> Optional.empty();
         };
     }

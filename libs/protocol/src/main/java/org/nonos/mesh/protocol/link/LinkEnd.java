@@ -20,6 +20,8 @@ public enum LinkEnd {
     REPLACED,
     DUPLICATE_LINK,
     BANNED,
+    /** It was opened for circuits, and has none any more. */
+    UNUSED,
 
     // The peer broke the protocol.
     FRAME_TOO_SHORT,

@@ -35,7 +35,8 @@ public record RollLine(
         int speedClass,
         OnionKeysHash onionKeys,
         Endpoint endpoint,
-        byte[] encoded) {
+        byte[] encoded)
+        implements RollEntry {
 
     public static final int LEAST_MINUTES = 15;
     public static final int MOST_MINUTES = 2_880;
@@ -191,7 +192,7 @@ public record RollLine(
                 : Decoded.refused("bad-signature", "the node did not sign this line");
     }
 
-    /** Neither over nor issued too far ahead of the clock. */
+    @Override
     public boolean isCurrent(long nowMillis) {
         return issuedMinute * MINUTE_MILLIS - nowMillis <= MAX_CLOCK_SKEW_MILLIS && endsAtMillis() > nowMillis;
     }
@@ -200,6 +201,7 @@ public record RollLine(
         return (issuedMinute + holdsMinutes) * MINUTE_MILLIS;
     }
 
+    @Override
     public byte[] encode() {
         return encoded.clone();
     }

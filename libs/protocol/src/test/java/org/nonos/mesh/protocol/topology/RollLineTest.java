@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.NodeId;
 
 class RollLineTest {
 
@@ -90,5 +92,25 @@ class RollLineTest {
         byte[] bytes = new byte[length];
         Arrays.fill(bytes, (byte) value);
         return bytes;
+    }
+
+    @Test
+    void aDoorListHasExactlyItsBytesAndNoneCanBeChanged() {
+        IdentityKey key = new IdentityKey(new byte[32]);
+        String door = "07".repeat(32);
+        DoorList list =
+                DoorList.signed(key, 0x0102, List.of(NodeId.of(HexFormat.of().parseHex(door))));
+
+        assertThat(HexFormat.of().formatHex(list.encode()))
+                .hasSize(2 * 138)
+                .startsWith("02" + HexFormat.of().formatHex(key.nodeId().toArray()) + "000000000000010201" + door);
+        assertThat(RollEntry.decode(list.encode()).asOptional()).contains(list);
+        for (int at = 0; at < 138; at++) {
+            byte[] changed = list.encode();
+            changed[at] ^= 1;
+            assertThat(RollEntry.decode(changed).isOk()).isFalse();
+            assertThat(RollEntry.decode(Arrays.copyOf(list.encode(), at)).isOk())
+                    .isFalse();
+        }
     }
 }

@@ -48,10 +48,7 @@ import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.routing.path.GuardPolicy;
-import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.PathPolicy;
-import org.nonos.mesh.routing.topology.FirstSeen;
-import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
 import org.nonos.mesh.trust.Observation;
@@ -173,7 +170,7 @@ final class NodeProgram {
                 RoutingLimits.DEFAULT,
                 PathPolicy.DEFAULT,
                 GuardPolicy.DEFAULT,
-                node.disk(Layer.ROUTING).rows(List.of(Guards.TABLE, FirstSeen.TABLE, Roll.TABLE)),
+                node.disk(Layer.ROUTING).rows(RoutingCore.TABLES),
                 new CircuitHandshake(node.random()::nextBytes),
                 settings.cryptography().relays().seedBytes() + HopRenewal.SECRET_BYTES,
                 node.random());
@@ -249,6 +246,7 @@ final class NodeProgram {
 
     void dialFailed(NodeId peer, LinkEnd reason) {
         discovery.tell(new DiscoveryInput.DialFailed(peer, reason));
+        routing.tell(new RoutingInput.DialFailed(peer));
     }
 
     void frameIn(NodeId peer, Layer layer, int message, byte[] payload) {
@@ -426,6 +424,7 @@ final class NodeProgram {
             case RoutingEffect.Dial it -> node.network().dial(node, it.peer(), it.endpoints());
             case RoutingEffect.SignLinkState it -> sign(it, routing);
             case RoutingEffect.PublishLinkState(byte[] encoded) -> publish(GossipKind.LINK_STATE, encoded);
+            case RoutingEffect.SignDoors it -> sign(it, routing);
             case RoutingEffect.SignRollLine it -> sign(it, routing);
             case RoutingEffect.PublishRollLine(byte[] encoded) -> publish(GossipKind.ROLL_LINE, encoded);
             case RoutingEffect.Send(NodeId peer, var message) ->

@@ -104,6 +104,7 @@ final class SimulatedPlane {
 
     private void carryOut(ForwardingEffect effect) {
         switch (effect) {
+            case ForwardingEffect.LinkWanted(NodeId peer) -> routing.accept(new RoutingInput.LinkWanted(peer));
             case ForwardingEffect.CreateIn it ->
                 routing.accept(new RoutingInput.CreateIn(
                         it.request(),
@@ -172,6 +173,7 @@ final class SimulatedPlane {
                         Optional.of(new ForwardingInput.DestroyOrigin(it.handle(), it.reason()));
                     case RoutingEffect.InstallRelay it ->
                         Optional.of(new ForwardingInput.InstallRelay(it.request(), it.keyMaterial(), it.reply()));
+                    case RoutingEffect.RefuseLink(NodeId peer) -> Optional.of(new ForwardingInput.RefuseLink(peer));
                     case RoutingEffect.RefuseRelay it ->
                         Optional.of(new ForwardingInput.RefuseRelay(it.request(), it.reason()));
                     default -> Optional.empty();

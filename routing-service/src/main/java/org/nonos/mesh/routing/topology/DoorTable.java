@@ -1,0 +1,118 @@
+package org.nonos.mesh.routing.topology;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.DoorList;
+import org.nonos.mesh.protocol.topology.RollEntry;
+import org.nonos.mesh.protocol.wire.Decoded;
+
+/**
+ * The newest door list of each node. At most {@code limit}: lists cost nothing to make, so in a full table that of a known
+ * node takes the place of an unknown one's.
+ *
+ * <p>Durable as {@code node id 32 -> list}.
+ */
+public final class DoorTable {
+
+    public static final String TABLE = "doors";
+
+    private final int limit;
+    private final Predicate<NodeId> known;
+    private final Map<NodeId, DoorList> byNode = new LinkedHashMap<>();
+    private final EntryDigest digest = new EntryDigest();
+    private final Map<NodeId, Write> changes = new LinkedHashMap<>();
+    private long oldestMillis = Long.MAX_VALUE;
+    private long sweptAtMillis = Long.MAX_VALUE;
+
+    DoorTable(int limit, Predicate<NodeId> known) {
+        this.limit = limit;
+        this.known = known;
+    }
+
+    /** A row of before; one that cannot be read is passed over. */
+    public void restore(byte[] value) {
+        if (RollEntry.read(value) instanceof Decoded.Ok<RollEntry>(DoorList list) && byNode.size() < limit) {
+            put(list);
+        }
+    }
+
+    /** Empty where a list is news, whoever signed it; else "door-list-stale", "door-list-old", "doors-full". */
+    public Optional<String> refusal(DoorList list, long nowMillis) {
+        if (!list.isCurrent(nowMillis)) {
+            return Optional.of("door-list-stale");
+        }
+        DoorList before = byNode.get(list.node());
+        if (before != null) {
+            return list.issuedMillis() > before.issuedMillis() ? Optional.empty() : Optional.of("door-list-old");
+        }
+        boolean room =
+                byNode.size() < limit || known.test(list.node()) && unknown().isPresent();
+        return room ? Optional.empty() : Optional.of("doors-full");
+    }
+
+    private Optional<DoorList> unknown() {
+        return byNode.values().stream().filter(list -> !known.test(list.node())).findFirst();
+    }
+
+    /** Takes a verified list that {@link #refusal} says nothing against. */
+    public void add(DoorList list) {
+        put(list);
+        changes.put(list.node(), Write.put(TABLE, list.node().toArray(), list.encode()));
+        if (byNode.size() > limit) {
+            unknown().ifPresent(this::remove);
+        }
+    }
+
+    private void put(DoorList list) {
+        Optional.ofNullable(byNode.put(list.node(), list)).ifPresent(digest::toggle);
+        digest.toggle(list);
+        oldestMillis = Math.min(oldestMillis, list.issuedMillis());
+    }
+
+    private void remove(DoorList list) {
+        byNode.remove(list.node());
+        digest.toggle(list);
+        changes.put(list.node(), Write.delete(TABLE, list.node().toArray()));
+    }
+
+    /** Forgets what has ended. */
+    public void upkeep(long nowMillis) {
+        if (oldestMillis <= nowMillis - DoorList.LIFE_MILLIS || nowMillis < sweptAtMillis) {
+            List.copyOf(byNode.values()).stream()
+                    .filter(list -> !list.isCurrent(nowMillis))
+                    .forEach(this::remove);
+            oldestMillis = byNode.values().stream()
+                    .mapToLong(DoorList::issuedMillis)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+        }
+        sweptAtMillis = nowMillis;
+    }
+
+    public Optional<DoorList> find(NodeId node) {
+        return Optional.ofNullable(byNode.get(node));
+    }
+
+    /** Those of known nodes first. */
+    Stream<DoorList> all() {
+        return byNode.values().stream().sorted(Comparator.comparing(list -> !known.test(list.node())));
+    }
+
+    long digest() {
+        return digest.value();
+    }
+
+    /** What is to be made durable since the last call. */
+    public List<Write> changes() {
+        List<Write> drained = List.copyOf(changes.values());
+        changes.clear();
+        return drained;
+    }
+}

@@ -1,0 +1,164 @@
+package org.nonos.mesh.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.nonos.mesh.routing.MiniMesh.id;
+import static org.nonos.mesh.routing.MiniMesh.key;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.DoorList;
+import org.nonos.mesh.routing.topology.Nodes;
+
+/** Paths by the roll, doors, and the end of link-states. */
+class LargeMeshTest {
+
+    private static final long HOUR = 3_600_000;
+
+    private final RollNode node = new RollNode(40);
+
+    private static int linkStatesInAnHour(RollNode of) {
+        of.seen.clear();
+        of.time.passMillis(HOUR);
+        return of.effects(RoutingEffect.SignLinkState.class).size();
+    }
+
+    private List<NodeId> doors() {
+        return node.effects(RoutingEffect.SignDoors.class).getLast().doors();
+    }
+
+    private void doorsOf(int of, long issuedMillis, NodeId... doors) {
+        node.tell(new RoutingInput.RollLineIn(
+                DoorList.signed(key(of), issuedMillis, List.of(doors)).encode()));
+    }
+
+    @Test
+    void middleHopsComeFromTheWholeRollAndFromNowhereElse() {
+        Set<NodeId> relays = new HashSet<>();
+        NodeId guard = node.pathTo(20).getFirst();
+        for (int i = 0; i < 200; i++) {
+            List<NodeId> path = node.pathTo(20);
+            assertThat(path).hasSize(3).startsWith(guard);
+            relays.addAll(path);
+        }
+        assertThat(relays)
+                .hasSameElementsAs(IntStream.rangeClosed(1, RollNode.LISTED)
+                        .mapToObj(MiniMesh::id)
+                        .toList());
+    }
+
+    @Test
+    void aGuardThatKnowsNoRollIsNotAskedToDial() {
+        IntStream.rangeClosed(1, RollNode.LINKED).forEach(peer -> node.record(peer, false));
+        assertThat(node.pathTo(20)).isEmpty();
+    }
+
+    @Test
+    void aNodeWithoutALineIsReachedByTheDoorsOfItsNewestList() {
+        assertThat(node.pathTo(30)).isEmpty();
+        doorsOf(30, node.nowMillis(), id(15), id(16));
+        doorsOf(30, node.nowMillis() - 1, id(17));
+        assertThat(node.pathTo(30, id(15))).hasSize(4).endsWith(id(16), id(30));
+        assertThat(node.pathTo(30, id(15), id(16))).isEmpty();
+    }
+
+    @Test
+    void forgedAndEndedListsAndDoorsThatAreNotListedGiveNoPath() {
+        byte[] forged =
+                DoorList.signed(key(30), node.nowMillis(), List.of(id(15))).encode();
+        forged[forged.length - 1] ^= 1;
+        node.tell(new RoutingInput.RollLineIn(forged));
+        doorsOf(31, node.nowMillis() - DoorList.LIFE_MILLIS + 1_000, id(15));
+        doorsOf(32, node.nowMillis(), id(33));
+        assertThat(node.pathTo(31)).hasSize(4);
+        node.time.passMillis(180_000);
+        IntStream.of(30, 31, 32).forEach(far -> assertThat(node.pathTo(far)).isEmpty());
+    }
+
+    @Test
+    void inAFullTableKnownNodesListsDisplaceThoseOfStrangers() {
+        Nodes nodes = new Nodes(id(0), 2);
+        nodes.linkUp(id(4), RollNode.address(4));
+        for (int of = 1; of <= 4; of++) {
+            DoorList list = DoorList.signed(key(of), 1, List.of(id(9)));
+            if (nodes.doors().refusal(list, 1).isEmpty()) {
+                nodes.doors().add(list);
+            }
+        }
+        assertThat(IntStream.rangeClosed(1, 4)
+                        .filter(of -> nodes.doors().find(id(of)).isPresent()))
+                .containsExactly(2, 4);
+    }
+
+    @Test
+    void doorsAreNoGuardsAndOutlastARestart() {
+        assertThat(doors()).hasSize(3).doesNotContainAnyElementsOf(node.guards());
+        node.seen.clear();
+        node.start();
+        assertThat(node.effects(RoutingEffect.SignDoors.class)).isEmpty();
+    }
+
+    @Test
+    void aDoorThatIsLostIsDialledAndThenReplaced() {
+        List<NodeId> before = doors();
+        node.seen.clear();
+        node.tell(new RoutingInput.LinkDown(before.getFirst()));
+        node.time.passMillis(11_000);
+        assertThat(node.effects(RoutingEffect.Dial.class))
+                .extracting(RoutingEffect.Dial::peer)
+                .containsOnlyOnce(before.getFirst());
+        assertThat(doors()).hasSize(3).containsAll(before.subList(1, 3)).doesNotContain(before.getFirst());
+    }
+
+    @Test
+    void aListIsRenewedUntilTheNodeHasALine() {
+        RollNode reached = new RollNode(40);
+        reached.tell(new RoutingInput.Reached(List.of(new Endpoint("12.0.0.1", 40_512)), true));
+        for (RollNode each : List.of(node, reached)) {
+            each.seen.clear();
+            each.time.passMillis(40 * HOUR);
+        }
+        assertThat(node.effects(RoutingEffect.SignDoors.class)).hasSize(1);
+        assertThat(reached.effects(RoutingEffect.SignDoors.class)).isEmpty();
+    }
+
+    @Test
+    void linkStatesEndFromTwentyFourNodesOn() {
+        assertThat(linkStatesInAnHour(new RollNode(23))).isEqualTo(12);
+        assertThat(linkStatesInAnHour(new RollNode(24))).isZero();
+    }
+
+    @Test
+    void linkStatesComeBackForANodeThatKnowsNoRollAndStayEightDaysLonger() {
+        node.record(50, false);
+        assertThat(linkStatesInAnHour(node)).isEqualTo(12);
+        node.tell(new RoutingInput.RecordGone(id(50)));
+        for (int day = 0; day < 8; day++) {
+            assertThat(linkStatesInAnHour(node)).isEqualTo(12);
+            IntStream.rangeClosed(1, RollNode.LISTED).forEach(relay -> node.line(relay, RollNode.address(relay)));
+            node.time.passMillis(23 * HOUR);
+        }
+        assertThat(linkStatesInAnHour(node)).isZero();
+    }
+
+    @Test
+    void aQuietNodeNeedsFewTicksAndLeavingOutTheRestChangesNothing() {
+        RollNode ticked = new RollNode(40, false);
+        for (RollNode each : List.of(node, ticked)) {
+            each.time.passMillis(100);
+            each.tell(new RoutingInput.Acquire(MiniMesh.asker(1), id(20), Set.of()));
+            each.tell(new RoutingInput.LinkWanted(id(15)));
+            each.tell(new RoutingInput.LinkDown(id(3)));
+            each.time.passMillis(2 * HOUR);
+        }
+        assertThat(node.timeline).isEqualTo(ticked.timeline);
+
+        long before = node.time.planned();
+        node.time.passMillis(HOUR);
+        assertThat(node.time.planned() - before).isLessThan(40);
+    }
+}
