@@ -38,6 +38,7 @@ class EveryDecoderTest {
             Map.entry("Tables.readSlot", STORED),
             Map.entry("BeaconIntake.beacon", THROUGH),
             Map.entry("BeaconIntake.record", THROUGH),
+            Map.entry("RingIntake.read", THROUGH),
             Map.entry("ServiceHandshake.answer", THROUGH),
             Map.entry("Observation.check", OF_THIS_NODE),
             Map.entry("ExposedService.of", OF_THIS_NODE),
