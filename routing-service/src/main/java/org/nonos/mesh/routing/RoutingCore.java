@@ -56,7 +56,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final LinkStateNeed linkStateNeed;
     private final RollSide rollSide;
     private final RelayDialler dialler;
-    private final DoorKeeper doors;
+    private final OwnDoors doors;
     private final CreateResponder responder;
     private final FirstSeen seen;
     private final Guards guards;
@@ -94,7 +94,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.guards = new Guards(guardPolicy, policy, nodes, seen, weights, random);
         this.linkStateNeed = new LinkStateNeed(nodes);
         this.dialler = new RelayDialler(nodes);
-        this.doors = new DoorKeeper(self, nodes, new DoorChoice(nodes, weights, guards, policy, random), dialler);
+        this.doors = new OwnDoors(self, nodes, new DoorChoice(nodes, weights, guards, policy, random), dialler);
         stored.forEach(this::restore);
         PathChooser chooser = new PathChooser(self, nodes, topology, policy, weights, guards, random);
         // Handles begin anywhere, so that the gateway cannot mistake one of a former run for one of this.

@@ -14,7 +14,7 @@ import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
 
 /** The doors of a node that cannot be dialled: kept linked, replaced when they stay away, and named in a signed list. */
-final class DoorKeeper {
+final class OwnDoors {
 
     private static final long AWAY_MILLIS = 10_000;
     /** Between two lists, and between two dials of one door. */
@@ -35,7 +35,7 @@ final class DoorKeeper {
         private long dialAtMillis = Long.MIN_VALUE;
     }
 
-    DoorKeeper(NodeId self, Nodes nodes, DoorChoice choice, RelayDialler dialler) {
+    OwnDoors(NodeId self, Nodes nodes, DoorChoice choice, RelayDialler dialler) {
         this.self = self;
         this.nodes = nodes;
         this.choice = choice;
