@@ -15,7 +15,10 @@ interface KeyExchange {
     /** Bound around simulated nodes only. */
     ScopedValue<KeyExchange> STAND_IN = ScopedValue.newInstance();
 
-    KeyExchange STANDARD = new KeyExchange() {
+    KeyExchange STANDARD = new Standard();
+
+    /** The functions of every node. */
+    final class Standard implements KeyExchange {
         @Override
         public byte[] pointOf(byte[] secret) {
             return NtorFunctions.pointOf(secret);
@@ -35,7 +38,7 @@ interface KeyExchange {
         public Decoded<MlKem.Encapsulated> encapsulate(byte[] publicKey, Consumer<byte[]> random) {
             return MlKem.encapsulate(publicKey, random);
         }
-    };
+    }
 
     static KeyExchange current() {
         return STAND_IN.isBound() ? STAND_IN.get() : STANDARD;
