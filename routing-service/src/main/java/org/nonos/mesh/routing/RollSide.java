@@ -1,7 +1,9 @@
 package org.nonos.mesh.routing;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -11,6 +13,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Roll;
@@ -100,6 +103,17 @@ final class RollSide {
         return taken.isOk() ? Optional.empty() : Optional.of(taken.refusalCode());
     }
 
+    /** Nearly all that a peer's roll brings is known to the byte. Both kinds name their node after the first byte. */
+    private boolean holds(byte[] encoded) {
+        if (encoded.length <= Bytes32.LENGTH) {
+            return false;
+        }
+        NodeId node = NodeId.of(Arrays.copyOfRange(encoded, 1, 1 + Bytes32.LENGTH));
+        Predicate<RollEntry> same = entry -> Arrays.equals(entry.encode(), encoded);
+        return roll.find(node).filter(same).isPresent()
+                || nodes.doors().find(node).filter(same).isPresent();
+    }
+
     private Optional<String> refusal(RollEntry entry, long nowMillis) {
         return switch (entry) {
             case RollLine line -> roll.refusal(line, nowMillis);
@@ -125,7 +139,8 @@ final class RollSide {
                 reader.heard(
                         frame.peer(),
                         slices,
-                        entry -> take(entry, clocks.wallMillis()).isEmpty(),
+                        entry -> !holds(entry)
+                                && take(entry, clocks.wallMillis()).isEmpty(),
                         clocks,
                         out);
             case Decoded.Ok<RollMessage>(RollMessage.Digest digest) -> reader.heard(frame.peer(), digest);

@@ -2,10 +2,10 @@ package org.nonos.mesh.routing.topology;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -34,7 +34,7 @@ public final class Roll {
     private final Realm realm;
     private final Nodes nodes;
     private final int limit;
-    private final TreeMap<NodeId, Entry> byNode = new TreeMap<>();
+    private final Map<NodeId, Entry> byNode = new LinkedHashMap<>();
     private final Map<AddressGroup, Integer> groups = new HashMap<>();
     private final List<Write> changes = new ArrayList<>();
     private long firstEndMillis = Long.MAX_VALUE;

@@ -33,6 +33,8 @@ final class AcceptedRings {
     private final Map<Bytes32, AcceptedRing> byRoot = new HashMap<>();
     private final Map<Growth, Integer> growths = new NewestMap<>(MAX_GROWING);
 
+    private @Nullable List<AcceptedRing> sorted;
+
     @Nullable
     AcceptedRing get(Bytes32 root) {
         return byRoot.get(root);
@@ -40,11 +42,15 @@ final class AcceptedRings {
 
     /** Newest epoch and largest first. */
     List<AcceptedRing> all() {
-        return byRoot.values().stream().sorted(preferred()).toList();
+        if (sorted == null) {
+            sorted = byRoot.values().stream().sorted(preferred()).toList();
+        }
+        return sorted;
     }
 
     void restore(AcceptedRing ring) {
         byRoot.put(ring.root(), ring);
+        sorted = null;
     }
 
     /** The ring that this proposer stands for in this epoch. */
@@ -92,6 +98,7 @@ final class AcceptedRings {
                 ? known.with(and(known.proposers(), standing))
                 : ring.with(standing);
         byRoot.put(ring.root(), stored);
+        sorted = null;
         return stored;
     }
 
@@ -118,6 +125,7 @@ final class AcceptedRings {
 
     void remove(Bytes32 root) {
         byRoot.remove(root);
+        sorted = null;
     }
 
     /** The member's key in any of the rings. */

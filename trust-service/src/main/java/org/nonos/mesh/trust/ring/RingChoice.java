@@ -69,16 +69,23 @@ final class RingChoice {
         chosen = chosen.or(() -> best(all, usable));
     }
 
-    private Optional<AcceptedRing> best(List<AcceptedRing> newestFirst, Predicate<AcceptedRing> fit) {
-        return newestFirst.stream()
-                .filter(fit)
-                .findFirst()
-                .flatMap(newest -> newestFirst.stream()
-                        .filter(ring -> ring.epoch() == newest.epoch() && fit.test(ring))
-                        .min(Comparator.comparingInt(this::crowd)
-                                .reversed()
-                                .thenComparingInt(AcceptedRing::size)
-                                .thenComparing(AcceptedRing::root)));
+    /** Of the newest epoch that has a fit ring: the largest crowd, then the fewest members, then the lowest root. */
+    private Optional<AcceptedRing> best(List<AcceptedRing> newestAndLargestFirst, Predicate<AcceptedRing> fit) {
+        AcceptedRing best = null;
+        int bestCrowd = 0;
+        for (AcceptedRing ring : newestAndLargestFirst) {
+            if (best != null && (ring.epoch() < best.epoch() || ring.size() < bestCrowd)) {
+                break;
+            }
+            if (fit.test(ring)) {
+                int crowd = crowd(ring);
+                if (best == null || crowd > bestCrowd || crowd == bestCrowd && ring.size() < best.size()) {
+                    best = ring;
+                    bestCrowd = crowd;
+                }
+            }
+        }
+        return Optional.ofNullable(best);
     }
 
     /** By the key too: it serves its owner even where somebody else has claimed it and stands for it. */

@@ -2,6 +2,7 @@ package org.nonos.mesh.proof.triptych;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.proof.bls.DomainTag;
 import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.bls.G1Table;
@@ -25,6 +26,16 @@ final class Generators {
 
     private final List<G1Point> points = new ArrayList<>(COUNT);
     private final G1Table table;
+
+    private static @Nullable Generators shared;
+
+    /** Made on first use, which takes tens of milliseconds and needs the native library. */
+    static synchronized Generators shared() {
+        if (shared == null) {
+            shared = new Generators();
+        }
+        return shared;
+    }
 
     Generators() {
         points.add(G1Point.generator());

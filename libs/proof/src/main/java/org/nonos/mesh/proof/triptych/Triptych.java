@@ -51,7 +51,7 @@ public final class Triptych implements ProofSystem<ProverKey> {
     private final RingSource rings;
     private final TriptychLimits limits;
     private final SlotBases slotBases = new SlotBases();
-    private final Generators generators = new Generators();
+    private final Generators generators = Generators.shared();
 
     /** Throws {@link org.nonos.mesh.proof.bls.BlsUnavailableException} where the native library does not load. */
     public Triptych(RingSource rings, TriptychLimits limits) {

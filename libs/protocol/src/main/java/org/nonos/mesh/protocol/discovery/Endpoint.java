@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -23,6 +24,8 @@ public record Endpoint(String host, int port) {
 
     public static final int MAX_NAME_CHARS = 64;
     static final Endpoint NONE = new Endpoint("", 1);
+
+    private static final Pattern DOTTED = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
 
     private static final int SOURCE = 0;
     private static final int NAME = 1;
@@ -163,7 +166,7 @@ public record Endpoint(String host, int port) {
 
     /** Bytes of a literal address, or none: a name is never looked up. */
     private static byte[] addressBytes(String host) {
-        boolean literal = host.indexOf(':') >= 0 || host.matches("\\d{1,3}(\\.\\d{1,3}){3}");
+        boolean literal = host.indexOf(':') >= 0 || DOTTED.matcher(host).matches();
         if (!literal) {
             return new byte[0];
         }

@@ -69,7 +69,8 @@ import org.nonos.mesh.trust.ring.RingSettings;
  */
 final class NodeProgram {
 
-    private static final int TARGET_LINKS = 16;
+    /** The default of {@code mesh.discovery.target-links}. */
+    private static final int TARGET_LINKS = 8;
 
     /** Trust's message with rings that a peer lacks. */
     private static final int RING_RECORDS = 5;

@@ -133,8 +133,7 @@ final class Prover {
                             .orElseThrow());
             rings.put(ring, owners);
         }
-        known.clear();
-        known.addAll(valid);
+
         rings.choose(views.stream().filter(RingView::chosen).map(RingView::root).findFirst());
     }
 
