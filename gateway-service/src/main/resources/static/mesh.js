@@ -214,6 +214,18 @@ function showServices({ socks, items }) {
   services.show({ items, total: items.length });
 }
 
+function operatorEventRow(event) {
+  const from = made('small', `${new Date(event.atMillis).toLocaleString()} · ${event.own ? 'this node' : event.issuer.slice(0, 16)} · `);
+  from.title = event.issuer;
+  from.append(made('bdi', event.type));
+  const cell = made('td');
+  cell.append(from, made('p', event.text),
+    ...Object.entries(event.attributes).map(([name, value]) => made('small', `[${name}=${value}]`)));
+  const row = made('tr');
+  row.append(cell);
+  return row;
+}
+
 function showUndrawn(known, drawn) {
   byId('undrawn').hidden = known <= drawn;
   byId('undrawn').textContent = `${drawn} of ${known} nodes are drawn; “mesh peers” lists all`;
@@ -223,15 +235,17 @@ const capsules = new List(byId('capsules'), { first: 50, row: capsuleRow });
 const receipts = new List(byId('receipts'), { first: 12, row: receiptRow,
   order: (a, b) => b.cycle - a.cycle || (a.receiptId < b.receiptId ? -1 : 1) });
 const services = new List(byId('services'), { first: Infinity, row: serviceRow });
+const operatorEvents = new List(byId('operator-events'), { first: 5, row: operatorEventRow });
+operatorEvents.onMore(() => refresh().catch(() => live(false)));
 capsules.onMore(() => refresh().catch(() => live(false)));
 receipts.onMore(() => refresh().catch(() => live(false)));
 
 const pages = path => (limit, cursor) => api(`${path}?${new URLSearchParams({ limit, cursor })}`);
 
 async function refresh() {
-  const [status, topology, capsulesNow, receiptsNow, ceremonies, servicesNow] = await Promise.all([
+  const [status, topology, capsulesNow, receiptsNow, ceremonies, servicesNow, eventsNow] = await Promise.all([
     api('status'), api('topology'), capsules.load(pages('capsules')), receipts.load(pages('receipts')), api('ceremony'),
-    api('services')]);
+    api('services'), operatorEvents.load(pages('operator-events'))]);
   transfers.clear();
   // The newest come first.
   for (const transfer of topology.transfers.toReversed()) transfers.set(transfer.capsuleId, transfer);
@@ -242,6 +256,7 @@ async function refresh() {
   receipts.show(receiptsNow);
   showCeremonies(ceremonies.items);
   showServices(servicesNow);
+  operatorEvents.show(eventsNow);
 }
 
 function note(type, detail, atMillis) {
@@ -279,6 +294,23 @@ byId('publish').addEventListener('submit', async submitted => {
   } catch (error) {
     byId('published').textContent = error.message;
   }
+});
+
+byId('send-event').addEventListener('submit', async submitted => {
+  submitted.preventDefault();
+  const field = byId('event-text');
+  if (field.readOnly) return;
+  field.readOnly = true;
+  byId('event-sent').textContent = 'sending';
+  try {
+    await api('operator-events',
+      { method: 'POST', body: JSON.stringify({ text: field.value }), headers: { 'Content-Type': 'application/json' } });
+    field.value = '';
+    byId('event-sent').textContent = 'sent';
+  } catch (error) {
+    byId('event-sent').textContent = error.message;
+  }
+  field.readOnly = false;
 });
 
 async function loop() {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.web.AdminGuard;
 import org.nonos.mesh.gateway.service.web.AdminRequests;
@@ -20,7 +21,10 @@ import org.nonos.mesh.gateway.service.web.ProblemHandler;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
+import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.Watch;
+import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
@@ -98,6 +102,16 @@ class GatewayWebConfiguration {
                 mesh.cycles(),
                 System::currentTimeMillis,
                 System.currentTimeMillis());
+    }
+
+    @Bean
+    OperatorEventService gatewayOperatorEvents(IdentityCustody gatewayIdentity) {
+        return new OperatorEventService(gatewayIdentity.key(), System::currentTimeMillis);
+    }
+
+    @Bean
+    Watch<GossipItem> gatewayOperatorEventWatch(OperatorEventService gatewayOperatorEvents, LocalChannels channels) {
+        return gatewayOperatorEvents.subscribe(new GossipClient(channels));
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package org.nonos.mesh.tests.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,6 +75,20 @@ class FiveNodesIT {
                     .as("one of a ring has no name")
                     .isEqualTo(named ? TestMesh.address(mesh.node(1)) : "");
             assertThat(receipt.path("slot").asString("").isEmpty()).isEqualTo(named);
+        }
+    }
+
+    @Test
+    @Order(2)
+    void anOperatorEventReachesEveryNode(TestMesh mesh) {
+        JsonNode sent = mesh.node(2).client().post("operator-events", "{\"text\":\"back at noon\"}");
+        assertThat(sent.path("issuer").asString("")).isEqualTo(TestMesh.address(mesh.node(2)));
+        String id = sent.path("eventId").asString("");
+        for (DemoNode node : mesh.nodes()) {
+            await("the event at node " + node.number())
+                    .atMost(TestMesh.LIMIT)
+                    .until(() ->
+                            TestMesh.ids(node, "operator-events", "eventId").contains(id));
         }
     }
 

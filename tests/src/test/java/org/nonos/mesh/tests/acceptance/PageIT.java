@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import tools.jackson.databind.JsonNode;
 
@@ -115,6 +116,30 @@ class PageIT {
         browser.press("Enter");
         shows(browser, "document.getElementById('receipt').open", "false");
         shows(browser, "document.activeElement === document.querySelector('#receipts button')", "true");
+    }
+
+    @Test
+    void itSendsAnOperatorEventAndShowsThoseOfOthersAsText(TestMesh mesh) throws Exception {
+        String program = Browser.program().orElse("");
+        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
+        String text = "<em>maintenance</em> &amp; " + "w".repeat(120);
+        NodeClient other = mesh.node(2).client();
+        other.post(
+                "operator-events",
+                other.json().put("type", "<em>a</em>").put("text", text).toString());
+        try (Browser browser = Browser.start(program, Files.createTempDirectory(profile, "operator"))) {
+            browser.open(mesh.node(1).client().loginUrl());
+            shows(browser, "document.querySelector('#operator-events p')?.textContent", text);
+            shows(browser, "document.querySelectorAll('em').length", "0");
+
+            browser.evaluate("document.getElementById('event-text').value = 'Grüße from the page'");
+            browser.evaluate("document.getElementById('event-text').focus()");
+            browser.press("Enter");
+            shows(browser, "document.querySelector('#operator-events p').textContent", "Grüße from the page");
+            shows(browser, "document.getElementById('event-text').value", "");
+            browser.screenshot(Path.of("target", "page-events.png"));
+            assertThat(browser.complaints()).isEmpty();
+        }
     }
 
     @Test

@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
             CeremonyCommand.class,
             ExposeCommand.class,
             StateCommand.class,
+            EventCommand.class,
             InviteCommand.class,
             JoinCommand.class,
             TrainCommand.class

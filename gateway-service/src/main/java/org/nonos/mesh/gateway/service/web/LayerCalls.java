@@ -76,7 +76,12 @@ public final class LayerCalls {
 
     /** Asks the gossip layer. */
     public <A, B> Mono<B> gossip(Method<GossipGrpc.GossipStub, A, B> method, A request) {
-        return call(GossipGrpc.newStub(channel(Layer.GOSSIP)), method, request, QUICK);
+        return gossip(method, request, QUICK);
+    }
+
+    /** Asks the gossip layer for something that may take its time. */
+    public <A, B> Mono<B> gossip(Method<GossipGrpc.GossipStub, A, B> method, A request, Duration deadline) {
+        return call(GossipGrpc.newStub(channel(Layer.GOSSIP)), method, request, deadline);
     }
 
     /** Asks the discovery layer. */

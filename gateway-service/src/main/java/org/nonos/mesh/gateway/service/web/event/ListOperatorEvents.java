@@ -1,0 +1,42 @@
+package org.nonos.mesh.gateway.service.web.event;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.nonos.mesh.gateway.event.OperatorEventTable.KeptEvent;
+import org.nonos.mesh.gateway.service.event.OperatorEventService;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.ThisNode;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+@ApiEndpoint(summary = "the operator events that this node has sent or heard, the last to arrive first")
+final class ListOperatorEvents {
+    private static final Pattern CURSOR = Pattern.compile("[0-9a-f]{16}");
+
+    private final OperatorEventService events;
+    private final ThisNode node;
+
+    ListOperatorEvents(OperatorEventService events, ThisNode node) {
+        this.events = events;
+        this.node = node;
+    }
+
+    @GetMapping("/operator-events")
+    Page<OperatorEventJson> operatorEvents(
+            @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
+        String after = Params.cursor(cursor, text -> Optional.of(text).filter(CURSOR.asMatchPredicate()));
+        Page<KeptEvent> page = Page.of(events.newestFirst(), ListOperatorEvents::byAge, limit, after);
+        List<OperatorEventJson> items = page.items().stream()
+                .map(kept -> OperatorEventJson.of(kept.event(), kept.heardAtMillis(), node.nodeId()))
+                .toList();
+        return new Page<>(items, page.nextCursor(), page.total());
+    }
+
+    private static String byAge(KeptEvent kept) {
+        return HexFormat.of().toHexDigits(Long.MAX_VALUE - kept.arrival());
+    }
+}

@@ -1,0 +1,64 @@
+package org.nonos.mesh.gateway.service.web.event;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.protocol.gossip.OperatorEvent;
+
+/** What an operator wants to tell, and whether an event can carry it. */
+record NewOperatorEventJson(
+        @Nullable String type,
+        @Nullable String text,
+        @Nullable Map<String, @Nullable String> attributes) {
+
+    String checkedType() {
+        return word("The type", Objects.requireNonNullElse(type, "notice"), OperatorEvent.MAX_TYPE_BYTES);
+    }
+
+    /** With the text among them. */
+    SortedMap<String, String> checkedAttributes() {
+        SortedMap<String, String> all = new TreeMap<>();
+        if (attributes != null) {
+            attributes.forEach((key, value) -> all.put(
+                    word("An attribute's name", key, OperatorEvent.MAX_KEY_BYTES),
+                    line("The attribute " + key, value, OperatorEvent.MAX_VALUE_BYTES)));
+        }
+        if (all.put(OperatorEventJson.TEXT, word("The text", text, OperatorEvent.MAX_VALUE_BYTES)) != null) {
+            throw refused("No attribute may be named text.");
+        }
+        if (all.size() > OperatorEvent.MAX_ATTRIBUTES) {
+            throw refused("An event has at most " + (OperatorEvent.MAX_ATTRIBUTES - 1) + " attributes.");
+        }
+        return all;
+    }
+
+    private static String word(String what, @Nullable String given, int maxBytes) {
+        if (given != null && given.isBlank()) {
+            throw refused(what + " is empty.");
+        }
+        return line(what, given, maxBytes);
+    }
+
+    private static String line(String what, @Nullable String given, int maxBytes) {
+        if (given == null) {
+            throw refused(what + " is missing.");
+        }
+        if (given.codePoints()
+                .anyMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
+            throw refused(what + " must be one line of characters that print.");
+        }
+        int bytes = given.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > maxBytes) {
+            throw refused(what + " has " + bytes + " bytes of UTF-8; at most " + maxBytes + " fit.");
+        }
+        return given;
+    }
+
+    private static Problem refused(String sentence) {
+        return Problem.badRequest("bad-event", sentence);
+    }
+}

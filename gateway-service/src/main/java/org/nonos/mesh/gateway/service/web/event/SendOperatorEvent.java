@@ -1,0 +1,50 @@
+package org.nonos.mesh.gateway.service.web.event;
+
+import com.google.protobuf.ByteString;
+import org.nonos.mesh.gateway.service.event.OperatorEventService;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.local.gossip.GossipGrpc;
+import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.local.gossip.ItemKind;
+import org.nonos.mesh.local.gossip.PublishResponse;
+import org.nonos.mesh.protocol.gossip.OperatorEvent;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "signs an operator event with this node's key and spreads it to all nodes")
+final class SendOperatorEvent {
+    private final OperatorEventService events;
+    private final LayerCalls layers;
+
+    SendOperatorEvent(OperatorEventService events, LayerCalls layers) {
+        this.events = events;
+        this.layers = layers;
+    }
+
+    @PostMapping("/operator-events")
+    @ResponseStatus(HttpStatus.CREATED)
+    Mono<OperatorEventJson> send(@RequestBody NewOperatorEventJson asked) {
+        OperatorEvent event = events.sign(asked.checkedType(), asked.checkedAttributes());
+        GossipItem item = GossipItem.newBuilder()
+                .setKind(ItemKind.OPERATOR_EVENT_ITEM)
+                .setPayload(ByteString.copyFrom(event.encode()))
+                .build();
+        return layers.gossip(GossipGrpc.GossipStub::publish, item, LayerCalls.LONG)
+                .map(answer -> sent(event, answer));
+    }
+
+    private OperatorEventJson sent(OperatorEvent event, PublishResponse answer) {
+        if (!answer.getRefused().isEmpty()) {
+            throw new Problem(
+                    HttpStatus.CONFLICT, "conflict", "Gossip did not take the event: " + answer.getRefused() + ".");
+        }
+        // Gossip brings it too, but perhaps not before the caller lists the events.
+        events.keep(event);
+        return OperatorEventJson.of(event, event.atMillis(), event.issuer());
+    }
+}
