@@ -53,8 +53,8 @@ abstract sealed class Circuit {
         return made;
     }
 
-    /** The leg towards which this end's streams speak. */
-    abstract Leg streamLeg();
+    /** The port towards which this end's streams speak. */
+    abstract CircuitPort streamPort();
 
     /** Seals a cell whose payload has been written, for the other end of the streams. */
     abstract void seal(CellCommand command, byte[] cell);
@@ -71,7 +71,7 @@ abstract sealed class Circuit {
         final long handle;
         final OriginLayers layers;
         final List<OriginHop> hops = new ArrayList<>(3);
-        private @Nullable Leg first;
+        private @Nullable CircuitPort first;
 
         boolean awaitsAnswer = true;
         boolean ready;
@@ -93,17 +93,17 @@ abstract sealed class Circuit {
             this.askedAtMillis = nowMillis;
         }
 
-        void begin(Leg leg) {
-            first = leg;
+        void begin(CircuitPort port) {
+            first = port;
         }
 
         @Override
-        Leg streamLeg() {
-            Leg leg = first;
-            if (leg == null) {
+        CircuitPort streamPort() {
+            CircuitPort port = first;
+            if (port == null) {
                 throw new IllegalStateException("the circuit has no link yet");
             }
-            return leg;
+            return port;
         }
 
         @Override
@@ -125,7 +125,7 @@ abstract sealed class Circuit {
     /** A peer opened it. */
     static final class Relayed extends Circuit {
 
-        private @Nullable Leg previous;
+        private @Nullable CircuitPort previous;
 
         @Nullable
         RelayHop keys;
@@ -134,7 +134,7 @@ abstract sealed class Circuit {
         HopRatchet ratchet;
 
         @Nullable
-        Leg next;
+        CircuitPort next;
 
         boolean nextAnswered;
         long askedAtMillis;
@@ -150,17 +150,17 @@ abstract sealed class Circuit {
             this.cycledAtMillis = nowMillis;
         }
 
-        void begin(Leg leg) {
-            previous = leg;
+        void begin(CircuitPort port) {
+            previous = port;
         }
 
         @Override
-        Leg streamLeg() {
-            Leg leg = previous;
-            if (leg == null) {
+        CircuitPort streamPort() {
+            CircuitPort port = previous;
+            if (port == null) {
                 throw new IllegalStateException("the circuit has no link yet");
             }
-            return leg;
+            return port;
         }
 
         RelayHop hop() {

@@ -158,7 +158,7 @@ final class CircuitStreams {
     }
 
     void acknowledged(Circuit circuit, byte[] tag) {
-        boolean blocked = circuit.streamLeg().waiting() >= BLOCKED_CELLS;
+        boolean blocked = circuit.streamPort().waiting() >= BLOCKED_CELLS;
         if (circuit.flow().onAcknowledged(tag, circuits.nowMicros, blocked)) {
             pump(circuit);
         } else {
@@ -243,7 +243,7 @@ final class CircuitStreams {
         if (flow.onSent()) {
             flow.mark(circuit.sealedTag(cell), circuits.nowMicros);
         }
-        circuits.send(circuit.streamLeg(), cell);
+        circuits.send(circuit.streamPort(), cell);
     }
 
     private void afterPiece(CircuitStream stream) {

@@ -61,7 +61,7 @@ final class Circuits {
     final Alarm useAlarm = new Alarm(USE_REPORT_MILLIS);
 
     final PlaneCounts counts = new PlaneCounts();
-    private final CircuitTable<Leg> table;
+    private final CircuitTable<CircuitPort> table;
     /** Of the step under way. */
     private Effects<ForwardingEffect> out = effect -> {};
 
@@ -92,14 +92,14 @@ final class Circuits {
         out.add(effect);
     }
 
-    LinkCircuits<Leg> openLink(boolean weOpened, byte[] secret) {
+    LinkCircuits<CircuitPort> openLink(boolean weOpened, byte[] secret) {
         return table.openLink(weOpened, secret);
     }
 
     /** Frees the circuit's place on the link and what waits there; false when it had none. */
-    boolean removeLeg(Leg leg) {
-        leg.link.queue.drop(leg);
-        return leg.slot != null && leg.link.circuits.remove(leg.slot);
+    boolean removePort(CircuitPort port) {
+        port.link.queue.drop(port);
+        return port.slot != null && port.link.circuits.remove(port.slot);
     }
 
     // Time
@@ -123,22 +123,22 @@ final class Circuits {
     // What goes out
 
     /** A cell of a circuit, whose buffer is the queue's from now on. */
-    void send(Leg leg, byte[] cell) {
-        if (leg.circuit.closed || leg.slot == null) {
+    void send(CircuitPort port, byte[] cell) {
+        if (port.circuit.closed || port.slot == null) {
             arena.give(cell);
             return;
         }
-        if (!leg.link.queue.add(leg, cell, nowMillis)) {
+        if (!port.link.queue.add(port, cell, nowMillis)) {
             arena.give(cell);
             refused("circuit-queue-full");
-            close(leg.circuit, DestroyReason.RESOURCE_LIMIT, CircuitEnd.QUEUE_FULL, null);
+            close(port.circuit, DestroyReason.RESOURCE_LIMIT, CircuitEnd.QUEUE_FULL, null);
             return;
         }
-        touch(leg.link);
-        if (!leg.link.awake) {
-            wake(leg.link);
+        touch(port.link);
+        if (!port.link.awake) {
+            wake(port.link);
         }
-        if (leg.role == Leg.Role.ORIGIN) {
+        if (port.role == CircuitPort.Role.ORIGIN) {
             useAlarm.after(nowMillis);
         }
     }
@@ -160,7 +160,7 @@ final class Circuits {
     }
 
     void sendTo(Circuit circuit, RelayMessage message) {
-        send(circuit.streamLeg(), sealed(circuit, CellCommand.RELAY, message));
+        send(circuit.streamPort(), sealed(circuit, CellCommand.RELAY, message));
     }
 
     byte[] sealed(Circuit circuit, CellCommand command, RelayMessage message) {
@@ -178,8 +178,8 @@ final class Circuits {
         return cell;
     }
 
-    private void sendDestroy(Leg leg, DestroyReason reason) {
-        control(leg.link, ControlBody.destroyCell(leg.id(), reason));
+    private void sendDestroy(CircuitPort port, DestroyReason reason) {
+        control(port.link, ControlBody.destroyCell(port.id(), reason));
     }
 
     void blame(NodeId peer, String reason) {
@@ -222,7 +222,7 @@ final class Circuits {
             emit(new ForwardingEffect.StreamEnded(open.stream(), EndReason.FAILED, "the circuit is gone"));
         }
         origin.early.clear();
-        endLeg(origin.streamLeg(), reason, null);
+        endPort(origin.streamPort(), reason, null);
         endStreams(origin, "the circuit closed: " + word);
         emit(new ForwardingEffect.CircuitClosed(origin.handle, end, origin.layers.hops()));
     }
@@ -233,18 +233,18 @@ final class Circuits {
         }
         circuit.closed = true;
         relayed.remove(circuit);
-        endLeg(circuit.streamLeg(), reason, goneLink);
-        Leg next = circuit.next;
+        endPort(circuit.streamPort(), reason, goneLink);
+        CircuitPort next = circuit.next;
         if (next != null) {
-            endLeg(next, reason, goneLink);
+            endPort(next, reason, goneLink);
         }
         endStreams(circuit, "the circuit closed");
     }
 
-    /** Frees a leg and tells the other end of its link. */
-    void endLeg(Leg leg, DestroyReason reason, @Nullable NodeId goneLink) {
-        if (removeLeg(leg) && !leg.link.peer.equals(goneLink)) {
-            sendDestroy(leg, reason);
+    /** Frees a port and tells the other end of its link. */
+    void endPort(CircuitPort port, DestroyReason reason, @Nullable NodeId goneLink) {
+        if (removePort(port) && !port.link.peer.equals(goneLink)) {
+            sendDestroy(port, reason);
         }
     }
 

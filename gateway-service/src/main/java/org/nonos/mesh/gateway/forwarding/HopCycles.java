@@ -149,7 +149,7 @@ final class HopCycles {
         RelayPayload.write(cell, message);
         origin.layers.seal(hop, CellCommand.RELAY, cell);
         origin.bytesOut += cell.length;
-        circuits.send(origin.streamLeg(), cell);
+        circuits.send(origin.streamPort(), cell);
     }
 
     // At the hop

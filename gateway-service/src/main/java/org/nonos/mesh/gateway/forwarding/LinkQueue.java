@@ -29,7 +29,7 @@ final class LinkQueue {
     private final ArrayDeque<byte[]> control = new ArrayDeque<>();
 
     private int controlBytes;
-    private final PriorityQueue<Leg> legs = new PriorityQueue<>(Comparator.comparingDouble(leg -> leg.rank));
+    private final PriorityQueue<CircuitPort> ports = new PriorityQueue<>(Comparator.comparingDouble(port -> port.rank));
 
     LinkQueue(CellArena arena, int maxCellsPerCircuit) {
         this.arena = arena;
@@ -72,26 +72,26 @@ final class LinkQueue {
     }
 
     /** A cell of a circuit, whose id it gets when it goes; false when as many of that circuit wait as may. */
-    boolean add(Leg leg, byte[] cell, long nowMillis) {
-        if (leg.waiting() >= maxCellsPerCircuit) {
+    boolean add(CircuitPort port, byte[] cell, long nowMillis) {
+        if (port.waiting() >= maxCellsPerCircuit) {
             return false;
         }
-        leg.add(cell, nowMillis);
-        if (!leg.queued) {
-            leg.queued = true;
-            legs.add(leg);
+        port.add(cell, nowMillis);
+        if (!port.queued) {
+            port.queued = true;
+            ports.add(port);
         }
         return true;
     }
 
     /** The circuit is gone, and what waits of it. */
-    void drop(Leg leg) {
-        for (byte[] cell = leg.poll(); cell != null; cell = leg.poll()) {
+    void drop(CircuitPort port) {
+        for (byte[] cell = port.poll(); cell != null; cell = port.poll()) {
             arena.give(cell);
         }
-        if (leg.queued) {
-            leg.queued = false;
-            legs.remove(leg);
+        if (port.queued) {
+            port.queued = false;
+            ports.remove(port);
         }
     }
 
@@ -102,26 +102,26 @@ final class LinkQueue {
             into[taken++] = nextControl();
         }
         while (taken < into.length) {
-            Leg leg = legs.poll();
-            if (leg == null) {
+            CircuitPort port = ports.poll();
+            if (port == null) {
                 break;
             }
             int before = taken;
             int end = Math.min(into.length, taken + TURN_CELLS);
-            for (byte[] cell = leg.poll(); cell != null; cell = taken < end ? leg.poll() : null) {
-                Cell.setCircuitId(cell, leg.id());
+            for (byte[] cell = port.poll(); cell != null; cell = taken < end ? port.poll() : null) {
+                Cell.setCircuitId(cell, port.id());
                 into[taken++] = cell;
             }
-            leg.went(taken - before, nowMillis);
-            leg.queued = leg.waiting() > 0;
-            if (leg.queued) {
-                legs.add(leg);
+            port.went(taken - before, nowMillis);
+            port.queued = port.waiting() > 0;
+            if (port.queued) {
+                ports.add(port);
             }
         }
         return taken;
     }
 
     boolean isEmpty() {
-        return control.isEmpty() && legs.isEmpty();
+        return control.isEmpty() && ports.isEmpty();
     }
 }

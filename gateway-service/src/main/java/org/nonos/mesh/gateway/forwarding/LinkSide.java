@@ -52,9 +52,9 @@ final class LinkSide {
     void down(NodeId peer) {
         PlaneLink link = circuits.links.remove(peer);
         if (link != null) {
-            for (Leg leg : link.circuits.close()) {
-                link.queue.drop(leg);
-                circuits.close(leg.circuit, DestroyReason.LINK_CLOSED, CircuitEnd.LINK_CLOSED, peer);
+            for (CircuitPort port : link.circuits.close()) {
+                link.queue.drop(port);
+                circuits.close(port.circuit, DestroyReason.LINK_CLOSED, CircuitEnd.LINK_CLOSED, peer);
             }
             circuits.rest(link);
         }
@@ -100,8 +100,8 @@ final class LinkSide {
         }
     }
 
-    private @Nullable Leg find(PlaneLink link, byte[] cell) {
-        LinkSlot<Leg> slot = link.circuits.get(Cell.circuitId(cell));
+    private @Nullable CircuitPort find(PlaneLink link, byte[] cell) {
+        LinkSlot<CircuitPort> slot = link.circuits.get(Cell.circuitId(cell));
         if (slot == null) {
             return null;
         }
@@ -111,17 +111,18 @@ final class LinkSide {
 
     /** The buffer goes on, or back to the arena. */
     private void relay(PlaneLink link, CellCommand command, byte[] cell) {
-        Leg leg = find(link, cell);
-        if (leg == null) {
+        CircuitPort port = find(link, cell);
+        if (port == null) {
             // Cells may cross a DESTROY on their way: no offence.
             circuits.refused("cell-of-no-circuit");
             circuits.arena.give(cell);
             return;
         }
         boolean passedOn =
-                switch (leg.circuit) {
+                switch (port.circuit) {
                     case Origin origin -> origins.arrived(link.peer, origin, command, cell);
-                    case Relayed relayed when leg.role == Leg.Role.PREVIOUS -> relays.forward(relayed, command, cell);
+                    case Relayed relayed
+                    when port.role == CircuitPort.Role.PREVIOUS -> relays.forward(relayed, command, cell);
                     case Relayed relayed -> relays.backward(link.peer, relayed, command, cell);
                 };
         if (!passedOn) {
@@ -137,32 +138,32 @@ final class LinkSide {
         }
     }
 
-    private void created(PlaneLink link, @Nullable Leg leg, byte[] cell) {
-        if (leg == null) {
+    private void created(PlaneLink link, @Nullable CircuitPort port, byte[] cell) {
+        if (port == null) {
             circuits.refused("cell-of-no-circuit");
             return;
         }
         byte[] reply = ControlBody.created(cell) instanceof Decoded.Ok<byte[]>(byte[] bytes) ? bytes : null;
         boolean expected = reply != null
-                && switch (leg.circuit) {
+                && switch (port.circuit) {
                     case Origin origin -> origins.created(origin, reply);
-                    case Relayed relayed -> leg.role == Leg.Role.NEXT && relays.created(relayed, reply);
+                    case Relayed relayed -> port.role == CircuitPort.Role.NEXT && relays.created(relayed, reply);
                 };
         if (!expected) {
             circuits.blame(link.peer, "created-unexpected");
-            circuits.close(leg.circuit, DestroyReason.PROTOCOL, CircuitEnd.PROTOCOL, null);
+            circuits.close(port.circuit, DestroyReason.PROTOCOL, CircuitEnd.PROTOCOL, null);
         }
     }
 
-    private void destroyed(@Nullable Leg leg, DestroyReason reason) {
-        if (leg == null) {
+    private void destroyed(@Nullable CircuitPort port, DestroyReason reason) {
+        if (port == null) {
             return;
         }
-        circuits.removeLeg(leg);
-        switch (leg.circuit) {
+        circuits.removePort(port);
+        switch (port.circuit) {
             case Origin origin -> circuits.closeOrigin(origin, reason, CircuitEnd.destroyed(reason));
             case Relayed relayed -> {
-                if (leg.role == Leg.Role.NEXT && !relayed.nextAnswered) {
+                if (port.role == CircuitPort.Role.NEXT && !relayed.nextAnswered) {
                     relays.extendFailed(relayed, reason);
                 } else {
                     circuits.closeRelayed(relayed, reason, null);

@@ -102,8 +102,8 @@ final class LinkUpkeep {
             to.change();
             circuits.counts.linkCycles++;
             circuits.counts.unprovenCycles += to.proven() ? 0 : 1;
-            for (Leg leg : link.circuits.prepare(to.cycle(), to.ownAnchor(), to.peerAnchor())) {
-                circuits.close(leg.circuit, DestroyReason.UNSPECIFIED, CircuitEnd.CIRCUIT_ID_IN_USE, null);
+            for (CircuitPort port : link.circuits.prepare(to.cycle(), to.ownAnchor(), to.peerAnchor())) {
+                circuits.close(port.circuit, DestroyReason.UNSPECIFIED, CircuitEnd.CIRCUIT_ID_IN_USE, null);
             }
             byte[] nothing = new byte[anchor.length];
             circuits.control(link, ControlBody.linkCycleCell(new ControlBody.LinkCycle(true, to.cycle(), nothing)));

@@ -44,7 +44,7 @@ final class MemoryGuard {
     private record Aged(Circuit circuit, long sinceMillis) {}
 
     private static long oldest(Circuit circuit) {
-        long oldest = circuit.streamLeg().account.oldestMillis();
+        long oldest = circuit.streamPort().account.oldestMillis();
         if (circuit instanceof Relayed relayed && relayed.next != null) {
             oldest = Math.min(oldest, relayed.next.account.oldestMillis());
         }

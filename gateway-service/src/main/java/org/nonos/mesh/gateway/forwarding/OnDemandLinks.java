@@ -42,9 +42,9 @@ final class OnDemandLinks {
 
     void await(Relayed circuit, RelayMessage.Extend extend) {
         waiting.keySet().removeIf(other -> other.closed);
-        NodeId from = circuit.streamLeg().link.peer;
+        NodeId from = circuit.streamPort().link.peer;
         long ofPeer = waiting.keySet().stream()
-                .filter(other -> other.streamLeg().link.peer.equals(from))
+                .filter(other -> other.streamPort().link.peer.equals(from))
                 .count();
         if (ofPeer >= MOST_WAITING_PER_PEER || waiting.size() + closeAtMillis.size() >= MOST) {
             fail(circuit, "on-demand-links-full", DestroyReason.RESOURCE_LIMIT);

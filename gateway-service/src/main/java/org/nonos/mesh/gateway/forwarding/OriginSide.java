@@ -44,8 +44,8 @@ final class OriginSide {
         }
         Origin origin =
                 new Origin(create.handle(), cryptography.origin(), circuits.streamMemory.child(), circuits.nowMillis);
-        Leg first = new Leg(link, origin, Leg.Role.ORIGIN);
-        Optional<LinkSlot<Leg>> slot = link.circuits.allocate(first);
+        CircuitPort first = new CircuitPort(link, origin, CircuitPort.Role.ORIGIN);
+        Optional<LinkSlot<CircuitPort>> slot = link.circuits.allocate(first);
         if (slot.isEmpty()) {
             failed(create.handle(), CircuitEnd.CIRCUITS_FULL);
             return;
@@ -77,7 +77,7 @@ final class OriginSide {
         origin.askedAtMillis = circuits.nowMillis;
         circuits.awaitHop(origin.askedAtMillis);
         RelayMessage message = new RelayMessage.Extend(extend.nextHop(), extend.handshake());
-        circuits.send(origin.streamLeg(), circuits.sealed(origin, CellCommand.RELAY_EARLY, message));
+        circuits.send(origin.streamPort(), circuits.sealed(origin, CellCommand.RELAY_EARLY, message));
     }
 
     void installHop(long handle, byte[] keyMaterial) {

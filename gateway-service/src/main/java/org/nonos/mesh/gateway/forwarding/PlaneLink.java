@@ -9,7 +9,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 final class PlaneLink {
 
     final NodeId peer;
-    final LinkCircuits<Leg> circuits;
+    final LinkCircuits<CircuitPort> circuits;
     final TokenBucket creates;
     final MemoryAccount account;
     final LinkQueue queue;
@@ -22,7 +22,7 @@ final class PlaneLink {
 
     PlaneLink(
             NodeId peer,
-            LinkCircuits<Leg> circuits,
+            LinkCircuits<CircuitPort> circuits,
             TokenBucket creates,
             MemoryAccount account,
             LinkQueue queue,

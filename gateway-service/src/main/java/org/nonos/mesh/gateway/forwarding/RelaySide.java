@@ -54,7 +54,7 @@ final class RelaySide {
             return;
         }
         Relayed circuit = new Relayed(circuits.streamMemory.child(), circuits.nowMillis);
-        Leg previous = new Leg(link, circuit, Leg.Role.PREVIOUS);
+        CircuitPort previous = new CircuitPort(link, circuit, CircuitPort.Role.PREVIOUS);
         LinkCircuits.Accepted accepted = link.circuits.accept(create.index(), circuitId, previous);
         switch (accepted) {
             case YES -> {
@@ -87,7 +87,7 @@ final class RelaySide {
         circuit.keys = cryptography.relay(keys.seed());
         circuit.ratchet = keys.ratchet();
         circuit.usedAtMillis = circuits.nowMillis;
-        circuits.send(circuit.streamLeg(), ControlBody.createdCell(0, install.reply()));
+        circuits.send(circuit.streamPort(), ControlBody.createdCell(0, install.reply()));
     }
 
     void refuse(long request) {
@@ -117,7 +117,7 @@ final class RelaySide {
             return false;
         }
         circuit.bytesIn += cell.length;
-        Leg next = circuit.next;
+        CircuitPort next = circuit.next;
         if (keys.forward(command, cell)) {
             messages(circuit, command, cell);
             return false;
@@ -145,7 +145,7 @@ final class RelaySide {
     private void towardsOrigin(Relayed circuit, CellCommand command, byte[] cell) {
         circuit.hop().backward(command, cell);
         circuit.bytesOut += cell.length;
-        circuits.send(circuit.streamLeg(), cell);
+        circuits.send(circuit.streamPort(), cell);
     }
 
     private void messages(Relayed circuit, CellCommand command, byte[] cell) {
@@ -184,7 +184,7 @@ final class RelaySide {
 
     private void extend(Relayed circuit, CellCommand command, RelayMessage.Extend extend) {
         NodeId to = extend.next();
-        boolean turnsBack = to.equals(self) || to.equals(circuit.streamLeg().link.peer);
+        boolean turnsBack = to.equals(self) || to.equals(circuit.streamPort().link.peer);
         boolean again = circuit.next != null || onDemand.holds(circuit);
         if (command != CellCommand.RELAY_EARLY || again || !circuit.streams.isEmpty() || turnsBack) {
             circuits.protocol(circuit);
@@ -200,8 +200,8 @@ final class RelaySide {
             circuits.sendTo(circuit, new RelayMessage.ExtendFailed(DestroyReason.UNREACHABLE));
             return;
         }
-        Leg next = new Leg(link, circuit, Leg.Role.NEXT);
-        Optional<LinkSlot<Leg>> slot = link.circuits.allocate(next);
+        CircuitPort next = new CircuitPort(link, circuit, CircuitPort.Role.NEXT);
+        Optional<LinkSlot<CircuitPort>> slot = link.circuits.allocate(next);
         if (slot.isEmpty()) {
             circuits.refused("circuits-full");
             circuits.sendTo(circuit, new RelayMessage.ExtendFailed(DestroyReason.RESOURCE_LIMIT));
@@ -234,9 +234,9 @@ final class RelaySide {
 
     /** The circuit stays as it was. */
     void extendFailed(Relayed circuit, DestroyReason reason) {
-        Leg next = circuit.next;
+        CircuitPort next = circuit.next;
         if (next != null) {
-            circuits.endLeg(next, reason, null);
+            circuits.endPort(next, reason, null);
             circuit.next = null;
             circuits.sendTo(circuit, new RelayMessage.ExtendFailed(reason));
         }
@@ -270,7 +270,7 @@ final class RelaySide {
         int idleMillis = circuits.limits.circuitIdleMillis();
         boolean late = awaitsHop(circuit) && nowMillis - circuit.askedAtMillis > circuits.limits.extendTimeoutMillis();
         boolean old = nowMillis - circuit.createdAtMillis > circuits.limits.circuitLifeMillis() + idleMillis;
-        Leg next = circuit.next;
+        CircuitPort next = circuit.next;
         if (late && next != null) {
             circuits.refused("extend-timeout");
             extendFailed(circuit, DestroyReason.TIMEOUT);

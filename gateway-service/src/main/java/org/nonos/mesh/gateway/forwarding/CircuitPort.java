@@ -6,7 +6,7 @@ import org.nonos.mesh.onion.circuit.LinkSlot;
 import org.nonos.mesh.onion.circuit.MemoryAccount;
 
 /** Where a circuit touches a link: the cells that wait for the link, and how busy the circuit has been there. */
-final class Leg {
+final class CircuitPort {
 
     /** In which the weight of a cell that went halves (tor-spec's circuit priority). */
     private static final double HALF_LIFE_MILLIS = 30_000;
@@ -28,18 +28,18 @@ final class Leg {
     private final ArrayDeque<byte[]> cells = new ArrayDeque<>(8);
     /** Null until the link has given its number, and for good where it gave none. */
     @Nullable
-    LinkSlot<Leg> slot;
+    LinkSlot<CircuitPort> slot;
 
-    /** Whether the link's queue holds this leg. */
+    /** Whether the link's queue holds this port. */
     boolean queued;
 
-    /** Orders legs by how much went lately, at whatever time it was last set. */
+    /** Orders ports by how much went lately, at whatever time it was last set. */
     double rank = Double.NEGATIVE_INFINITY;
 
     private double activity;
     private long activityAtMillis;
 
-    Leg(PlaneLink link, Circuit circuit, Role role) {
+    CircuitPort(PlaneLink link, Circuit circuit, Role role) {
         this.link = link;
         this.circuit = circuit;
         this.role = role;
@@ -75,7 +75,7 @@ final class Leg {
 
     /** The circuit's id on the wire now. */
     long id() {
-        LinkSlot<Leg> given = slot;
+        LinkSlot<CircuitPort> given = slot;
         if (given == null) {
             throw new IllegalStateException("the link has no such circuit");
         }
