@@ -74,8 +74,8 @@ class BondOverCircuitsTest {
                             digest = 31 * digest + bytes.array()[bytes.offset() + i];
                         }
                         delivered += bytes.length();
-                        longestGap = Math.max(longestGap, lastDelivery == 0 ? 0 : mesh.now - lastDelivery);
-                        lastDelivery = mesh.now;
+                        longestGap = Math.max(longestGap, lastDelivery == 0 ? 0 : mesh.now() - lastDelivery);
+                        lastDelivery = mesh.now();
                         put(new BondInput.Taken(bytes.length()));
                     }
                     case BondEffect.DeliverEnd() -> heardEnd = true;
@@ -142,14 +142,14 @@ class BondOverCircuitsTest {
     }
 
     private long micros() {
-        return mesh.now * 1_000;
+        return mesh.now() * 1_000;
     }
 
     private void bringLeg() {
         int leg = ++lastLeg;
         mesh.build(leg, leg % 2 == 0 ? 1 : 4, 2, FAR);
         mesh.openStream(leg, leg);
-        circuitEnds.put(leg, mesh.now + LIFE_MILLIS);
+        circuitEnds.put(leg, mesh.now() + LIFE_MILLIS);
         far.leg(leg, mesh.served(FAR), Long.MAX_VALUE);
         origin.leg(leg, leg, micros() + LIFE_MILLIS * 800);
     }
@@ -157,7 +157,7 @@ class BondOverCircuitsTest {
     /** As routing does with circuits that are old. */
     private void endOldCircuits() {
         circuitEnds.entrySet().removeIf(circuit -> {
-            boolean old = mesh.now >= circuit.getValue();
+            boolean old = mesh.now() >= circuit.getValue();
             if (old) {
                 mesh.put(ORIGIN, new ForwardingInput.DestroyOrigin(circuit.getKey(), "lifetime"));
                 mesh.run();

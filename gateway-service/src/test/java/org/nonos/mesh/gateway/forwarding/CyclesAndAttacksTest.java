@@ -56,7 +56,7 @@ class CyclesAndAttacksTest {
 
     @Test
     void aCycleIsProvenWhereBothEndsHaveAFreshAnchor() {
-        long cycle = TestPlanes.CYCLES.cycleAt(mesh.now);
+        long cycle = TestPlanes.CYCLES.cycleAt(mesh.now());
         long before = mesh.plane(0).figures().unprovenCycles();
         for (int node = 0; node < 4; node++) {
             mesh.put(node, new ForwardingInput.CycleClosed(cycle, new byte[32]));
@@ -98,7 +98,7 @@ class CyclesAndAttacksTest {
         assertThat(mesh.of(0, ForwardingEffect.CloseLink.class))
                 .containsExactly(new ForwardingEffect.CloseLink(peer, LinkEnd.LINK_CYCLE_UNEXPECTED));
         // A peer that hurries on: five are one more than what may come at once.
-        long cycle = TestPlanes.CYCLES.cycleAt(mesh.now);
+        long cycle = TestPlanes.CYCLES.cycleAt(mesh.now());
         mesh.outsiders.put(peer, cell -> {});
         mesh.link(0, 1);
         for (int i = 1; i <= 5; i++) {
@@ -143,9 +143,9 @@ class CyclesAndAttacksTest {
     void aClockThatJumpsEndsNothingThatIsInUseAndNobodyIsBlamed(long seconds, String nodes) {
         Bystander bystander = new Bystander(mesh, 1, 2, 3);
         passTalking(bystander, 70);
-        nodes.chars().forEach(node -> mesh.aheadMillis.put(mesh.ids.get(node - '0'), 1_000 * seconds));
+        nodes.chars().forEach(node -> mesh.moveClock(node - '0', 1_000 * seconds));
         passTalkingWhileIdsChange(bystander);
-        mesh.aheadMillis.clear();
+        nodes.chars().forEach(node -> mesh.moveClock(node - '0', -1_000 * seconds));
         passTalkingWhileIdsChange(bystander);
         bystander.livesOn();
         for (int node = 0; node < 4; node++) {
@@ -160,8 +160,8 @@ class CyclesAndAttacksTest {
         long cycle = TestPlanes.CYCLES.lengthMillis();
         for (long early = 0; early <= 1_500; early += 60) {
             TestPlanes two = new TestPlanes(2);
-            two.aheadMillis.put(two.ids.get(1), aheadMillis);
-            two.now += TestPlanes.CYCLES.millisToNext(two.now) + cycle - early;
+            two.moveClock(1, aheadMillis);
+            two.passWithoutTicks(TestPlanes.CYCLES.millisToNext(two.now()) + cycle - early);
             two.link(0, 1);
             two.pass(2_000);
             Bystander talk = new Bystander(two, 1);

@@ -20,7 +20,7 @@ class FlowAndMemoryTest {
         mesh.openStream(5, 1);
         int sent = 0;
         for (int round = 0; round < 60; round++) {
-            mesh.now += 20;
+            mesh.passWithoutTicks(20);
             sent = mesh.sendAll(0, 5, sent);
             mesh.run();
             takeAll(3);
@@ -50,7 +50,7 @@ class FlowAndMemoryTest {
         mesh.openStream(5, 1);
         int sent = 0;
         for (int round = 0; round < 100; round++) {
-            mesh.now += 20;
+            mesh.passWithoutTicks(20);
             sent = mesh.sendAll(0, 5, sent);
             mesh.run();
         }
@@ -69,7 +69,7 @@ class FlowAndMemoryTest {
         assertThat(sent).isGreaterThanOrEqualTo(CircuitStreams.SEND_PIECES);
         mesh.put(0, new ForwardingInput.StreamFinish(5, EndReason.DONE));
         for (int i = 0; i < 20; i++) {
-            mesh.now += 20;
+            mesh.passWithoutTicks(20);
             mesh.run();
         }
         takeAll(3);
@@ -94,7 +94,7 @@ class FlowAndMemoryTest {
         long most = 0;
         for (ForwardingEffect.ServeStream stream : streams) {
             if (stream.stream() != honest) {
-                small.now += 10;
+                small.passWithoutTicks(10);
                 for (int i = 0; i < FIRST; i++) {
                     small.put(3, new ForwardingInput.StreamSend(stream.stream(), new byte[] {1}));
                 }
@@ -124,7 +124,7 @@ class FlowAndMemoryTest {
         int sent = mesh.sendAll(3, busy, 0);
         mesh.run();
         mesh.blocked.add(mesh.ids.get(3) + " " + mesh.ids.get(2));
-        mesh.now += 20;
+        mesh.passWithoutTicks(20);
         mesh.sendAll(3, busy, sent);
         mesh.put(3, new ForwardingInput.StreamSend(quiet, new byte[] {9, 9, 9}));
         mesh.blocked.clear();

@@ -85,12 +85,12 @@ class ForwardingCoreTest {
     void whatIsSilentEndsInTime() {
         mesh.build(1, 1, 2, 3);
         mesh.put(0, new ForwardingInput.CreateOrigin(2, mesh.ids.get(1), mesh.material(1, 0)));
-        mesh.wire.clear();
-        mesh.now += 9_000;
+        mesh.loseWhatIsUnderWay();
+        mesh.passWithoutTicks(9_000);
         mesh.put(0, new ForwardingInput.Tick());
         assertThat(mesh.of(0, ForwardingEffect.CircuitClosed.class).getFirst())
                 .isEqualTo(new ForwardingEffect.CircuitClosed(2, CircuitEnd.TIMEOUT, 0));
-        mesh.now += 400_000;
+        mesh.passWithoutTicks(400_000);
         mesh.put(2, new ForwardingInput.Tick());
         mesh.run();
         assertThat(mesh.plane(2).relayedCircuits()).isZero();
@@ -113,9 +113,9 @@ class ForwardingCoreTest {
                 }
             }
             mesh.put(1, new ForwardingInput.CellIn(mesh.ids.get(0), cell));
-            mesh.wire.clear();
+            mesh.loseWhatIsUnderWay();
             mesh.seen.values().forEach(List::clear);
-            mesh.now += 1;
+            mesh.passWithoutTicks(1);
         }
         assertThat(mesh.plane(1).openStreams()).isZero();
         assertThat(mesh.plane(1).relayedCircuits())

@@ -38,8 +38,8 @@ class HalfOpenFloodTest {
         for (int i = 0; i < CIRCUITS; i++) {
             open(i % LINKS);
             if (i % 500 == 0) {
-                mesh.now += 20;
-                mesh.wire.clear();
+                mesh.loseWhatIsUnderWay();
+                mesh.passWithoutTicks(20);
                 mostCircuits = Math.max(mostCircuits, mesh.plane(1).relayedCircuits());
                 mostBytes = Math.max(mostBytes, mesh.plane(1).figures().waitingBytes());
             }

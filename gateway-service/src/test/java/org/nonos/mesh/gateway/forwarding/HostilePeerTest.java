@@ -161,7 +161,7 @@ class HostilePeerTest {
         mesh.blocked.add(mesh.ids.get(1) + " " + hostile.id);
         int sent = 0;
         for (int round = 0; round < 50; round++) {
-            mesh.now += 20;
+            mesh.passWithoutTicks(20);
             sent = mesh.sendAll(3, served, sent);
             mesh.run();
             bystander.speaks();
@@ -184,7 +184,7 @@ class HostilePeerTest {
             mesh.blocked.add(mesh.ids.get(1) + " " + sniper.id);
         }
         for (long stream : streams) {
-            mesh.now += 10;
+            mesh.passWithoutTicks(10);
             for (int piece = 0; piece < FIRST; piece++) {
                 mesh.put(3, new ForwardingInput.StreamSend(stream, new byte[] {1}));
             }
@@ -199,7 +199,7 @@ class HostilePeerTest {
     void thoseWhoNeverAcknowledgeStayTogetherUnderTheSendersCap() {
         for (HostilePeer peer : peers(20)) {
             long stream = serve(peer, 1);
-            mesh.now += 10;
+            mesh.passWithoutTicks(10);
             mesh.sendAll(1, stream, mesh.sendAll(1, stream, 0));
             mesh.run();
             bystander.speaks();

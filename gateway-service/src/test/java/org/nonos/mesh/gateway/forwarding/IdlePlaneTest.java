@@ -23,7 +23,7 @@ class IdlePlaneTest {
     private TestPlanes watched(IntPredicate pads) {
         TestPlanes mesh = new TestPlanes(4, GatewayLimits.defaults(), pads);
         mesh.skipsIdleTicks = true;
-        mesh.watch = (from, to, cell) -> cells.add(mesh.now + " " + from + " " + to + " " + Arrays.hashCode(cell));
+        mesh.watch = (from, to, cell) -> cells.add(mesh.now() + " " + from + " " + to + " " + Arrays.hashCode(cell));
         return mesh;
     }
 
@@ -46,7 +46,7 @@ class IdlePlaneTest {
     @ValueSource(longs = {0, 61_000, -HOUR_MILLIS})
     void aRestingLinkCatchesUpWithItsFirstCircuitAndRestsAfterItsLast(long aheadMillis) {
         TestPlanes mesh = watched(node -> false);
-        mesh.aheadMillis.put(mesh.ids.get(1), aheadMillis);
+        mesh.moveClock(1, aheadMillis);
         for (int handle = 1; handle <= 2; handle++) {
             long before = mesh.plane(0).figures().linkCycles();
             mesh.build(handle, 1, 2, 3);

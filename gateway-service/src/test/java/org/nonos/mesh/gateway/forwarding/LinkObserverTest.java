@@ -129,17 +129,17 @@ class LinkObserverTest {
         List<Seen> seen = new ArrayList<>();
         mesh.watch = (from, to, cell) -> {
             if (Set.of(from, to).equals(Set.of(origin, guard))) {
-                seen.add(new Seen(mesh.now, from.equals(origin), Cell.command(cell) == CellCommand.PADDING));
+                seen.add(new Seen(mesh.now(), from.equals(origin), Cell.command(cell) == CellCommand.PADDING));
             }
         };
         Random random = new Random(1);
-        long nextPage = mesh.now + 5_000;
+        long nextPage = mesh.now() + 5_000;
         for (int quarter = 0; quarter < 4 * SECONDS; quarter++) {
             mesh.pass(250);
-            if (use == Use.BROWSING && mesh.now >= nextPage) {
+            if (use == Use.BROWSING && mesh.now() >= nextPage) {
                 page(mesh, PAGE_CELLS + random.nextInt(PAGE_CELLS));
                 // A reader's pause: 20 s on average, some over a minute.
-                nextPage = mesh.now + 5_000 + (long) (-15_000 * Math.log(1 - random.nextDouble()));
+                nextPage = mesh.now() + 5_000 + (long) (-15_000 * Math.log(1 - random.nextDouble()));
             }
         }
         return seen;

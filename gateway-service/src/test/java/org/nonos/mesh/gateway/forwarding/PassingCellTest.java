@@ -59,7 +59,7 @@ class PassingCellTest {
         int sent = 0;
         int taken = 0;
         while (passed < WARM + COUNTED) {
-            mesh.now += 20;
+            mesh.passWithoutTicks(20);
             sent = mesh.sendAll(0, 5, sent);
             mesh.run();
             int all = mesh.of(3, ForwardingEffect.StreamData.class).size();
@@ -73,7 +73,7 @@ class PassingCellTest {
 
     private void pass(NodeId from, byte[] cell) {
         onward.cells = 0;
-        Clocks clocks = Clocks.at(mesh.now);
+        Clocks clocks = Clocks.at(mesh.now());
         long before = THREADS.getCurrentThreadAllocatedBytes();
         middle.cell(from, cell, clocks, IGNORING);
         middle.pump(onward);
@@ -83,6 +83,6 @@ class PassingCellTest {
         }
         passed++;
         assertThat(onward.cells).isEqualTo(1);
-        mesh.wire.add(new TestPlanes.Sent(itself, onward.to, onward.cell.clone()));
+        mesh.carry(itself, onward.to, onward.cell.clone());
     }
 }

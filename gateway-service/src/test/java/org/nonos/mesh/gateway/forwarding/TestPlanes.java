@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.forwarding;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,13 +13,17 @@ import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.onion.relay.RelayCryptography;
-import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.simulation.SimulatedHost;
+import org.nonos.mesh.simulation.SimulatedLoop;
+import org.nonos.mesh.simulation.SimulatedWire;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /**
- * Forwarding planes, every two of them linked by queues, in virtual time. Handshakes carry the keys openly: whoever is
+ * Forwarding planes, every two of them linked by wires without delay, in virtual time. Handshakes carry the keys openly: whoever is
  * asked for a hop installs what the request is.
  */
 final class TestPlanes {
@@ -30,13 +33,13 @@ final class TestPlanes {
 
     final List<NodeId> ids = new ArrayList<>();
     final Map<NodeId, List<ForwardingEffect>> seen = new HashMap<>();
-    final ArrayDeque<Sent> wire = new ArrayDeque<>();
+
     /** Links that take no cells, as "from to". */
     final Set<String> blocked = new HashSet<>();
 
     Tamper tamper = (from, to, cell) -> true;
     Watch watch = (from, to, cell) -> {};
-    long now = 1_000_000_000L;
+
     boolean answersHandshakes = true;
     /** As a routing layer with an empty roll. */
     boolean refusesLinks = true;
@@ -47,15 +50,15 @@ final class TestPlanes {
 
     /** Peers that are no planes; cells to them end here. */
     final Map<NodeId, Consumer<byte[]>> outsiders = new HashMap<>();
-    /** By how much a node's clock is ahead. */
-    final Map<NodeId, Long> aheadMillis = new HashMap<>();
 
     final GatewayLimits limits;
     private long mostWaitingBytes;
     private final Map<NodeId, ForwardingCore> planes = new HashMap<>();
+    private final VirtualTime time = new VirtualTime();
+    private final Map<NodeId, SimulatedHost> hosts = new HashMap<>();
+    private final Map<NodeId, SimulatedLoop<ForwardingInput, ForwardingEffect>> loops = new HashMap<>();
+    private SimulatedWire wire = new SimulatedWire(time, () -> 0);
     private final Random random = new Random(4);
-
-    record Sent(NodeId from, NodeId to, byte[] cell) {}
 
     interface Tamper {
         /** False: the cell is lost. */
@@ -76,6 +79,7 @@ final class TestPlanes {
 
     TestPlanes(int nodes, GatewayLimits limits, IntPredicate pads) {
         this.limits = limits;
+        time.passMillis(1_000_000_000L);
         for (int i = 0; i < nodes; i++) {
             byte[] seed = new byte[32];
             seed[0] = (byte) (i + 1);
@@ -86,6 +90,14 @@ final class TestPlanes {
                     new ForwardingCore(
                             id, limits, pads.test(i), CRYPTOGRAPHY, CYCLES, new CellArena(64), new Random(i)));
             seen.put(id, new ArrayList<>());
+            hosts.put(id, new SimulatedHost(time, 0));
+            loops.put(
+                    id,
+                    new SimulatedLoop<>(
+                            planes.get(id),
+                            new SimulatedDisk(0),
+                            hosts.get(id).start(),
+                            effect -> carryOut(id, effect)));
             put(i, new ForwardingInput.RoutingAttached());
         }
         for (int a = 0; a < nodes; a++) {
@@ -128,24 +140,28 @@ final class TestPlanes {
 
     private void put(NodeId at, ForwardingInput input) {
         ForwardingCore plane = planes.get(at);
-        List<ForwardingEffect> effects = new ArrayList<>();
-        plane.step(input, new Clocks(clock(at), 1_000 * now), effects::add);
+        loops.get(at).tell(input);
         mostWaitingBytes = Math.max(mostWaitingBytes, plane.figures().waitingBytes());
-        for (ForwardingEffect effect : effects) {
-            seen.get(at).add(effect);
-            if (refusesLinks && effect instanceof ForwardingEffect.LinkWanted(NodeId peer)) {
-                put(at, new ForwardingInput.RefuseLink(peer));
-            }
-            if (answersHandshakes && effect instanceof ForwardingEffect.CreateIn create) {
-                put(at, new ForwardingInput.InstallRelay(create.request(), create.handshake(), new byte[] {1}));
-            }
-        }
         pump(at);
-        idleUntil.put(at, now + plane.idleMillis(new Clocks(clock(at), 1_000 * now)));
+        idleUntil.put(at, now() + plane.idleMillis(hosts.get(at).clocks()));
     }
 
-    private long clock(NodeId at) {
-        return now + aheadMillis.getOrDefault(at, 0L);
+    private void carryOut(NodeId at, ForwardingEffect effect) {
+        seen.get(at).add(effect);
+        if (refusesLinks && effect instanceof ForwardingEffect.LinkWanted(NodeId peer)) {
+            put(at, new ForwardingInput.RefuseLink(peer));
+        }
+        if (answersHandshakes && effect instanceof ForwardingEffect.CreateIn create) {
+            put(at, new ForwardingInput.InstallRelay(create.request(), create.handshake(), new byte[] {1}));
+        }
+    }
+
+    long now() {
+        return time.nowMillis();
+    }
+
+    void moveClock(int node, long byMillis) {
+        hosts.get(ids.get(node)).moveClock(byMillis);
     }
 
     private void pump(NodeId at) {
@@ -158,7 +174,7 @@ final class TestPlanes {
             @Override
             public void send(NodeId peer, byte[][] cells, int count) {
                 for (int i = 0; i < count; i++) {
-                    wire.add(new Sent(at, peer, cells[i].clone()));
+                    carry(at, peer, cells[i].clone());
                 }
             }
         });
@@ -171,16 +187,28 @@ final class TestPlanes {
 
     /** Carries cells until none is left. */
     void run() {
-        while (!wire.isEmpty()) {
-            Sent sent = wire.remove();
-            watch.on(sent.from(), sent.to(), sent.cell());
-            Consumer<byte[]> outsider = outsiders.get(sent.to());
+        time.passMillis(0);
+    }
+
+    void carry(NodeId from, NodeId to, byte[] cell) {
+        wire.send(cell.length, () -> {
+            watch.on(from, to, cell);
+            Consumer<byte[]> outsider = outsiders.get(to);
             if (outsider != null) {
-                outsider.accept(sent.cell());
-            } else if (tamper.on(sent.from(), sent.to(), sent.cell())) {
-                put(sent.to(), new ForwardingInput.CellIn(sent.from(), sent.cell()));
+                outsider.accept(cell);
+            } else if (tamper.on(from, to, cell)) {
+                put(to, new ForwardingInput.CellIn(from, cell));
             }
-        }
+        });
+    }
+
+    void loseWhatIsUnderWay() {
+        wire.cut();
+        wire = new SimulatedWire(time, () -> 0);
+    }
+
+    void passWithoutTicks(long millis) {
+        time.passMillis(millis);
     }
 
     void inject(int from, int to, byte[] cell) {
@@ -190,11 +218,11 @@ final class TestPlanes {
 
     /** Lets time pass, a tick each quarter of a second or so. */
     void pass(long millis) {
-        long end = now + millis;
-        while (now < end) {
-            now = Math.min(end, now + 250);
+        long end = now() + millis;
+        while (now() < end) {
+            time.passMillis(Math.min(250, end - now()));
             for (NodeId id : ids) {
-                if (!skipsIdleTicks || now >= idleUntil.get(id)) {
+                if (!skipsIdleTicks || now() >= idleUntil.get(id)) {
                     ticks++;
                     put(id, new ForwardingInput.Tick());
                 }

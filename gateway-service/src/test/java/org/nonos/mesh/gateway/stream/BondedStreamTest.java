@@ -106,14 +106,14 @@ class BondedStreamTest {
         TestBond.Wire near = bond.leg(2_000, 1);
         bond.pass(SECOND);
         byte[] small = new byte[BondMessage.SEGMENT_HEAD_BYTES + 10];
-        List<BondEffect> few = bond.ends[TestBond.SERVER].stream.step(new BondInput.Send(small, 10), bond.now);
+        List<BondEffect> few = bond.ends[TestBond.SERVER].stream.step(new BondInput.Send(small, 10), bond.now());
         assertThat(few).singleElement().isEqualTo(new BondEffect.ToLeg(near.number, small, small.length));
         boolean overflowed = false;
         for (int i = 0; i < 4; i++) {
             byte[] large = new byte[BondMessage.MAX_SEGMENT_BYTES];
             int length = large.length - BondMessage.SEGMENT_HEAD_BYTES;
             for (BondEffect effect :
-                    bond.ends[TestBond.SERVER].stream.step(new BondInput.Send(large, length), bond.now)) {
+                    bond.ends[TestBond.SERVER].stream.step(new BondInput.Send(large, length), bond.now())) {
                 overflowed |= effect instanceof BondEffect.ToLeg to && to.leg() == far.number;
             }
         }
@@ -196,7 +196,7 @@ class BondedStreamTest {
         down.pauseMicros = 1_000;
         for (int tenth = 0; tenth < 600; tenth++) {
             bond.pass(SECOND / 10);
-            bond.standing().forEach(wire -> wire.silent |= bond.now - wire.upAt > SECOND);
+            bond.standing().forEach(wire -> wire.silent |= bond.now() - wire.upAt > SECOND);
         }
         assertThat(bond.legsOpened).isBetween(4, 12);
     }

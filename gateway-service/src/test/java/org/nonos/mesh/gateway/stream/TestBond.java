@@ -3,13 +3,13 @@ package org.nonos.mesh.gateway.stream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Random;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.simulation.SimulatedWire;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /**
  * Both ends of a bonded stream in virtual time, over legs that delay, have a rate, cut bytes anywhere and die with what
@@ -19,12 +19,12 @@ final class TestBond {
 
     static final int OPENER = 0;
     static final int SERVER = 1;
+    private static final long TICK_MICROS = 100_000;
 
     final End[] ends = new End[2];
     final Map<Integer, Wire> wires = new HashMap<>();
     final Random random;
-    long now;
-    long nextTick = 100_000;
+
     /** How legs are to be had: delay in micros, or a negative one for none. */
     int legDelayMicros = 5_000;
 
@@ -34,11 +34,7 @@ final class TestBond {
     boolean refuses;
     int legsOpened;
     private int lastLeg;
-    private long order;
-    private final PriorityQueue<Event> events =
-            new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
-
-    private record Event(long at, long order, Runnable run) {}
+    private final VirtualTime time = new VirtualTime();
 
     /** One end with its local program: it takes at once what is delivered unless told otherwise. */
     static final class End implements StreamTally {
@@ -85,18 +81,15 @@ final class TestBond {
     /** One leg, both directions. */
     final class Wire {
         final int number;
-        final long delayMicros;
-        final double rate;
-        final Pipe[] pipes = {new Pipe(), new Pipe()};
-        final long upAt = now;
+        final Pipe[] pipes;
+        final long upAt = now();
         boolean dead;
         boolean silent;
         int messages;
 
         Wire(int number, long delayMicros, double rate) {
             this.number = number;
-            this.delayMicros = delayMicros;
-            this.rate = rate;
+            this.pipes = new Pipe[] {new Pipe(delayMicros, rate), new Pipe(delayMicros, rate)};
         }
 
         void die() {
@@ -114,25 +107,45 @@ final class TestBond {
     final class Pipe {
         final ArrayDeque<byte[]> queue = new ArrayDeque<>();
         final MessageReader reader = new MessageReader();
+        /** Takes a message at the leg's rate, which its sender hears of. */
+        final SimulatedWire intake;
+
+        final SimulatedWire way;
         boolean busy;
         boolean closing;
+
+        Pipe(long delayMicros, double rate) {
+            intake = new SimulatedWire(time, () -> 0, (long) (rate * 1_000_000));
+            way = new SimulatedWire(time, () -> delayMicros);
+        }
     }
 
     TestBond(long seed, StreamLimits limits, int window) {
         random = new Random(seed);
         ends[OPENER] = new End(true, limits, window);
         ends[SERVER] = new End(false, limits, window);
+        later(TICK_MICROS, this::tick);
+    }
+
+    private void tick() {
+        input(OPENER, new BondInput.Tick());
+        input(SERVER, new BondInput.Tick());
+        later(TICK_MICROS, this::tick);
+    }
+
+    long now() {
+        return time.nowMicros();
     }
 
     void later(long delay, Runnable run) {
-        events.add(new Event(now + delay, order++, run));
+        time.after(delay, run);
     }
 
     Wire leg(long delayMicros, double rate) {
         Wire wire = new Wire(++lastLeg, delayMicros, rate);
         wires.put(wire.number, wire);
         legsOpened++;
-        long drainAt = legLifeMicros == Long.MAX_VALUE ? Long.MAX_VALUE : now + legLifeMicros * 8 / 10;
+        long drainAt = legLifeMicros == Long.MAX_VALUE ? Long.MAX_VALUE : now() + legLifeMicros * 8 / 10;
         input(SERVER, new BondInput.LegUp(wire.number, serverKnowsDrain ? drainAt : Long.MAX_VALUE));
         input(OPENER, new BondInput.LegUp(wire.number, serverKnowsDrain ? Long.MAX_VALUE : drainAt));
         if (legLifeMicros != Long.MAX_VALUE) {
@@ -142,7 +155,7 @@ final class TestBond {
     }
 
     void input(int end, BondInput input) {
-        for (BondEffect effect : ends[end].stream.step(input, now)) {
+        for (BondEffect effect : ends[end].stream.step(input, now())) {
             carryOut(end, effect);
         }
         ends[end].heldMost = Math.max(ends[end].heldMost, ends[end].stream.heldBytes());
@@ -163,8 +176,8 @@ final class TestBond {
                     end.digest = 31 * end.digest + bytes.array()[bytes.offset() + i];
                 }
                 end.delivered += bytes.length();
-                end.longestGap = Math.max(end.longestGap, now - end.lastDeliveryAt);
-                end.lastDeliveryAt = now;
+                end.longestGap = Math.max(end.longestGap, now() - end.lastDeliveryAt);
+                end.lastDeliveryAt = now();
                 if (end.reads) {
                     later(0, () -> input(at, new BondInput.Taken(bytes.length())));
                 } else {
@@ -210,7 +223,7 @@ final class TestBond {
         if (next == null) {
             if (pipe.closing) {
                 pipe.busy = true;
-                later(wire.delayMicros, () -> {
+                pipe.way.send(0, () -> {
                     if (!wire.dead) {
                         input(1 - from, new BondInput.LegEnded(wire.number));
                     }
@@ -220,10 +233,10 @@ final class TestBond {
         }
         pipe.busy = true;
         wire.messages++;
-        later((long) (next.length / wire.rate), () -> {
+        pipe.intake.send(next.length, () -> {
             pipe.busy = false;
             if (!wire.dead) {
-                later(wire.delayMicros, () -> arrive(wire, from, next));
+                pipe.way.send(next.length, () -> arrive(wire, from, next));
                 input(from, new BondInput.LegSent(wire.number, next.length));
                 drive(wire, from);
             }
@@ -245,19 +258,7 @@ final class TestBond {
 
     /** Lets time pass. */
     void pass(long micros) {
-        long end = now + micros;
-        while (now < end) {
-            Event next = events.peek();
-            long at = Math.min(end, Math.min(nextTick, next == null ? end : next.at()));
-            now = Math.max(now, at);
-            if (next != null && next.at() <= now) {
-                events.remove().run().run();
-            } else if (nextTick <= now) {
-                nextTick += 100_000;
-                input(OPENER, new BondInput.Tick());
-                input(SERVER, new BondInput.Tick());
-            }
-        }
+        time.runUntil(now() + micros);
     }
 
     /** A local program that writes so many bytes as fast as it may, in pieces of any size, and then ends. */
