@@ -77,8 +77,8 @@ final class RollDifferences {
             retellAtMillis = Math.min(retellAtMillis, steadyMillis + RETELL_MILLIS);
         }
         pauseMillis = entries > 0 && news == 0
-                ? Math.min(LAST_PAUSE_MILLIS, 2 * pauseMillis)
-                : Math.max(FIRST_PAUSE_MILLIS, pauseMillis / 2);
+                ? Math.min(LAST_PAUSE_MILLIS, 4 * pauseMillis)
+                : news > 0 ? FIRST_PAUSE_MILLIS : pauseMillis;
     }
 
     void linkDown(NodeId peer) {

@@ -142,7 +142,7 @@ final class RollReader {
         differences.heard(peer, digest.digest());
     }
 
-    /** @param take is given each entry if this peer was asked for these slices, and says whether it was news */
+    /** @param take is given each entry if this peer was asked for these slices, and says whether gossip had missed it */
     void heard(
             NodeId peer, RollMessage.Slices slices, Predicate<byte[]> take, Clocks clocks, Effects<RoutingEffect> out) {
         Reading reading = readings.get(peer);

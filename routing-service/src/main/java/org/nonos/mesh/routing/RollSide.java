@@ -21,6 +21,9 @@ import org.nonos.mesh.routing.topology.Roll;
 /** The roll between this node and others: lines that come by gossip and from peers, and the node's own. */
 final class RollSide {
 
+    /** What an entry may take to reach everybody. */
+    private static final long GOSSIP_MILLIS = 420_000;
+
     private final NodeId self;
     private final Roll roll;
     private final Nodes nodes;
@@ -103,6 +106,16 @@ final class RollSide {
         return taken.isOk() ? Optional.empty() : Optional.of(taken.refusalCode());
     }
 
+    /**
+     * Takes an entry of a peer's roll; true if it is news that gossip should have brought by now. Were younger ones to count,
+     * each new line would make all nodes read whole rolls.
+     */
+    private boolean wasMissed(byte[] encoded, long nowMillis) {
+        return !holds(encoded)
+                && take(encoded, nowMillis).isEmpty()
+                && RollEntry.read(encoded).asOptional().orElseThrow().issuedMillis() < nowMillis - GOSSIP_MILLIS;
+    }
+
     /** Nearly all that a peer's roll brings is known to the byte. Both kinds name their node after the first byte. */
     private boolean holds(byte[] encoded) {
         if (encoded.length <= Bytes32.LENGTH) {
@@ -136,13 +149,7 @@ final class RollSide {
             case Decoded.Refused<RollMessage>(String code, String ignored) -> out.add(new RoutingEffect.Refused(code));
             case Decoded.Ok<RollMessage>(RollMessage.Ask ask) -> reader.answer(frame.peer(), ask, clocks, out);
             case Decoded.Ok<RollMessage>(RollMessage.Slices slices) ->
-                reader.heard(
-                        frame.peer(),
-                        slices,
-                        entry -> !holds(entry)
-                                && take(entry, clocks.wallMillis()).isEmpty(),
-                        clocks,
-                        out);
+                reader.heard(frame.peer(), slices, entry -> wasMissed(entry, clocks.wallMillis()), clocks, out);
             case Decoded.Ok<RollMessage>(RollMessage.Digest digest) -> reader.heard(frame.peer(), digest);
         }
     }

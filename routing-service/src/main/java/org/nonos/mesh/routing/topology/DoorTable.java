@@ -1,6 +1,5 @@
 package org.nonos.mesh.routing.topology;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +101,9 @@ public final class DoorTable {
 
     /** Those of known nodes first. */
     Stream<DoorList> all() {
-        return byNode.values().stream().sorted(Comparator.comparing(list -> !known.test(list.node())));
+        return Stream.concat(
+                byNode.values().stream().filter(list -> known.test(list.node())),
+                byNode.values().stream().filter(list -> !known.test(list.node())));
     }
 
     long digest() {

@@ -42,7 +42,7 @@ public final class Roll {
     private int localLines;
     private final EntryDigest digest = new EntryDigest();
 
-    private record Entry(RollLine line, Optional<AddressGroup> group, int slice) {}
+    private record Entry(RollLine line, Optional<AddressGroup> group, AddressScope scope, int slice) {}
 
     /** @param nodes are told of their lines */
     public Roll(Realm realm, Nodes nodes, int limit) {
@@ -96,7 +96,7 @@ public final class Roll {
         byte[] network =
                 group.map(AddressGroup::bytes).orElseGet(() -> line.node().toArray());
         int slice = Hashes.domain("place", realm.tag(), network).at(0);
-        byNode.put(line.node(), new Entry(line, group, slice));
+        byNode.put(line.node(), new Entry(line, group, AddressScope.of(line.endpoint()), slice));
         firstEndMillis = Math.min(firstEndMillis, line.endsAtMillis());
         localLines += group.isEmpty() ? 1 : 0;
         digest.toggle(line);
@@ -165,8 +165,7 @@ public final class Roll {
         }
         // Of a full group, others may have known another line first.
         return entry.group
-                .map(group -> groups.getOrDefault(group, 0) < LINES_IN_GROUP
-                        && AddressScope.of(entry.line.endpoint()) == AddressScope.IPV4)
+                .map(group -> groups.getOrDefault(group, 0) < LINES_IN_GROUP && entry.scope == AddressScope.IPV4)
                 .orElse(groups.isEmpty());
     }
 

@@ -8,6 +8,9 @@ public sealed interface RollEntry permits RollLine, DoorList {
 
     NodeId node();
 
+    /** UTC. */
+    long issuedMillis();
+
     /** Neither over nor issued too far ahead of the clock. */
     boolean isCurrent(long nowMillis);
 

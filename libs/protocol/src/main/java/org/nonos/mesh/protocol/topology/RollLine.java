@@ -202,6 +202,11 @@ public record RollLine(
     }
 
     @Override
+    public long issuedMillis() {
+        return 60_000 * issuedMinute;
+    }
+
+    @Override
     public byte[] encode() {
         return encoded.clone();
     }
