@@ -23,7 +23,7 @@ enum Cryptography {
         }
     },
     /**
-     * Cheap functions with the same lengths and verdicts, and no security. Proofs are real, and verified once for all nodes.
+     * Cheap functions with the same lengths and verdicts, and no security. Named proofs are real, and verified once for all.
      */
     STAND_IN {
         @Override

@@ -13,6 +13,7 @@ import org.nonos.mesh.gossip.ItemVerifiers;
 import org.nonos.mesh.proof.Claim;
 import org.nonos.mesh.proof.ProofSystem;
 import org.nonos.mesh.proof.ProofSystems;
+import org.nonos.mesh.proof.ProverKey;
 import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.ReceiptKind;
@@ -38,7 +39,7 @@ import org.nonos.mesh.state.ReceiptFacts;
 import org.nonos.mesh.state.ReceiptProofs;
 import org.nonos.mesh.trust.ring.RingView;
 
-/** A node's receipts: made and verified with the real proof systems, over the rings that its trust layer accepts. */
+/** A node's receipts: made and verified over the rings that its trust layer accepts. */
 final class Prover {
 
     private static final long LIFETIME_CYCLES = 1_440;
@@ -49,6 +50,7 @@ final class Prover {
     private final RingTable rings = new RingTable();
     private final Set<Bytes32> known = new HashSet<>();
     private final ReceiptIssuer issuer;
+    private final Optional<StandInRingProver> standIn;
     private final ReceiptVerifier verifier;
     private final ReceiptProofs proofs;
 
@@ -73,6 +75,14 @@ final class Prover {
                                 settings.verdicts().of(named, claim -> true),
                                 settings.verdicts().of(unnamed, this::knowsRing));
                 };
+        this.standIn = settings.cryptography() == Cryptography.REAL
+                ? Optional.empty()
+                : Optional.of(new StandInRingProver(
+                        unnamed,
+                        ProverKey.derive(key.deriveSecret("proof-key"), realm),
+                        slots,
+                        settings.verdicts(),
+                        random));
         this.verifier = new ReceiptVerifier(realm, new ProofSystems(systems), ReceiptLimits.DEFAULTS);
         this.proofs = new ReceiptProofs(verifier, rings::ownerOf);
     }
@@ -108,11 +118,17 @@ final class Prover {
         ReceiptIssuer.Wish wish = new ReceiptIssuer.Wish(kind, capsule, cycle, LIFETIME_CYCLES, anchor);
         Receipt receipt = kind == ReceiptKind.PUBLISHED
                 ? issuer.issueNamed(wish)
-                : switch (issuer.issue(wish, rings.chosen())) {
-                    case Issue.Made(Receipt made) -> made;
-                    case Issue.SlotsUsedUp _ -> issuer.issueNamed(wish);
-                };
+                : unnamed(wish).orElseGet(() -> issuer.issueNamed(wish));
         return proofs.facts(receipt, receipt.encode());
+    }
+
+    private Optional<Receipt> unnamed(ReceiptIssuer.Wish wish) {
+        if (standIn.isPresent()) {
+            return rings.chosen().flatMap(ring -> standIn.get().issue(wish, ring));
+        }
+        return issuer.issue(wish, rings.chosen()) instanceof Issue.Made(Receipt receipt)
+                ? Optional.of(receipt)
+                : Optional.empty();
     }
 
     /** All rings that trust accepts now. */
