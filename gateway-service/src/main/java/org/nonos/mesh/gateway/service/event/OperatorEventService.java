@@ -35,11 +35,13 @@ public final class OperatorEventService {
     public Watch<GossipItem> subscribe(GossipClient gossip) {
         return gossip.subscribe(GossipKind.deliveredTo(Layer.GATEWAY), (kind, item) -> {
             if (kind == GossipKind.OPERATOR_EVENT) {
-                OperatorEvent.decode(item.getPayload().toByteArray())
-                        .asOptional()
-                        .ifPresent(this::keep);
+                heard(item.getPayload().toByteArray());
             }
         });
+    }
+
+    private synchronized void heard(byte[] payload) {
+        table.heard(payload, clock.getAsLong());
     }
 
     public synchronized void keep(OperatorEvent event) {
