@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -100,7 +101,7 @@ final class CircuitPool {
         }
         evidence.released(circuit, release, clocks, out);
         circuit.state = new CircuitState.Idle(clocks.steadyMillis());
-        if (!release.failure().isEmpty()) {
+        if (release.outcome() != CircuitOutcome.WORKED) {
             destroy(circuit, "stream-failed", out);
         } else if (isOld(circuit, clocks) || idleTo(circuit.path.destination()) > limits.idlePerDestination()) {
             destroy(circuit, "finished", out);

@@ -3,6 +3,7 @@ package org.nonos.mesh.routing;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
@@ -45,7 +46,8 @@ final class LegSets {
             circuits.cancel(set.legs::contains);
             set.legs.stream()
                     .flatMap(leg -> leg.lent().stream())
-                    .forEach(lent -> pool.release(new RoutingInput.Release(lent.handle(), ""), clocks, out));
+                    .forEach(lent ->
+                            pool.release(new RoutingInput.Release(lent.handle(), CircuitOutcome.WORKED), clocks, out));
         }
     }
 

@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing;
 
 import org.nonos.mesh.onion.circuit.CircuitEnd;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -13,9 +14,6 @@ import org.nonos.mesh.routing.path.Suspects;
  * is for its user to report; a relay's is known here only.
  */
 final class RelayEvidence {
-
-    /** What whoever gives a circuit back says of one on which nothing came any more. */
-    private static final String SILENT = "silent";
 
     private static final int MOST_AT_ONCE = 10_000;
 
@@ -66,7 +64,7 @@ final class RelayEvidence {
                 out.add(new RoutingEffect.Observe(suspect, 0, 1, "blamed-by-user"));
             }
         });
-        if (release.failure().equals(SILENT)) {
+        if (release.outcome() == CircuitOutcome.SILENT) {
             silent(circuit, out);
         }
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
@@ -130,12 +131,11 @@ public sealed interface RoutingInput {
     record AcquireCancelled(Ask<?> ask) implements RoutingInput {}
 
     /**
-     * @param failure empty when all went well: the circuit may serve again
      * @param suspect the hop that is to blame, if the user knows
      */
-    record Release(long handle, String failure, Optional<NodeId> suspect) implements RoutingInput {
-        public Release(long handle, String failure) {
-            this(handle, failure, Optional.empty());
+    record Release(long handle, CircuitOutcome outcome, Optional<NodeId> suspect) implements RoutingInput {
+        public Release(long handle, CircuitOutcome outcome) {
+            this(handle, outcome, Optional.empty());
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.Guards;
@@ -56,7 +57,7 @@ class GuardedCircuitsTest {
             assertThat(mesh.lent(0)).as("request %d", request).hasSize(1);
             mesh.lent(0).forEach(acquired -> {
                 uses.merge(acquired.path().hops().getFirst(), 1, Integer::sum);
-                mesh.give(0, new RoutingInput.Release(acquired.handle(), "over"));
+                mesh.give(0, new RoutingInput.Release(acquired.handle(), CircuitOutcome.SPENT));
             });
             mesh.forgetSeen();
         }

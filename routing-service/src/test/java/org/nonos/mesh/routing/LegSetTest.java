@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** Circuits for one transfer, from node 0. */
@@ -39,7 +40,7 @@ class LegSetTest {
                 mesh.give(0, new RoutingInput.Acquire(asker(request), id(8), Set.of()));
             }
             for (LentCircuit single : mesh.lent(0)) {
-                mesh.give(0, new RoutingInput.Release(single.handle(), ""));
+                mesh.give(0, new RoutingInput.Release(single.handle(), CircuitOutcome.WORKED));
             }
             LentSet set = acquire(mesh, 3, Set.of(), 8);
             assertThat(set.legs()).as("seed " + seed).hasSize(3);
@@ -51,7 +52,7 @@ class LegSetTest {
     void circuitsOfASetServeTheNextOne() {
         MiniMesh mesh = new MiniMesh(9, 2);
         List<Long> first = handles(acquire(mesh, 3, Set.of(), 8));
-        first.forEach(handle -> mesh.give(0, new RoutingInput.Release(handle, "")));
+        first.forEach(handle -> mesh.give(0, new RoutingInput.Release(handle, CircuitOutcome.WORKED)));
         LentSet second = acquire(mesh, 3, Set.of(), 8);
         assertThat(handles(second)).hasSize(3).containsAnyElementsOf(first);
         assertThat(relays(second)).hasSize(6).doesNotHaveDuplicates();
@@ -144,8 +145,8 @@ class LegSetTest {
         MiniMesh mesh = new MiniMesh(9, 7);
         LentCircuit leg = acquire(mesh, 1, Set.of(), 8).legs().getFirst();
         NodeId suspect = leg.path().hops().get(1);
-        mesh.give(0, new RoutingInput.Release(leg.handle(), "wrong bytes", Optional.of(suspect)));
-        mesh.give(0, new RoutingInput.Release(leg.handle(), "wrong bytes", Optional.of(suspect)));
+        mesh.give(0, new RoutingInput.Release(leg.handle(), CircuitOutcome.SPENT, Optional.of(suspect)));
+        mesh.give(0, new RoutingInput.Release(leg.handle(), CircuitOutcome.SPENT, Optional.of(suspect)));
         assertThat(mesh.effects(0, RoutingEffect.Observe.class))
                 .containsExactly(new RoutingEffect.Observe(suspect, 0, 1, "blamed-by-user"));
         for (int request = 2; request < 20; request++) {
@@ -165,7 +166,7 @@ class LegSetTest {
                 .filter(node -> !leg.path().hops().contains(node))
                 .findFirst()
                 .orElseThrow();
-        mesh.give(0, new RoutingInput.Release(leg.handle(), "slow", Optional.of(other)));
+        mesh.give(0, new RoutingInput.Release(leg.handle(), CircuitOutcome.SPENT, Optional.of(other)));
         assertThat(mesh.effects(0, RoutingEffect.Observe.class)).isEmpty();
     }
 

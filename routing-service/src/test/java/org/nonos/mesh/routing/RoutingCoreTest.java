@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -33,10 +34,10 @@ class RoutingCoreTest {
     @Test
     void aReleasedCircuitServesAgainAndOneThatFailedDoesNot() {
         LentCircuit first = mesh.acquire(1, 4, Set.of());
-        mesh.give(0, new RoutingInput.Release(first.handle(), ""));
+        mesh.give(0, new RoutingInput.Release(first.handle(), CircuitOutcome.WORKED));
         LentCircuit second = mesh.acquire(2, 4, Set.of());
         assertThat(second.handle()).isEqualTo(first.handle());
-        mesh.give(0, new RoutingInput.Release(second.handle(), "stream reset"));
+        mesh.give(0, new RoutingInput.Release(second.handle(), CircuitOutcome.SPENT));
         assertThat(mesh.effects(0, RoutingEffect.DestroyOrigin.class))
                 .extracting(RoutingEffect.DestroyOrigin::handle)
                 .contains(second.handle());
@@ -52,7 +53,7 @@ class RoutingCoreTest {
     @Test
     void avoidedNodesAreOnNoPathAndNotOnAPooledOne() {
         LentCircuit pooled = mesh.acquire(1, 4, Set.of());
-        mesh.give(0, new RoutingInput.Release(pooled.handle(), ""));
+        mesh.give(0, new RoutingInput.Release(pooled.handle(), CircuitOutcome.WORKED));
         NodeId avoided = pooled.path().hops().get(1);
         assertThat(mesh.acquire(2, 4, Set.of(avoided)).path().hops()).doesNotContain(avoided);
     }
@@ -82,13 +83,13 @@ class RoutingCoreTest {
     void aCircuitThatFellSilentCountsAgainstEachOfItsRelays() {
         LentCircuit held = mesh.acquire(1, 4, Set.of());
         assertThat(held.path().relays()).hasSize(2);
-        mesh.give(0, new RoutingInput.Release(held.handle(), "silent"));
+        mesh.give(0, new RoutingInput.Release(held.handle(), CircuitOutcome.SILENT));
         assertThat(mesh.effects(0, RoutingEffect.Observe.class))
                 .containsExactlyElementsOf(held.path().relays().stream()
                         .map(relay -> new RoutingEffect.Observe(relay, 0, 1, "silent-in-use"))
                         .toList());
         LentCircuit other = mesh.acquire(2, 4, Set.of());
-        mesh.give(0, new RoutingInput.Release(other.handle(), "isolated"));
+        mesh.give(0, new RoutingInput.Release(other.handle(), CircuitOutcome.SPENT));
         assertThat(mesh.effects(0, RoutingEffect.Observe.class)).hasSize(2);
     }
 
@@ -148,7 +149,7 @@ class RoutingCoreTest {
     void circuitsEndAtTheirLifetimeAndIdleOnesSooner() {
         LentCircuit held = mesh.acquire(1, 4, Set.of());
         LentCircuit released = mesh.acquire(2, 4, Set.of());
-        mesh.give(0, new RoutingInput.Release(released.handle(), ""));
+        mesh.give(0, new RoutingInput.Release(released.handle(), CircuitOutcome.WORKED));
         mesh.pass(MiniMesh.LIMITS.idleMillis() + 1_000);
         assertThat(mesh.destroyed()).contains(released.handle()).doesNotContain(held.handle());
         mesh.pass(MiniMesh.LIMITS.circuitLifeMillis());
@@ -240,7 +241,7 @@ class RoutingCoreTest {
             mesh.give(0, new RoutingInput.OriginExtended(handle, bytes));
             mesh.give(0, new RoutingInput.OriginCreated(handle + random.nextInt(8), bytes));
             mesh.give(0, new RoutingInput.CircuitClosed(random.nextLong(), CircuitEnd.TIMEOUT, random.nextInt()));
-            mesh.give(0, new RoutingInput.Release(random.nextLong(), ""));
+            mesh.give(0, new RoutingInput.Release(random.nextLong(), CircuitOutcome.WORKED));
             mesh.give(0, new RoutingInput.CreateIn(random.nextLong(), id(1), bytes, mesh.nowMillis()));
         }
         assertThat(mesh.effects(0, RoutingEffect.OriginReady.class))
@@ -251,7 +252,7 @@ class RoutingCoreTest {
     @Test
     void pooledCircuitsThroughADistrustedNodeAreDestroyed() {
         LentCircuit pooled = mesh.acquire(1, 4, Set.of());
-        mesh.give(0, new RoutingInput.Release(pooled.handle(), ""));
+        mesh.give(0, new RoutingInput.Release(pooled.handle(), CircuitOutcome.WORKED));
         NodeId middle = pooled.path().hops().get(1);
         mesh.give(0, new RoutingInput.TrustChanged(middle, TrustLevel.DISTRUSTED, 0));
         assertThat(mesh.acquire(2, 4, Set.of()).path().hops()).doesNotContain(middle);
@@ -275,7 +276,7 @@ class RoutingCoreTest {
     void aShortCircuitInThePoolIsNotLentWhereAFullOneCanBeBuilt() {
         LentCircuit direct = mesh.acquire(1, 4, Set.of(id(1), id(2), id(3)));
         assertThat(direct.path().hops()).containsExactly(id(4));
-        mesh.give(0, new RoutingInput.Release(direct.handle(), ""));
+        mesh.give(0, new RoutingInput.Release(direct.handle(), CircuitOutcome.WORKED));
         assertThat(mesh.acquire(2, 4, Set.of()).path().hops()).hasSize(3);
     }
 

@@ -10,6 +10,7 @@ import org.nonos.mesh.kit.local.GossipClient.Outcome;
 import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.routing.LentCircuit;
@@ -111,7 +112,8 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
 
     /** Who asked has gone meanwhile, so the circuits are free again. */
     private void release(List<LentCircuit> lent) {
-        lent.forEach(circuit -> loop.get().tellSurely(new RoutingInput.Release(circuit.handle(), "")));
+        lent.forEach(
+                circuit -> loop.get().tellSurely(new RoutingInput.Release(circuit.handle(), CircuitOutcome.WORKED)));
     }
 
     private void published(Outcome outcome, RoutingInput unpublished) {

@@ -21,6 +21,7 @@ import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.routing.TopologyResponse;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -97,10 +98,11 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
 
     @Override
     public void releaseCircuit(ReleaseRequest request, StreamObserver<Empty> observer) {
-        String failure = request.getFailure();
+
         Optional<NodeId> suspect =
                 NodeId.decode(request.getSuspect().toByteArray()).asOptional();
-        runtime.release(new RoutingInput.Release(request.getHandle(), failure.equals("ok") ? "" : failure, suspect));
+        runtime.release(
+                new RoutingInput.Release(request.getHandle(), CircuitOutcome.ofCode(request.getFailure()), suspect));
         answer(observer, Empty.getDefaultInstance());
     }
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.loop.CoreLoop;
 import org.nonos.mesh.kit.loop.LayerLoop;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Core;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.LentCircuit;
@@ -48,7 +49,7 @@ class RoutingEffectsTest {
     @Test
     void aCircuitWhoseAskerHasGoneIsReleased() throws InterruptedException {
         effects.carryOut(new RoutingEffect.Acquired(answer -> false, Decoded.ok(lent(7))));
-        assertThat(next()).isEqualTo(new RoutingInput.Release(7, ""));
+        assertThat(next()).isEqualTo(new RoutingInput.Release(7, CircuitOutcome.WORKED));
     }
 
     @Test
@@ -56,7 +57,9 @@ class RoutingEffectsTest {
         LentSet set = new LentSet(List.of(lent(7), lent(8)), "2 legs, no relay shared");
         effects.carryOut(new RoutingEffect.AcquiredSet(answer -> false, Decoded.ok(set)));
         assertThat(List.of(next(), next()))
-                .containsExactly(new RoutingInput.Release(7, ""), new RoutingInput.Release(8, ""));
+                .containsExactly(
+                        new RoutingInput.Release(7, CircuitOutcome.WORKED),
+                        new RoutingInput.Release(8, CircuitOutcome.WORKED));
     }
 
     @Test

@@ -6,6 +6,7 @@ import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,15 +18,11 @@ final class CircuitReturn {
 
     private CircuitReturn() {}
 
-    /**
-     * Outside the call in which it may be asked for: that one ends now, and would take this one with it.
-     *
-     * @param failure how it did, in a word; empty where it may be lent again
-     */
-    static void of(LocalChannels channels, long handle, String failure) {
+    /** Outside the call in which it may be asked for: that one ends now, and would take this one with it. */
+    static void of(LocalChannels channels, long handle, CircuitOutcome outcome) {
         ReleaseRequest request = ReleaseRequest.newBuilder()
                 .setHandle(handle)
-                .setFailure(failure)
+                .setFailure(outcome.code())
                 .build();
         Context.ROOT.run(() -> RoutingGrpc.newStub(channels.to(Layer.ROUTING))
                 .releaseCircuit(request, new StreamObserver<Empty>() {

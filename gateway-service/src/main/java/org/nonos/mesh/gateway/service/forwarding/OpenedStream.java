@@ -16,6 +16,7 @@ import org.nonos.mesh.local.shared.StreamData;
 import org.nonos.mesh.local.shared.StreamOpen;
 import org.nonos.mesh.local.shared.StreamOpened;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.layer.Layer;
 
 /**
@@ -170,6 +171,7 @@ public final class OpenedStream implements StreamObserver<StreamData>, StreamPip
             }
             caller.onCompleted();
         }
-        CircuitReturn.of(channels, handle, cancelled ? "caller went away" : failure);
+        CircuitReturn.of(
+                channels, handle, cancelled || !failure.isEmpty() ? CircuitOutcome.SPENT : CircuitOutcome.WORKED);
     }
 }

@@ -21,6 +21,7 @@ import org.nonos.mesh.local.routing.AcquireResponse;
 import org.nonos.mesh.local.routing.AcquireSetRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 
@@ -249,7 +250,8 @@ public final class SharedCircuits {
             return;
         }
         // A word instead of "ok" keeps the circuit out of the pool, where the next token could get it.
-        CircuitReturn.of(channels, share.circuit.join().handle(), share.silent ? "silent" : "isolated");
+        CircuitReturn.of(
+                channels, share.circuit.join().handle(), share.silent ? CircuitOutcome.SILENT : CircuitOutcome.SPENT);
     }
 
     public synchronized int held() {

@@ -16,6 +16,7 @@ import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.layer.Layer;
 
 class CircuitReturnTest {
@@ -39,7 +40,7 @@ class CircuitReturnTest {
         Context.CancellableContext call = Context.current().withCancellation();
         call.cancel(null);
         try (LocalChannels channels = new LocalChannels(transport)) {
-            call.run(() -> CircuitReturn.of(channels, 7, "silent"));
+            call.run(() -> CircuitReturn.of(channels, 7, CircuitOutcome.SILENT));
             assertThat(released.poll(5, TimeUnit.SECONDS))
                     .isEqualTo(ReleaseRequest.newBuilder()
                             .setHandle(7)

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
@@ -289,7 +290,7 @@ final class StateSide {
     }
 
     private void release(long handle) {
-        program.routing(new RoutingInput.Release(handle, "", Optional.empty()));
+        program.routing(new RoutingInput.Release(handle, CircuitOutcome.WORKED, Optional.empty()));
     }
 
     /** A far node has opened a stream to this layer. */
