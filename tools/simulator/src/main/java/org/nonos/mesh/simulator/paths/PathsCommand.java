@@ -49,6 +49,9 @@ public final class PathsCommand implements Callable<Integer> {
     @Option(names = "--seed", defaultValue = "1", description = "of all randomness (default: ${DEFAULT-VALUE})")
     long seed;
 
+    @Option(names = "--over-links", description = "paths follow established links, as among nodes without the roll")
+    boolean overLinks;
+
     @Override
     public Integer call() {
         boolean shares = Arrays.stream(hostile).allMatch(share -> share >= 0 && share <= 0.9);
@@ -84,9 +87,9 @@ public final class PathsCommand implements Callable<Integer> {
     private String row(Attack attack, double share) {
         int bad = (int) Math.round(share * nodes);
         Random random = new Random(seed);
-        SimulatedMesh mesh = new SimulatedMesh(nodes, bad, attack, degree, random);
+        SimulatedMesh mesh = new SimulatedMesh(nodes, bad, attack, degree, overLinks, random);
         PathTrial.Result anew = PathTrial.run(mesh, runs, days, circuits, away, false, random);
-        SimulatedMesh again = new SimulatedMesh(nodes, bad, attack, degree, random);
+        SimulatedMesh again = new SimulatedMesh(nodes, bad, attack, degree, overLinks, random);
         PathTrial.Result kept = PathTrial.run(again, runs, days, circuits, away, true, random);
         double weight = mesh.hostileWeightShare();
         boolean weighted = attack == Attack.FARMED;

@@ -8,18 +8,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.topology.LinkState;
+import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.routing.path.Weights;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.routing.topology.TopologyTable;
 
 /**
  * A mesh of {@code size} nodes with random links, the first {@code hostile} of them hostile. Every node has an address
- * in a network of its own and has been known for a month. Link-states are not signed: nobody reads them from bytes here.
+ * in a network of its own and has been known for a month. Nothing is signed: nobody reads it from bytes here.
  */
 final class SimulatedMesh {
 
@@ -37,9 +41,14 @@ final class SimulatedMesh {
     private final List<Set<Integer>> links = new ArrayList<>();
     private final Map<NodeId, Integer> numbers = new HashMap<>();
     private final double[] trust;
+    private final boolean overLinks;
 
-    /** @param degree links that a node has on average; well below the {@link LinkState#MAX_EDGES} that it can name */
-    SimulatedMesh(int size, int hostile, Attack attack, int degree, RandomGenerator random) {
+    /**
+     * @param degree links that a node has on average; well below the {@link LinkState#MAX_EDGES} that it can name
+     * @param overLinks whether paths follow established links; otherwise all nodes are on the roll, and dial
+     */
+    SimulatedMesh(int size, int hostile, Attack attack, int degree, boolean overLinks, RandomGenerator random) {
+        this.overLinks = overLinks;
         this.size = size;
         this.hostile = hostile;
         this.attack = attack;
@@ -106,7 +115,22 @@ final class SimulatedMesh {
                 nodes.introduced(id(node), introducer(node));
             }
         }
+        if (!overLinks) {
+            enrol(nodes);
+        }
         return nodes;
+    }
+
+    private void enrol(Nodes nodes) {
+        Roll roll = new Roll(new Realm("simulated"), nodes, size);
+        RollLine.OnionKeysHash keys = RollLine.hashOf(new byte[32]);
+        for (int node = 0; node < size; node++) {
+            Endpoint at = Endpoint.parse(endpoint(node)).asOptional().orElseThrow();
+            nodes.dials(id(node), true);
+            roll.add(new RollLine(
+                    id(node), START_MILLIS / 60_000, RollLine.MOST_MINUTES, true, false, 0, keys, at, new byte[0]));
+        }
+        nodes.rollIsWhole(true);
     }
 
     /** Honest nodes hang from twenty roots, hostile ones from the first of theirs. */

@@ -7,7 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** The routing layer's own choice of paths, held against arithmetic. */
@@ -20,15 +21,16 @@ class PathTrialTest {
      * Labels are drawn anew for each path, so the paths are independent trials: the count of those whose first and last
      * relay are hostile is binomial with the closed form's chance, and lies within 4.4 standard deviations of it.
      */
-    @Test
-    void equalNodesLieOnBothPlacesAsOftenAsArithmeticSays() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void equalNodesLieOnBothPlacesAsOftenAsArithmeticSays(boolean overLinks) {
         for (boolean guarded : new boolean[] {false, true}) {
             long seed = guarded ? 11 : 12;
             Random random = new Random(seed);
             int size = 60;
             int hostile = 18;
             int trials = 4_000;
-            SimulatedMesh mesh = new SimulatedMesh(size, 0, Attack.NUMBER, 14, random);
+            SimulatedMesh mesh = new SimulatedMesh(size, 0, Attack.NUMBER, 14, overLinks, random);
             SimulatedUser user = new SimulatedUser(mesh, 0, guarded, random);
             user.newDay(0, SimulatedMesh.START_MILLIS, random);
             int both = 0;
@@ -56,13 +58,14 @@ class PathTrialTest {
     }
 
     /** Redrawing first hops lets a tenth of the mesh see nearly every user within days; guards hold them to few. */
-    @Test
-    void guardsKeepMostUsersUnseen() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void guardsKeepMostUsersUnseen(boolean overLinks) {
         long seed = 5;
         Random random = new Random(seed);
-        SimulatedMesh mesh = new SimulatedMesh(150, 15, Attack.NUMBER, 20, random);
+        SimulatedMesh mesh = new SimulatedMesh(150, 15, Attack.NUMBER, 20, overLinks, random);
         PathTrial.Result anew = PathTrial.run(mesh, 60, 10, 20, 0, false, random);
-        SimulatedMesh again = new SimulatedMesh(150, 15, Attack.NUMBER, 20, random);
+        SimulatedMesh again = new SimulatedMesh(150, 15, Attack.NUMBER, 20, overLinks, random);
         PathTrial.Result kept = PathTrial.run(again, 60, 10, 20, 0, true, random);
         assertThat(anew.everHit()).as("seed " + seed).isGreaterThan(0.5);
         double bound = ClosedForm.anyHostile(0.1, kept.firstHops());
@@ -73,21 +76,23 @@ class PathTrialTest {
     }
 
     /** However many nodes one introducer brings, two of them are never on one path. */
-    @Test
-    void aFloodFromOneIntroducerNeverHoldsBothPlaces() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFloodFromOneIntroducerNeverHoldsBothPlaces(boolean overLinks) {
         long seed = 6;
         Random random = new Random(seed);
-        SimulatedMesh mesh = new SimulatedMesh(150, 45, Attack.FLOOD, 20, random);
+        SimulatedMesh mesh = new SimulatedMesh(150, 45, Attack.FLOOD, 20, overLinks, random);
         PathTrial.Result result = PathTrial.run(mesh, 20, 3, 20, 0, true, random);
         assertThat(result.relays()).as("seed " + seed).isLessThan(0.002);
     }
 
     /** Full trust and four times the speed gain less than the weight alone would say. */
-    @Test
-    void farmedTrustGainsNoMoreThanItsWeight() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void farmedTrustGainsNoMoreThanItsWeight(boolean overLinks) {
         long seed = 7;
         Random random = new Random(seed);
-        SimulatedMesh mesh = new SimulatedMesh(150, 15, Attack.FARMED, 20, random);
+        SimulatedMesh mesh = new SimulatedMesh(150, 15, Attack.FARMED, 20, overLinks, random);
         PathTrial.Result result = PathTrial.run(mesh, 40, 10, 20, 0, false, random);
         double bound = ClosedForm.bothByWeight(mesh.hostileWeightShare(), 0.1, 0.25);
         double circuits = 40 * result.circuits();
