@@ -12,6 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.ctl.MeshCtl;
+import picocli.CommandLine.Command;
 
 /** The script {@code mesh}, with a JDK that only says how it was called. */
 class LauncherTest {
@@ -59,6 +61,16 @@ class LauncherTest {
                     .as(locale)
                     .startsWith("UTF-8")
                     .endsWith("capsule", "publish", "größe.txt");
+        }
+    }
+
+    @Test
+    void everyVerbOfMeshctlIsPassedOn() throws Exception {
+        for (Class<?> verb : MeshCtl.class.getAnnotation(Command.class).subcommands()) {
+            Command command = verb.getAnnotation(Command.class);
+            if (!command.hidden() && !command.helpCommand()) {
+                assertThat(run(Map.of(), command.name(), "--help")).endsWith(command.name(), "--help");
+            }
         }
     }
 
