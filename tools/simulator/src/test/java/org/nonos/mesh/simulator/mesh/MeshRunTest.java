@@ -45,6 +45,28 @@ class MeshRunTest {
     }
 
     @Test
+    void honestNodesKeepTheirInvariantsAmongHostileOnes() {
+        RunResult found = run(
+                Cryptography.STAND_IN,
+                12,
+                PlantedFault.NONE,
+                "70s join 1 silent",
+                "75s join 1 lying",
+                "80s join 1 flooding",
+                "85s join 1 farming");
+        String table = String.join("\n", found.table());
+        assertThat(found.broken()).as(table).isEmpty();
+        assertThat(table).contains("of a hostile peer").doesNotContain("of an honest peer");
+    }
+
+    @Test
+    void aLargeMeshFetchesOverTheRollAndThroughDoors() {
+        RunResult found = run(Cryptography.STAND_IN, 30, PlantedFault.NONE, "19m fetch 20");
+        assertThat(found.broken()).as(String.join("\n", found.table())).isEmpty();
+        assertThat(found.count(Invariant.FETCHED)).isGreaterThan(30);
+    }
+
+    @Test
     void everythingFollowsFromTheSeed() {
         assertThat(run(4, PlantedFault.NONE).table())
                 .isEqualTo(run(4, PlantedFault.NONE).table());
