@@ -15,9 +15,13 @@ public enum RollUse {
 
     public static RollUse of(Nodes nodes, PathPolicy policy) {
         int known = nodes.hops() + 1;
-        if (!nodes.rollServes() || 4 * known < 3 * policy.smallMeshNodes() || 2 * nodes.listedRelays() < LEAST_RELAYS) {
+        if (!nodes.rollServesOthers()
+                || 4 * known < 3 * policy.smallMeshNodes()
+                || 2 * nodes.listedRelays() < LEAST_RELAYS) {
             return NONE;
         }
-        return known >= policy.smallMeshNodes() && nodes.listedRelays() >= LEAST_RELAYS ? FIRST : FALLBACK;
+        return nodes.rollServes() && known >= policy.smallMeshNodes() && nodes.listedRelays() >= LEAST_RELAYS
+                ? FIRST
+                : FALLBACK;
     }
 }

@@ -77,7 +77,16 @@ public final class Nodes {
 
     /** Whether the roll is known as widely as others know it, so that relays may be drawn from it. */
     public boolean rollServes() {
-        return rollIsWhole && (ROLL_SHARE * listed >= hops || listed >= MANY_LISTED);
+        return isEnough(listed);
+    }
+
+    /** Half of that: nodes that count a few lines more sign no link-states, and are reached by the roll alone. */
+    public boolean rollServesOthers() {
+        return isEnough(2 * listed);
+    }
+
+    private boolean isEnough(int lines) {
+        return rollIsWhole && (ROLL_SHARE * lines >= hops || lines >= MANY_LISTED);
     }
 
     /** Relays on the roll whose onion keys are known. */
