@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import tools.jackson.databind.JsonNode;
 
@@ -25,6 +28,8 @@ import tools.jackson.databind.JsonNode;
  * A node of today starts on the data folder of an earlier release, and a newcomer joins it. The mesh that the data comes
  * from is gone: its other nodes, their proof keys, and the ring over which its receipts were made.
  */
+@ParameterizedClass
+@ValueSource(ints = {1, 2})
 class OldDataIT {
 
     private static final FileAttribute<?> PRIVATE_FOLDER =
@@ -48,12 +53,17 @@ class OldDataIT {
 
     private static TestMesh mesh;
 
-    @BeforeAll
-    static void start() throws IOException {
-        mesh = TestMesh.start(2, _ -> List.of("--mesh.realm=format-1"), folder -> unpack("/data/format-1.zip", folder));
+    /** Each later folder is the first one after a release has run on it, so the realm stays. */
+    @Parameter
+    int format;
+
+    @BeforeParameterizedClassInvocation
+    static void start(int format) throws IOException {
+        mesh = TestMesh.start(
+                2, _ -> List.of("--mesh.realm=format-1"), folder -> unpack("/data/format-" + format + ".zip", folder));
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         if (mesh != null) {
             mesh.close();
