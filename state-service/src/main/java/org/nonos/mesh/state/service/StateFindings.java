@@ -92,8 +92,8 @@ final class StateFindings {
                                 + (capsules == 1 ? "one capsule" : capsules + " capsules")
                                 + " lies in its folder and does not count yet.",
                         "Keep the node running and linked to others: each capsule counts again once its manifest is"
-                            + " known and its content checked. Files in state/content that still wait after days are"
-                            + " of capsules that nobody knows any more, and may be deleted."));
+                                + " known and its content checked. Files in state/content that still wait after days are"
+                                + " of capsules that nobody knows any more, and may be deleted."));
     }
 
     void trouble(Trouble trouble, boolean stands) {

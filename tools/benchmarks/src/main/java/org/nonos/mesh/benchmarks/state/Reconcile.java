@@ -85,7 +85,8 @@ public final class Reconcile {
             List<byte[]> replies = new ArrayList<>();
             requests.forEach(request -> replies.addAll(serve(full, request, sketches)));
             List<byte[]> further = new ArrayList<>();
-            replies.forEach(reply -> further.addAll(requests(lacking.step(new StateInput.SessionReply(session, reply)))));
+            replies.forEach(
+                    reply -> further.addAll(requests(lacking.step(new StateInput.SessionReply(session, reply)))));
             if (requests.getFirst()[0] == GET_TREE || requests.getFirst()[0] == GET_SKETCH) {
                 cost = new Cost(
                         cost.requests() + requests.size(),
