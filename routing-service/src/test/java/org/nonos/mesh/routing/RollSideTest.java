@@ -102,7 +102,8 @@ class RollSideTest {
     @Test
     void whatANewPeerKnowsMoreReachesEverybodyWithinAMinute() {
         Node away = mesh(3);
-        passSeconds(90);
+        // So long that gossip would have brought the line.
+        passSeconds(480);
         NodeId hidden = key(78).nodeId();
         away.roll.add(line(77, "17.0.0.1:1"));
         away.nodes.doors().add(DoorList.signed(key(78), host.clocks().wallMillis(), List.of(key(77).nodeId())));
@@ -119,6 +120,17 @@ class RollSideTest {
         mesh.values().forEach(node -> node.seen.clear());
         passSeconds(600);
         assertThat(mesh.values()).allSatisfy(node -> assertThat(node.seen).isEmpty());
+    }
+
+    @Test
+    void aLineThatGossipIsStillSpreadingSetsOffNoFurtherReadings() {
+        Node away = mesh(3);
+        passSeconds(90);
+        away.roll.add(line(77, "17.0.0.1:1"));
+        away.side.linkDown(key(1).nodeId());
+        passSeconds(60);
+        assertThat(mesh.values().stream().filter(node -> node.roll.size() == 4))
+                .containsExactlyInAnyOrder(away, mesh.get(key(1).nodeId()));
     }
 
     private void passSeconds(int seconds) {
