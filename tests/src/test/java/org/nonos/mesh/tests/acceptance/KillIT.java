@@ -91,6 +91,7 @@ class KillIT {
         for (Acknowledged one : acknowledged) {
             // A layer may be late on a busy machine; what it then says must be right at once.
             await().atMost(TestMesh.LIMIT)
+                    .pollDelay(0, TimeUnit.MILLISECONDS)
                     .ignoreException(LayerUnavailable.class)
                     .until(() -> isHeld(one));
         }
