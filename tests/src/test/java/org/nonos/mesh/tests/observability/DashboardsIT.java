@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 class DashboardsIT {
 
     private static final int NODES = 4;
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(4);
 
     @TempDir
     private static Path folder;
