@@ -5,6 +5,10 @@ const places = new Map();
 let wanted = { nodes: [], edges: [], circuits: [], transfers: [] };
 let svg;
 
+// A fetch may begin and end between two looks at the node, so its way stays in the picture for a while.
+const LINGER_MILLIS = 5000;
+let lingersUntil;
+
 function element(name, attributes, text) {
   const made = document.createElementNS(SVG, name);
   for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
@@ -116,6 +120,17 @@ function nodeMark(node) {
   return group;
 }
 
+// The legs of fetches that run, and of those that ended a moment ago while the page was open.
+function travelledLegs(transfers) {
+  const now = performance.now();
+  const until = id => lingersUntil ? lingersUntil.get(id) ?? now + LINGER_MILLIS : 0;
+  lingersUntil = new Map(transfers.filter(transfer => transfer.state === 'done')
+    .map(({ transferId }) => [transferId, until(transferId)]));
+  return transfers.flatMap(transfer => (transfer.legs ?? []).filter(leg => transfer.state === 'running'
+    ? ['open', 'draining'].includes(leg.state)
+    : leg.shards > 0 && lingersUntil.get(transfer.transferId) > now));
+}
+
 /** Draws a topology answer: {self, nodes, edges, circuits, transfers}. */
 export function draw(topology) {
   svg ??= document.getElementById('mesh');
@@ -129,14 +144,10 @@ export function draw(topology) {
     line.append(element('title', {}, edge.rttMicros ? `${(edge.rttMicros / 1000).toFixed(1)} ms round trip` : 'link'));
     layers[0].append(line);
   }
-  const running = wanted.transfers.filter(transfer => transfer.state === 'running');
   const drawnPaths = new Set();
-  for (const transfer of running) {
-    for (const leg of transfer.legs ?? []) {
-      if (!leg.path.length || !['open', 'draining'].includes(leg.state)) continue;
-      drawnPaths.add(leg.path.join());
-      layers[1].append(...circuitLine({ path: leg.path, state: 'ready' }, wanted.self, true));
-    }
+  for (const leg of travelledLegs(wanted.transfers)) {
+    drawnPaths.add(leg.path.join());
+    layers[1].append(...circuitLine({ path: leg.path, state: 'ready' }, wanted.self, true));
   }
   for (const circuit of wanted.circuits) {
     if (!drawnPaths.has(circuit.path.join())) layers[1].append(...circuitLine(circuit, wanted.self, false));

@@ -22,7 +22,8 @@ import tools.jackson.databind.JsonNode;
 @ExtendWith(SharedMesh.class)
 class PageIT {
 
-    private static final int CAPSULE_BYTES = 24_000_000;
+    /** So small that the fetch is likely to be over before the page looks again. */
+    private static final int CAPSULE_BYTES = 500_000;
 
     @TempDir(cleanup = CleanupMode.NEVER)
     Path profile;
