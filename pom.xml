@@ -76,6 +76,8 @@
     <!-- What a mesh JVM is started with: blst, SQLite and BoringSSL are native libraries; GHASH is inside the JDK. -->
     <mesh.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED</mesh.jvm.flags>
     <argLine/>
+    <!-- Coverage reports slow the tests down; -Djacoco.skip=false makes them. -->
+    <jacoco.skip>true</jacoco.skip>
   </properties>
 
   <dependencyManagement>

@@ -82,6 +82,8 @@
             <!-- The tests take their containers down themselves, and reach published ports on this host. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
+            <!-- These nodes live for minutes: the optimising compiler would take more time than it saves. -->
+            <MESH_JAVA_OPTS>-XX:TieredStopAtLevel=1</MESH_JAVA_OPTS>
           </environmentVariables>
         </configuration>
         <executions>

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.run.FreePorts;
+import org.nonos.mesh.ctl.run.NodeProcess;
 
 /** A start that cannot succeed ends with status 78 and one sentence that says what is wrong. */
 @ExtendWith(SharedMesh.class)
@@ -132,13 +133,9 @@ class StartFailureIT {
     }
 
     private Process process(String... settings) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                System.getProperty("mesh.node-jar"),
+        QuickStarts.prepare();
+        List<String> command = new ArrayList<>(NodeProcess.command());
+        command.addAll(List.of(
                 "--mesh.data-dir=" + data,
                 "--mesh.realm=start-" + UUID.randomUUID(),
                 "--mesh.gateway.loopback=true",

@@ -51,6 +51,7 @@ final class TestMesh implements AutoCloseable {
 
     /** @param first sees the folder of node 1 before it starts */
     static TestMesh start(int size, IntFunction<List<String>> more, Consumer<Path> first) throws IOException {
+        QuickStarts.prepare();
         TestMesh started = new TestMesh(size, more);
         try {
             first.accept(started.node(1).folder());

@@ -38,12 +38,21 @@ public final class NodeProcess {
     /** @param heapMib the most that the node's heap may take, unless a JVM option of the operator's says otherwise */
     public static NodeProcess start(Path data, List<String> arguments, Output output, long heapMib) throws IOException {
         refuseWhereOneRuns(data);
+        return start(program(), heapMib, JvmOptions.of(System.getenv()), data, arguments, output);
+    }
+
+    /** The command line of that node, up to its own arguments. */
+    public static List<String> command() throws IOException {
+        return program().command(java(), NodeMemory.heapMib(NodeMemory.totalMib()), JvmOptions.of(System.getenv()));
+    }
+
+    private static NodeProgram program() throws IOException {
         String jar = System.getenv().getOrDefault("MESH_NODE_JAR", System.getProperty("mesh.node-jar", ""));
         if (jar.isEmpty() || !Files.isReadable(Path.of(jar))) {
             throw new CtlFailure(
                     ExitCode.CONFIG, "the node's jar is not there (MESH_NODE_JAR=" + jar + "); start it with ./mesh");
         }
-        return start(NodeProgram.of(Path.of(jar)), heapMib, JvmOptions.of(System.getenv()), data, arguments, output);
+        return NodeProgram.of(Path.of(jar));
     }
 
     static NodeProcess start(
