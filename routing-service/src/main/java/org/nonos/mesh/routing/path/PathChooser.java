@@ -120,6 +120,11 @@ public final class PathChooser {
                 : new Path(hops, true, "reduced anonymity: " + lacks);
     }
 
+    /** Whether it begins at a guard, has all its hops, and they lie in different networks. */
+    static boolean lacksBranchesAtMost(Path path) {
+        return !path.reduced() || path.anonymity().endsWith(Apart.NETWORK.lacks);
+    }
+
     private Path shortened(List<NodeId> hops) {
         String why = nodesKnown() <= FEW_NODES
                 ? nodesKnown() + " nodes known"

@@ -18,7 +18,8 @@ import org.nonos.mesh.routing.topology.TopologyTable;
  *
  * <p>Nodes at which a circuit failed a moment ago are avoided, and those that are in many circuits spared, while there
  * is another way that hides as much: else whoever makes circuits fail could talk this node into shorter ones. What a
- * request itself avoids is avoided always.
+ * request itself avoids is avoided always. Hops of one introducer do serve before those that failed: a node hears of
+ * most others from one peer, and the few of other branches may all be away.
  */
 public final class PathSelection {
 
@@ -51,14 +52,17 @@ public final class PathSelection {
         return request.choose(guards.inOrder(clocks.wallMillis()), constraints -> {
             PathConstraints most = constraints.avoidingToo(failed);
             PathConstraints careful = most.avoidingToo(suspected);
-            List<PathConstraints> lessAndLess = List.of(careful.sparing(busy), careful, most, constraints);
-            return best(request.destination(), lessAndLess, clocks.wallMillis());
+            long nowMillis = clocks.wallMillis();
+            Optional<Path> untried =
+                    best(Optional.empty(), request.destination(), List.of(careful.sparing(busy), careful), nowMillis);
+            return untried.filter(PathChooser::lacksBranchesAtMost)
+                    .or(() -> best(untried, request.destination(), List.of(most, constraints), nowMillis));
         });
     }
 
     /** The first full path, or else the longest of all. */
-    private Optional<Path> best(NodeId destination, List<PathConstraints> each, long nowMillis) {
-        Optional<Path> best = Optional.empty();
+    private Optional<Path> best(Optional<Path> soFar, NodeId destination, List<PathConstraints> each, long nowMillis) {
+        Optional<Path> best = soFar;
         for (PathConstraints constraints : each) {
             Optional<Path> found = chooser.choose(destination, constraints, nowMillis);
             if (found.isPresent() && !found.get().reduced()) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
@@ -263,6 +264,23 @@ class PathChooserTest {
         both(2, 3, 1_000);
         both(3, DESTINATION, 1_000);
         publish();
+    }
+
+    @Test
+    void hopsOfOneIntroducerServeBeforeRelaysThatHaveJustFailed() {
+        mesh(1, 2, 3, 4, 5, 6, 7, 8, DESTINATION);
+        nodes.introduced(id(2), id(1));
+        List<NodeId> guards = List.of(id(1));
+        PathSelection selection =
+                new PathSelection(nodes, topology, chooser(new Random(3), guards), now -> guards, new Suspects());
+        Set<NodeId> failed = Set.of(id(3), id(4), id(5), id(6), id(7), id(8));
+
+        Path path = selection
+                .choose(PathRequest.single(id(DESTINATION), Set.of()), failed, List.of(), Clocks.at(NOW))
+                .orElseThrow();
+
+        assertThat(path.hops()).containsExactly(id(1), id(2), id(DESTINATION));
+        assertThat(path.anonymity()).isEqualTo("reduced anonymity: hops share an introducer");
     }
 
     private static NodeId firstHop(PathChooser chooser, PathConstraints constraints) {
