@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -89,5 +90,11 @@ final class CappedDraw {
             rest -= largest;
         }
         return values;
+    }
+
+    /** The better candidates, or all where none is better. */
+    static List<Relay> preferring(List<Relay> all, Predicate<Relay> better) {
+        List<Relay> some = all.stream().filter(better).toList();
+        return some.isEmpty() ? all : some;
     }
 }

@@ -3,7 +3,6 @@ package org.nonos.mesh.routing.path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.topology.AddressScope;
@@ -38,9 +37,9 @@ public final class DoorChoice {
         if (open.isEmpty()) {
             return Optional.empty();
         }
-        open = preferring(open, node -> node.scope() == AddressScope.IPV4);
-        open = preferring(open, Relay::linked);
-        open = preferring(
+        open = CappedDraw.preferring(open, node -> node.scope() == AddressScope.IPV4);
+        open = CappedDraw.preferring(open, Relay::linked);
+        open = CappedDraw.preferring(
                 open,
                 node -> doors.stream()
                         .flatMap(door -> nodes.find(door).stream())
@@ -48,10 +47,5 @@ public final class DoorChoice {
         weights.refresh(nowMillis);
         return Optional.of(
                 open.get(draw.pick(open, weights::of, weights.branches())).id());
-    }
-
-    private static List<Relay> preferring(List<Relay> all, Predicate<Relay> better) {
-        List<Relay> some = all.stream().filter(better).toList();
-        return some.isEmpty() ? all : some;
     }
 }

@@ -32,10 +32,9 @@ final class GuardCandidates {
                 .filter(node -> !kept.contains(node.id()) && !nodes.isOwnDoor(node.id()))
                 .filter(node -> node.linked() || !node.endpoints().isEmpty())
                 .toList();
-        List<Relay> apart = worthy.stream()
-                .filter(node -> kept.stream().allMatch(guard -> apart(node, guard, weights)))
-                .toList();
-        return apart.isEmpty() ? worthy : apart;
+        // A node that is not on the roll is away, or cannot be dialled once its link has ended.
+        List<Relay> listed = nodes.rollServes() ? CappedDraw.preferring(worthy, Relay::isListed) : worthy;
+        return CappedDraw.preferring(listed, node -> kept.stream().allMatch(guard -> apart(node, guard, weights)));
     }
 
     private boolean apart(Relay node, NodeId guard, Weights weights) {

@@ -5,8 +5,8 @@ package org.nonos.mesh.routing.path;
  *
  * @param primary guards that are tried before all others; 3
  * @param sampleLeast guards that are drawn at once; 4: one for each leg of the largest set
- * @param sampleMost guards that are kept at most; 60, and never more than a fifth of the nodes that are known
- * @param newPerDay guards drawn in a day beyond the least; 2: so that nobody makes us meet many by closing ours
+ * @param sampleMost guards that are kept at most; 60, and a fifth of the nodes that are known; in a {@link GuardShortage} 20 at least
+ * @param newPerDay guards drawn in a day beyond the least; 2: a {@link GuardShortage} goes beyond that, unless it is 0
  * @param lifetimeLeastDays a guard is kept at least so long; 60
  * @param lifetimeMostDays and at most so long, drawn for each; 120
  * @param unlistedDays after which a guard goes that nobody has heard of; 20

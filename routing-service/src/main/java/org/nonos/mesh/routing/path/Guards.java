@@ -31,6 +31,9 @@ public final class Guards implements FirstHops {
 
     public static final String TABLE = "guards";
 
+    /** What Tor samples from the start, in a network of any size. */
+    private static final int SAMPLE_IN_SHORTAGE = 20;
+
     private static final double DEMOTE = 0.5;
     private static final double LAST_RESORT = 0.3;
     private static final long DAY_MILLIS = 86_400_000;
@@ -198,12 +201,28 @@ public final class Guards implements FirstHops {
             list(guard, nowMillis);
         }
         if (mayDraw(nowMillis)) {
-            weights.refresh(nowMillis);
-            List<Relay> open = candidates.beside(byId.keySet(), weights, nowMillis);
-            if (!open.isEmpty()) {
-                keep(open.get(draw.pick(open, weights::of, weights.branches())).id(), nowMillis);
-            }
+            drawOne(nowMillis);
         }
+    }
+
+    /** Beyond the day's limit, but never beyond the sample's: that bounds whom a censor of links can lead this node to. */
+    boolean drawInShortage(long nowMillis) {
+        int most = Math.min(policy.sampleMost(), Math.max(SAMPLE_IN_SHORTAGE, nodes.hops() / 5));
+        return policy.newPerDay() > 0 && byId.size() < most && drawOne(nowMillis);
+    }
+
+    private boolean drawOne(long nowMillis) {
+        weights.refresh(nowMillis);
+        List<Relay> open = candidates.beside(byId.keySet(), weights, nowMillis);
+        if (!open.isEmpty()) {
+            keep(open.get(draw.pick(open, weights::of, weights.branches())).id(), nowMillis);
+        }
+        return !open.isEmpty();
+    }
+
+    /** Those without a link need not wait for their turn to be dialled. */
+    void retryUnlinked() {
+        byId.values().stream().filter(guard -> !isLinked(guard.id)).forEach(guard -> guard.retryAtMillis = 0);
     }
 
     private void list(Guard guard, long nowMillis) {

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -234,6 +235,58 @@ class GuardsTest {
         guards.silent(order.getFirst(), now);
         assertThat(guards.inOrder(now + 1)).endsWith(order.getFirst());
         assertThat(guards.inOrder(now - 3_600_000)).isEqualTo(order);
+    }
+
+    @Test
+    void inAShortageAllAreDialledAgainBeforeOthersAreDrawnUntilTwoServe() {
+        linked(1, 40);
+        upkeep(10);
+        guards.inOrder(now).forEach(this::goesAway);
+        assertThat(guards.toDial(now)).hasSize(4);
+        GuardShortage shortage = new GuardShortage(guards, nodes);
+
+        shortage.tick(true, Clocks.at(now));
+        assertThat(guards.toDial(now)).hasSize(4);
+        shortage.tick(true, Clocks.at(now + GuardShortage.ANSWER_MILLIS - 1));
+        assertThat(guards.size()).isEqualTo(4);
+
+        endure(shortage, () -> {});
+        assertThat(guards.size()).isEqualTo(6);
+        assertThat(guards.usable(now)).isEqualTo(2);
+    }
+
+    @Test
+    void whoCutsOffEveryGuardMakesANodeTryTwentyAndNoMore() {
+        linked(1, 60);
+        upkeep(10);
+
+        endure(new GuardShortage(guards, nodes), () -> guards.inOrder(now).forEach(this::goesAway));
+
+        assertThat(guards.size()).isEqualTo(20);
+    }
+
+    @Test
+    void aNodeWithoutAnyLinkHasNoShortage() {
+        linked(1, 40);
+        upkeep(10);
+        List.copyOf(nodes.linked()).forEach(node -> goesAway(node.id()));
+
+        endure(new GuardShortage(guards, nodes), () -> {});
+
+        assertThat(guards.size()).isEqualTo(4);
+    }
+
+    private void endure(GuardShortage shortage, Runnable eachSecond) {
+        for (int second = 0; second < 600; second++) {
+            eachSecond.run();
+            now += 1_000;
+            shortage.tick(true, Clocks.at(now));
+        }
+    }
+
+    private void goesAway(NodeId node) {
+        nodes.linkDown(node);
+        nodes.record(node, new byte[32], List.of("10.9.9.9:1"));
     }
 
     private void linked(int from, int to) {
