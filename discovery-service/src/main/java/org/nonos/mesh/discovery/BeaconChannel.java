@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.discovery.Beacon;
 import org.nonos.mesh.protocol.discovery.NeighbourDigest;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.Stamp;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -29,6 +30,9 @@ final class BeaconChannel implements DiscoveryChannel {
     private final OwnEcho echo;
     private final Alarms alarms;
     private final ClockComparison clocks;
+    private final BeaconTargets targets;
+
+    private List<String> told = List.of();
     private boolean attached;
     private boolean inTheWorks;
 
@@ -47,12 +51,14 @@ final class BeaconChannel implements DiscoveryChannel {
         this.intake = intake;
         this.echo = echo;
         this.alarms = alarms;
+        this.targets = new BeaconTargets(settings.unicastTargets());
         this.clocks = new ClockComparison(alarms);
     }
 
     @Override
     public void begin(Clocks now, Effects<DiscoveryEffect> out) {
         attached = true;
+        targets.linksLost();
         timer.start(now.steadyMillis(), 0);
     }
 
@@ -60,6 +66,8 @@ final class BeaconChannel implements DiscoveryChannel {
     public void take(DiscoveryInput input, Clocks now, Effects<DiscoveryEffect> out) {
         switch (input) {
             case DiscoveryInput.Detached it -> attached = false;
+            case DiscoveryInput.LinkUp it -> targets.linkUp(it.peer(), it.remoteAddress());
+            case DiscoveryInput.LinkDown it -> targets.linkDown(it.peer());
             case DiscoveryInput.Datagram(String source, byte[] payload) ->
                 heard(SourceAddress.host(source), payload, now, out);
             case DiscoveryInput.BeaconSigned(byte[] beacon, boolean spoken) -> {
@@ -86,7 +94,7 @@ final class BeaconChannel implements DiscoveryChannel {
         switch (intake.beacon(host, payload, now)) {
             case Decoded.Ok<Beacon>(Beacon beacon)
             when self.isSelf(beacon.facts().nodeId()) -> echo.heard(beacon.stamp(), now);
-            case Decoded.Ok<Beacon>(Beacon beacon) -> heard(beacon, host, now, out);
+            case Decoded.Ok<Beacon>(Beacon beacon) -> heard(beacon, VouchedScore.ofBeacon(payload), host, now, out);
             case Decoded.Refused<Beacon>(String code, String detail) -> {
                 if (code.equals("expired") || code.equals("from-the-future")) {
                     Beacon.peek(payload)
@@ -99,7 +107,7 @@ final class BeaconChannel implements DiscoveryChannel {
         }
     }
 
-    private void heard(Beacon beacon, String host, Clocks now, Effects<DiscoveryEffect> out) {
+    private void heard(Beacon beacon, VouchedScore score, String host, Clocks now, Effects<DiscoveryEffect> out) {
         clocks.fresh(beacon.facts().nodeId(), beacon.stamp(), now);
         out.add(new Count(Tally.BEACON_HEARD));
         NodeId sender = beacon.facts().nodeId();
@@ -107,7 +115,7 @@ final class BeaconChannel implements DiscoveryChannel {
         boolean changed = known == null || !known.facts().reachesAs(beacon.facts());
         KnownNode node = known == null ? new KnownNode(sender, NAME, null, "from " + host) : known;
         boolean first = !node.heardByBeacon();
-        node.accept(beacon, host, now.wallMillis());
+        node.accept(beacon, score, host, now.wallMillis());
         if (known != null) {
             contacts.changed(node, out);
         } else if (!contacts.admit(node, now, out)) {
@@ -173,9 +181,9 @@ final class BeaconChannel implements DiscoveryChannel {
         return !inTheWorks && !self.isInTheWorks();
     }
 
-    /** To the unicast targets always: who cannot hear the others must not be silenced by them. */
     private void sign(boolean spoken, Clocks now, Effects<DiscoveryEffect> out) {
-        if (!spoken && settings.unicastTargets().isEmpty()) {
+        told = targets.next();
+        if (!spoken && told.isEmpty()) {
             return;
         }
         long sequence = self.nextSequence(now.wallMillis(), out);
@@ -188,7 +196,7 @@ final class BeaconChannel implements DiscoveryChannel {
                 record == null ? null : record.hash(),
                 NeighbourDigest.of(sequence, contacts.some(MAX_DIGEST_NODES)));
         inTheWorks = true;
-        out.add(new DiscoveryEffect.SignBeacon(beacon, spoken));
+        out.add(new DiscoveryEffect.SignBeacon(beacon, self.score(), spoken));
     }
 
     private void speak(byte[] beacon, boolean spoken, Effects<DiscoveryEffect> out) {
@@ -196,6 +204,6 @@ final class BeaconChannel implements DiscoveryChannel {
             out.add(new SendDatagram(DiscoveryEffect.MULTICAST, beacon));
             out.add(new Count(Tally.BEACON_SENT));
         }
-        settings.unicastTargets().forEach(target -> out.add(new SendDatagram(target, beacon)));
+        told.forEach(target -> out.add(new SendDatagram(target, beacon)));
     }
 }

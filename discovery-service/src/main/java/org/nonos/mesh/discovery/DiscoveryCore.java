@@ -103,6 +103,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
                     timer.ownNews(now.steadyMillis(), table.heardByBeacon());
                 }
             }
+            case DiscoveryInput.Scored it -> self.scored(it.score());
             case DiscoveryInput.AskStatus it -> out.add(new DiscoveryEffect.StatusAnswer(it.ask(), status(now)));
             case DiscoveryInput.RecordSigned it -> ownRecord.signed(it.record(), out);
             case DiscoveryInput.RecordUnsigned it -> ownRecord.unsigned(now);

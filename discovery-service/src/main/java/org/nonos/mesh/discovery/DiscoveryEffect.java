@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.Stamp;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -48,10 +49,10 @@ public sealed interface DiscoveryEffect {
     }
 
     /** @param spoken as {@link DiscoveryInput.BeaconSigned} says */
-    record SignBeacon(Beacon beacon, boolean spoken) implements Sign {
+    record SignBeacon(Beacon beacon, VouchedScore score, boolean spoken) implements Sign {
         @Override
         public DiscoveryInput signedBy(Signer signer) {
-            return new DiscoveryInput.BeaconSigned(beacon.sign(signer), spoken);
+            return new DiscoveryInput.BeaconSigned(beacon.sign(score, signer), spoken);
         }
 
         @Override
@@ -64,10 +65,12 @@ public sealed interface DiscoveryEffect {
             NodeFacts facts,
             Stamp stamp,
             @Nullable ProofKey proofKey,
-            @Nullable OnionKemKey onionKemKey) implements Sign {
+            @Nullable OnionKemKey onionKemKey,
+            VouchedScore score)
+            implements Sign {
         @Override
         public DiscoveryInput signedBy(Signer signer) {
-            return new DiscoveryInput.RecordSigned(NodeRecord.sign(facts, stamp, proofKey, onionKemKey, signer));
+            return new DiscoveryInput.RecordSigned(NodeRecord.sign(facts, stamp, proofKey, onionKemKey, score, signer));
         }
 
         @Override

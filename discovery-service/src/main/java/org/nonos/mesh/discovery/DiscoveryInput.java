@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -58,6 +59,9 @@ public sealed interface DiscoveryInput {
             @Nullable Bytes32 anchor,
             @Nullable Bytes32 evidenceRoot)
             implements DiscoveryInput {}
+
+    /** What the evidence of others says of this node, as trust has computed it. */
+    record Scored(VouchedScore score) implements DiscoveryInput {}
 
     /** Asks for an invitation's text. A refusal's detail is a sentence for the operator, here and below. */
     record Invite(Ask<Decoded<String>> ask) implements OfChannel {}

@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.Stamp;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -33,6 +34,7 @@ final class KnownNode {
     private @Nullable NodeRecord record;
     private @Nullable CycleAnchor anchor;
     private long anchorSequence;
+    private VouchedScore score = VouchedScore.ZERO;
     private @Nullable Endpoint proven;
     private List<String> hearsay = List.of();
     private String sourceHost = "";
@@ -66,13 +68,15 @@ final class KnownNode {
         return beacon != null;
     }
 
-    void accept(Beacon newer, String source, long nowMillis) {
+    void accept(Beacon newer, VouchedScore claimed, String source, long nowMillis) {
+        score = newer.stamp().sequence() > recordSequence() ? claimed : score;
         beacon = newer;
         sourceHost = source;
         note(newer.facts(), newer.stamp(), nowMillis);
     }
 
     void accept(NodeRecord newer, long nowMillis) {
+        score = newer.stamp().sequence() > beaconSequence() ? newer.score() : score;
         record = newer;
         note(newer.facts(), newer.stamp(), nowMillis);
     }
@@ -248,6 +252,7 @@ final class KnownNode {
                 sequence(),
                 heardAtMillis,
                 channel,
-                introducer);
+                introducer,
+                score);
     }
 }

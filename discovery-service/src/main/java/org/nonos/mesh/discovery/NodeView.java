@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -17,6 +18,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * @param endpoints where to dial it, the likeliest first, as "host:port"
  * @param sequence of the newest statement
  * @param introducer who told us, when it was not the node itself
+ * @param score what its newest statement claims
  */
 public record NodeView(
         NodeFacts facts,
@@ -28,7 +30,8 @@ public record NodeView(
         long sequence,
         long heardAtMillis,
         Channel channel,
-        @Nullable NodeId introducer) {
+        @Nullable NodeId introducer,
+        VouchedScore score) {
 
     public NodeId nodeId() {
         return facts.nodeId();

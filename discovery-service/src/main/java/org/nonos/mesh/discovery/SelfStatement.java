@@ -19,6 +19,7 @@ import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.Stamp;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -53,9 +54,10 @@ final class SelfStatement {
     private @Nullable CycleAnchor anchor;
     private @Nullable Bytes32 evidenceRoot;
     private @Nullable NodeRecord record;
+    private VouchedScore score = VouchedScore.ZERO;
     private boolean stale = true;
 
-    /** The anchor or the evidence root is newer than the record's. */
+    /** The anchor, the evidence root or the score is newer than the record's. */
     private boolean lagging;
 
     private boolean inTheWorks;
@@ -116,6 +118,15 @@ final class SelfStatement {
         }
         lagging |= !before.equals(Arrays.asList(evidenceRoot, anchor));
         return changed;
+    }
+
+    void scored(VouchedScore newest) {
+        lagging |= !newest.equals(score);
+        score = newest;
+    }
+
+    VouchedScore score() {
+        return score;
     }
 
     private void advance(long cycle, Bytes32 newAnchor) {
@@ -228,7 +239,7 @@ final class SelfStatement {
         inTheWorks = true;
         lagging = false;
         stale = false;
-        out.add(new DiscoveryEffect.SignRecord(facts(), stamp, proofKey, onionKemKey));
+        out.add(new DiscoveryEffect.SignRecord(facts(), stamp, proofKey, onionKemKey, score));
     }
 
     void renewed(NodeRecord signed) {

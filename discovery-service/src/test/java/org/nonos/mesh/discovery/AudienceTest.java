@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.discovery.Beacon;
 import org.nonos.mesh.protocol.discovery.NeighbourDigest;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.Stamp;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 class AudienceTest {
@@ -67,6 +68,7 @@ class AudienceTest {
                         new Stamp(1, 0, 60),
                         null,
                         NeighbourDigest.of(1, List.of())),
+                VouchedScore.ZERO,
                 "10.1.0.1",
                 0);
         table.insert(node);

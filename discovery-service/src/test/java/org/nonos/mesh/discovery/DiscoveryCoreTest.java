@@ -12,6 +12,8 @@ import org.nonos.mesh.discovery.DiscoveryEffect.Persist;
 import org.nonos.mesh.discovery.DiscoveryEffect.SendDatagram;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.Beacon;
+import org.nonos.mesh.protocol.discovery.NodeRecord;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
@@ -280,5 +282,29 @@ class DiscoveryCoreTest {
         assertThat(a.links).containsExactly(b.id);
         assertThat(a.known.get(b.id).endpoints().getFirst()).isEqualTo(b.host + ":40511");
         assertThat(a.others(Dial.class)).isEmpty();
+    }
+
+    @Test
+    void theScoreGoesOutInBeaconAndRecordAndIsReadByWhoHearsIt() {
+        VouchedScore score = new VouchedScore(321);
+        SignedCore core = core(DiscoveryMemory.none());
+        core.step(new DiscoveryInput.Scored(score), NOW);
+        List<DiscoveryEffect> effects = new ArrayList<>(core.step(attached(), NOW));
+        effects.addAll(run(core, NOW, 2_000));
+        IdentityKey other = SimulatedDomain.key(random);
+        SignedCore hearer = new SignedCore(SimulatedDomain.settings("sim"), other, random, DiscoveryMemory.none());
+        hearer.step(new DiscoveryInput.Attached(other.nodeId(), List.of()), NOW);
+
+        byte[] beacon = first(effects, SendDatagram.class).payload();
+        List<DiscoveryEffect> heard = hearer.step(new DiscoveryInput.Datagram("192.0.2.1:40512", beacon), NOW + 2_000);
+
+        assertThat(first(heard, DiscoveryEffect.Changed.class).view().score()).isEqualTo(score);
+        byte[] record = first(effects, DiscoveryEffect.OwnRecord.class).record().encode();
+        assertThat(NodeRecord.decode(record).asOptional().map(NodeRecord::score))
+                .contains(score);
+    }
+
+    private static <T> T first(List<DiscoveryEffect> effects, Class<T> type) {
+        return type.cast(effects.get(indexOf(effects, type)));
     }
 }

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.ProofKey;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingStatement;
@@ -33,6 +34,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     private final EvidenceSet evidence;
     private final IndirectTrust indirect;
     private final Scores scores;
+    private final VouchedScores vouched;
     private final Witness witness;
     private final EvidenceIntake intake;
     private final EvidencePublisher publisher;
@@ -67,8 +69,9 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         this.evidence = new EvidenceSet(limits);
         Pace pace = new Pace(this::meshSize, settings.reconcileMillis());
         this.reconciler = new Reconciler(evidence, limits, pace, random);
-        this.indirect = new IndirectTrust(
-                new Vouches(evidence, calendar, settings.halfLifeMillis()), pace, settings.trustedFrom(), random);
+        Vouches vouches = new Vouches(evidence, calendar, settings.halfLifeMillis());
+        this.vouched = new VouchedScores(vouches, limits.maxObserved());
+        this.indirect = new IndirectTrust(vouches, pace, settings.trustedFrom(), random);
         this.scores = new Scores(
                 self, observations, evidence, indirect, new Scoring(settings.trustedFrom()), settings.halfLifeMillis());
         this.witness = new Witness(self, calendar, observations, evidence, scores, reconciler::isLinked);
@@ -87,7 +90,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         this.keyExchange = new RingKeyExchange(rings, reconciler.linked(), random);
         this.frames = new PeerFrames(reconciler, ringExchange, keyExchange, rings, evidence, intake);
         this.slashing = new Slashing(rings, observations, witness);
-        this.root = new RootNews(evidence, pace);
+        this.root = new RootNews(self, evidence, vouched, pace);
         Step start = new Step(List.of());
         this.unreadable = new StoredRows(observations, evidence, rings, slashing).restore(stored, start);
         scores.begin(wallMillis);
@@ -151,6 +154,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 out.add(new TrustEffect.Unsigned());
             }
             case TrustInput.KeyTold(NodeId node, ProofKey key) -> rings.keyTold(node, key, now, out::ring);
+            case TrustInput.ScoreClaimed(NodeId node, VouchedScore score) -> vouched.claimed(node, score);
             case TrustInput.KeyGone(NodeId node) -> rings.keyGone(node);
             case TrustInput.RingIn(byte[] payload) -> rings.offered(payload, null, now, out::ring);
             case TrustInput.RingSigned(RingStatement statement, byte[] signature) ->
@@ -161,10 +165,17 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             case TrustInput.AskScores(var ask) ->
                 out.add(new TrustEffect.Reply<>(ask, scores.all(reconciler.linked())));
             case TrustInput.AskExplanation(NodeId subject, var ask) ->
-                out.add(new TrustEffect.Reply<>(ask, scores.explain(subject, now.wallMillis())));
+                out.add(new TrustEffect.Reply<>(ask, explain(subject, now.wallMillis())));
             case TrustInput.AskState(var ask) -> out.add(new TrustEffect.Reply<>(ask, state(now.steadyMillis())));
             case TrustInput.Tick() -> tick(now, out);
         }
+    }
+
+    private Explanation explain(NodeId subject, long wallMillis) {
+        Explanation seen = scores.explain(subject, wallMillis);
+        return vouched.check(subject, issuer -> scores.level(issuer) == TrustLevel.TRUSTED, wallMillis)
+                .map(seen::and)
+                .orElse(seen);
     }
 
     private void linkUp(NodeId peer, long steadyMillis, Step out) {
@@ -189,7 +200,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         }
         scores.refreshSome(now.wallMillis(), out);
         rings.tick(now, out::ring);
-        root.tick(now.steadyMillis(), out);
+        root.tick(now, out);
     }
 
     private TrustState state(long steadyMillis) {

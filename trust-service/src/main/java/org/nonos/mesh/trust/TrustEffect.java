@@ -6,6 +6,7 @@ import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signer;
@@ -63,7 +64,7 @@ public sealed interface TrustEffect {
     record ScoreChanged(TrustScore score) implements TrustEffect {}
 
     /** The root over all evidence held, for the next beacon. */
-    record AdvertiseRoot(Bytes32 root) implements TrustEffect {}
+    record AdvertiseRoot(Bytes32 root, VouchedScore score) implements TrustEffect {}
 
     /** The peer sent what no honest node sends, or too much of it. */
     record Penalise(NodeId peer, String reason, int weight) implements TrustEffect {}

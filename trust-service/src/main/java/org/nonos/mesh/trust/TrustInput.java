@@ -5,6 +5,7 @@ import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.discovery.ProofKey;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingStatement;
@@ -73,4 +74,7 @@ public sealed interface TrustInput {
 
     /** Time passes; about every {@link TrustSettings#TICK_MILLIS}. */
     record Tick() implements TrustInput {}
+
+    /** The score in a node's newest beacon or record. */
+    record ScoreClaimed(NodeId node, VouchedScore score) implements TrustInput {}
 }

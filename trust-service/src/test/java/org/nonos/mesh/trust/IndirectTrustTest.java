@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
@@ -15,6 +16,7 @@ class IndirectTrustTest {
 
     private static final TrustSettings SETTINGS = TrustSettings.defaults();
     private static final int FRIEND = 1;
+    private static final int SELF = 1_000;
 
     private final SimulatedMesh mesh = new SimulatedMesh(1, 3, SETTINGS, TrustLimits.defaults());
     private final SimulatedMesh.Node node = mesh.node(0);
@@ -62,6 +64,31 @@ class IndirectTrustTest {
                 .allMatch(number -> node.score(Nodes.id(number)).score() == 0);
         assertThat(node.score(Nodes.id(6)).score())
                 .isEqualTo(node.score(Nodes.id(FRIEND)).score());
+    }
+
+    @Test
+    void theScoreOfTheBeaconIsTheMeanOfTheFourStrongestVouches() {
+        for (int issuer = 1; issuer <= 6; issuer++) {
+            states(issuer, SELF, EvidenceClass.RELAY, EvidenceStatement.MAX_COUNT, 0, issuer - 1);
+        }
+        mesh.run(10_000);
+
+        VouchedScore expected = VouchedScore.of((0.5 + 0.25 + 0.125 + 0.0625) / 4);
+        assertThat(node.effects)
+                .anyMatch(effect -> effect instanceof TrustEffect.AdvertiseRoot told
+                        && told.score().equals(expected));
+    }
+
+    @Test
+    void aClaimedScoreIsComputedAgainAndRaisesNobody() {
+        states(FRIEND, 2, EvidenceClass.RELAY, EvidenceStatement.MAX_COUNT, 0, 0);
+        states(9, 2, EvidenceClass.RELAY, EvidenceStatement.MAX_COUNT, 0, 0);
+
+        node.give(new TrustInput.ScoreClaimed(Nodes.id(2), VouchedScore.of(0.9)));
+
+        assertThat(node.explain(Nodes.id(2)).reasons())
+                .contains("Its beacon claims 0.900; the evidence held here gives 0.250, that of trusted nodes 0.125.");
+        assertThat(node.score(Nodes.id(2)).score()).isZero();
     }
 
     private void walk() {

@@ -24,6 +24,7 @@ import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -43,7 +44,10 @@ final class DiscoveryRpc extends DiscoveryGrpc.DiscoveryImplBase {
     @Override
     public void advertise(SelfFacts request, StreamObserver<Empty> response) {
         try {
-            if (!runtime.advertise(facts(request))) {
+            DiscoveryInput.Advertise facts = facts(request);
+            boolean scored = !request.hasVouchedScore()
+                    || runtime.advertise(new DiscoveryInput.Scored(VouchedScore.of(request.getVouchedScore())));
+            if (!scored || !runtime.advertise(facts)) {
                 throw Status.UNAVAILABLE
                         .withDescription("discovery is overloaded; try again")
                         .asRuntimeException();

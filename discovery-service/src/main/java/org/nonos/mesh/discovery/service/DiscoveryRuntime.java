@@ -69,7 +69,7 @@ final class DiscoveryRuntime implements EffectHandler<DiscoveryEffect>, AutoClos
     }
 
     /** False when there was no room for it. */
-    boolean advertise(DiscoveryInput.Advertise facts) {
+    boolean advertise(DiscoveryInput facts) {
         return loop.tell(facts);
     }
 

@@ -27,6 +27,7 @@ final class RecordViews {
                 .setSignedRecord(ByteString.copyFrom(view.signedRecord()))
                 .addAllEndpoints(view.endpoints())
                 .setSequence(view.sequence())
+                .setVouchedScore(view.score().value())
                 .setStorageClass(facts.storageClass())
                 .setBandwidthClass(facts.bandwidthClass())
                 .setHeardAtMillis(view.heardAtMillis())

@@ -12,9 +12,9 @@ import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.SelfFacts;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.trust.TrustEffect.AdvertiseRoot;
 
-/** Keeps discovery told of the root over all evidence, which this node's beacon names. */
+/** Keeps discovery told of the root over all evidence and of the score, which this node's beacon names. */
 final class EvidenceRootClient {
 
     private static final long CALL_DEADLINE_MILLIS = 2_000;
@@ -24,7 +24,7 @@ final class EvidenceRootClient {
     private final ScheduledExecutorService worker;
     private final Findings findings;
     private final AtomicBoolean retryWaits = new AtomicBoolean();
-    private volatile @Nullable Bytes32 root;
+    private volatile @Nullable AdvertiseRoot root;
 
     EvidenceRootClient(LocalChannels channels, ScheduledExecutorService worker, Findings findings) {
         this.channels = channels;
@@ -36,16 +36,17 @@ final class EvidenceRootClient {
         worker.scheduleWithFixedDelay(this::tell, TOLD_AGAIN_MILLIS, TOLD_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    void changed(Bytes32 newest) {
+    void changed(AdvertiseRoot newest) {
         root = newest;
         tell();
     }
 
     private void tell() {
-        Bytes32 known = root;
+        AdvertiseRoot known = root;
         if (known != null) {
             SelfFacts facts = SelfFacts.newBuilder()
-                    .setEvidenceRoot(ByteString.copyFrom(known.toArray()))
+                    .setEvidenceRoot(ByteString.copyFrom(known.root().toArray()))
+                    .setVouchedScore(known.score().value())
                     .build();
             DiscoveryGrpc.newStub(channels.to(Layer.DISCOVERY))
                     .withDeadlineAfter(CALL_DEADLINE_MILLIS, TimeUnit.MILLISECONDS)

@@ -8,12 +8,13 @@ import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.protocol.discovery.ProofKey;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.TrustInput;
 
-/** Hands the proof keys that discovery hears of, and this node's own, to the trust core. */
+/** Hands the proof keys and scores that discovery hears of, and this node's own, to the trust core. */
 final class ProofKeySubscription {
 
     private final LocalChannels channels;
@@ -43,6 +44,7 @@ final class ProofKeySubscription {
     private void changed(RecordChange change) {
         NodeRecordView view = change.getRecord();
         if (NodeId.decode(view.getNodeId().toByteArray()) instanceof Decoded.Ok<NodeId>(NodeId node)) {
+            core.accept(new TrustInput.ScoreClaimed(node, VouchedScore.of(view.getVouchedScore())));
             if (change.getRemoved()) {
                 core.accept(new TrustInput.KeyGone(node));
             } else if (view.getProofCommitment().size() == ProofKey.COMMITMENT_BYTES

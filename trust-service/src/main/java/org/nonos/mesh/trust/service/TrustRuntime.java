@@ -166,7 +166,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
             case TrustEffect.PublishRing(byte[] record) -> publish(GossipKind.RING, record);
             case TrustEffect.RingsChanged(var rings) -> ringsChanged(TrustProtos.toProto(rings));
             case TrustEffect.ScoreChanged(TrustScore score) -> scoreChanged(score);
-            case TrustEffect.AdvertiseRoot(var newest) -> root.changed(newest);
+            case TrustEffect.AdvertiseRoot newest -> root.changed(newest);
             case TrustEffect.Penalise(var peer, String reason, int weight) -> gateway.penalise(peer, reason, weight);
             case TrustEffect.Noted(var observation) -> metrics.observed(observation);
             case TrustEffect.Refused(String reason) -> refusals.count(reason);

@@ -41,10 +41,15 @@ public record Beacon(NodeFacts facts, Stamp stamp, @Nullable Bytes32 recordHash,
 
     /** Signed bytes. Endpoints that do not fit the datagram are left out; the full record has them. */
     public byte[] sign(Signer signer) {
+        return sign(VouchedScore.ZERO, signer);
+    }
+
+    /** The same with the sender's score, which {@link VouchedScore#ofBeacon} reads. */
+    public byte[] sign(VouchedScore score, Signer signer) {
         int endpoints = facts.endpoints().size();
-        TlvWriter out = write(endpoints);
+        TlvWriter out = score.write(write(endpoints));
         while (out.signedSize() > MAX_BYTES && endpoints > 0) {
-            out = write(--endpoints);
+            out = score.write(write(--endpoints));
         }
         return out.sign(signer, SignatureDomain.BEACON);
     }

@@ -24,6 +24,7 @@ public final class NodeRecord {
     private final Stamp stamp;
     private final @Nullable ProofKey proofKey;
     private final @Nullable OnionKemKey onionKemKey;
+    private final VouchedScore score;
     private final byte[] encoded;
 
     private NodeRecord(
@@ -31,11 +32,13 @@ public final class NodeRecord {
             Stamp stamp,
             @Nullable ProofKey proofKey,
             @Nullable OnionKemKey onionKemKey,
+            VouchedScore score,
             byte[] encoded) {
         this.facts = facts;
         this.stamp = stamp;
         this.proofKey = proofKey;
         this.onionKemKey = onionKemKey;
+        this.score = score;
         this.encoded = encoded;
     }
 
@@ -49,6 +52,16 @@ public final class NodeRecord {
             Stamp stamp,
             @Nullable ProofKey proofKey,
             @Nullable OnionKemKey onionKemKey,
+            Signer signer) {
+        return sign(facts, stamp, proofKey, onionKemKey, VouchedScore.ZERO, signer);
+    }
+
+    public static NodeRecord sign(
+            NodeFacts facts,
+            Stamp stamp,
+            @Nullable ProofKey proofKey,
+            @Nullable OnionKemKey onionKemKey,
+            VouchedScore score,
             Signer signer) {
         TlvWriter out = new TlvWriter(FrameType.NODE_RECORD);
         facts.writeHead(out);
@@ -70,8 +83,8 @@ public final class NodeRecord {
         if (onionKemKey != null) {
             out.put(TlvType.ONION_KEM_KEY, onionKemKey.bytes());
         }
-        byte[] signed = out.sign(signer, SignatureDomain.NODE_RECORD);
-        return new NodeRecord(facts, stamp, proofKey, onionKemKey, signed);
+        byte[] signed = score.write(out).sign(signer, SignatureDomain.NODE_RECORD);
+        return new NodeRecord(facts, stamp, proofKey, onionKemKey, score, signed);
     }
 
     /** Takes the bytes apart without looking at the signature. */
@@ -92,7 +105,8 @@ public final class NodeRecord {
         ProofKey proofKey = key == null ? null : ProofKey.decode(key);
         byte[] kem = in.may(TlvType.ONION_KEM_KEY, OnionKemKey.BYTES);
         OnionKemKey onionKemKey = kem == null ? null : new OnionKemKey(kem);
-        NodeRecord record = new NodeRecord(facts, stamp, proofKey, onionKemKey, bytes.clone());
+        NodeRecord record =
+                new NodeRecord(facts, stamp, proofKey, onionKemKey, VouchedScore.read(frame), bytes.clone());
         return in.finish(() -> new Unverified<>(record, facts.nodeId(), SignatureDomain.NODE_RECORD, frame));
     }
 
@@ -114,6 +128,10 @@ public final class NodeRecord {
 
     public @Nullable OnionKemKey onionKemKey() {
         return onionKemKey;
+    }
+
+    public VouchedScore score() {
+        return score;
     }
 
     /** The signed bytes, as their owner made them. */

@@ -35,6 +35,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -379,6 +380,7 @@ final class NodeProgram {
             routing.tell(new RoutingInput.AnchorSeen(
                     id, new CycleAnchor(anchor.cycle(), anchor.anchor(), view.previousAnchor())));
         }
+        trust.tell(new TrustInput.ScoreClaimed(id, view.score()));
         if (view.proofKey() != null) {
             trust.tell(new TrustInput.KeyTold(id, view.proofKey()));
         }
@@ -409,8 +411,10 @@ final class NodeProgram {
                 gossip.tell(new GossipInput.Tier(score.node(), score.tier()));
                 routing.tell(new RoutingInput.TrustChanged(score.node(), score.verdict(), score.score()));
             }
-            case TrustEffect.AdvertiseRoot(Bytes32 root) ->
+            case TrustEffect.AdvertiseRoot(Bytes32 root, VouchedScore score) -> {
+                discovery.tell(new DiscoveryInput.Scored(score));
                 discovery.tell(new DiscoveryInput.Advertise(null, null, null, null, null, root));
+            }
             default -> {
                 // As above.
             }
