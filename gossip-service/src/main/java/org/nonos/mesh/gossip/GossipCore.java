@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -38,6 +39,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
     private final Announcements announcements;
     private final Outboxes outboxes;
     private final VerificationQueue verification;
+    private final Spread spread;
     private final OwnItems own;
     private final ItemIntake intake;
     private final Asking asking;
@@ -66,7 +68,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
         this.announcements = new Announcements(agenda, salts, budget);
         this.outboxes = new Outboxes(limits, agenda, budget, announcements);
         Rounds rounds = new Rounds(limits, agenda, peers, recent, announcements, salts);
-        Spread spread = new Spread(limits, peers, view, outboxes, announcements, rounds);
+        this.spread = new Spread(limits, peers, view, outboxes, announcements, rounds);
         VerdictHandler verdicts = new VerdictHandler(agenda, trust, pacing, known, recent, pending, credits, spread);
         this.verification = new VerificationQueue(limits, agenda, verdicts);
         this.own = new OwnItems(salts, known, pending, verification, verdicts);
@@ -107,6 +109,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
             case GossipInput.Publish(GossipItem item, var ask) -> own.publish(item, ask, now, out);
             case GossipInput.Verdicts(long batch, var verdicts) -> verification.finished(batch, verdicts, now, out);
             case GossipInput.Tier(NodeId node, int tier) -> trust.setTier(node, tier);
+            case GossipInput.StorersChanged(Storers storers) -> spread.storers(storers);
             case GossipInput.TrustLost _ -> trust.forgetTiers();
             case GossipInput.ReportDue _ -> out.add(new GossipEffect.Report(report()));
             case GossipInput.RingsChanged _ -> peers.all().forEach(peer -> intake.ringsChanged(peer, now, out));

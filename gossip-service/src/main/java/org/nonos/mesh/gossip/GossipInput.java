@@ -5,6 +5,7 @@ import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -32,6 +33,9 @@ public sealed interface GossipInput {
 
     /** Tier 0 is the most trusted, 7 the least. */
     record Tier(NodeId node, int tier) implements GossipInput {}
+
+    /** Above radius 0, the records of a capsule go to its storers alone. */
+    record StorersChanged(Storers storers) implements GossipInput {}
 
     /** The trust service is gone: every node counts as unknown until it is back. */
     record TrustLost() implements GossipInput {}

@@ -8,6 +8,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.nonos.mesh.proof.budget.VerificationCost;
+import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
@@ -18,6 +19,7 @@ import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.RingRecord;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -29,9 +31,22 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * @param costUnits what the verification of these bytes is expected to cost; 0 for signatures, which cost next to nothing
  * @param worth what a good or a bad one says of who brought it
  * @param shown whether the operator's page tells of each
+ * @param key by which a valid one is kept; empty for what everybody keeps
  */
 record ItemRules(
-        Function<Means, Optional<ItemVerifier>> verifier, ToIntFunction<byte[]> costUnits, Worth worth, boolean shown) {
+        Function<Means, Optional<ItemVerifier>> verifier,
+        ToIntFunction<byte[]> costUnits,
+        Worth worth,
+        boolean shown,
+        Function<byte[], Optional<Bytes32>> key) {
+
+    ItemRules(
+            Function<Means, Optional<ItemVerifier>> verifier,
+            ToIntFunction<byte[]> costUnits,
+            Worth worth,
+            boolean shown) {
+        this(verifier, costUnits, worth, shown, _ -> Optional.empty());
+    }
 
     /** What verifiers are made of. */
     record Means(Optional<ItemVerifiers.Proofs> proofs, ProofCycles cycles) {}
@@ -62,10 +77,14 @@ record ItemRules(
         return switch (kind) {
             case RECEIPT ->
                 new ItemRules(
-                        means -> means.proofs().map(proofs -> new ReceiptItems(proofs.receipts(), means.cycles())),
-                        VerificationCost::ofReceipt,
-                        Worth.CREDITED_PROOF,
-                        true);
+                                means -> means.proofs()
+                                        .map(proofs -> new ReceiptItems(proofs.receipts(), means.cycles())),
+                                VerificationCost::ofReceipt,
+                                Worth.CREDITED_PROOF,
+                                true)
+                        .keptBy(
+                                Receipt::decode,
+                                receipt -> receipt.attestation().capsule());
             case SLASHING ->
                 new ItemRules(
                         means -> means.proofs().map(proofs -> new SlashingItems(proofs.slashing(), means.cycles())),
@@ -74,8 +93,11 @@ record ItemRules(
                         false);
             case MANIFEST ->
                 signed(Manifest::decode, manifest -> manifest.description().publisher())
-                        .onPage();
-            case HOLDER -> signed(Holder::decode, Holder::holder, (holder, now) -> holder.untilCycle() >= now.cycle());
+                        .onPage()
+                        .keptBy(Manifest::decode, Manifest::capsuleId);
+            case HOLDER ->
+                signed(Holder::decode, Holder::holder, (holder, now) -> holder.untilCycle() >= now.cycle())
+                        .keptBy(Holder::decode, Holder::capsuleId);
             case EVIDENCE -> signed(Evidence::decode, evidence -> evidence.key().issuer());
             // Whether its members are known and in standing is each node's own view, and the trust layer's matter.
             case RING -> signed(RingRecord::decode, record -> record.statement().proposer());
@@ -92,7 +114,16 @@ record ItemRules(
     }
 
     private ItemRules onPage() {
-        return new ItemRules(verifier, costUnits, worth, true);
+        return new ItemRules(verifier, costUnits, worth, true, key);
+    }
+
+    private <T> ItemRules keptBy(Function<byte[], Decoded<T>> decoder, Function<T, Bytes32> keyOf) {
+        return new ItemRules(
+                verifier,
+                costUnits,
+                worth,
+                shown,
+                payload -> decoder.apply(payload).asOptional().map(keyOf));
     }
 
     /** When an item is judged. */

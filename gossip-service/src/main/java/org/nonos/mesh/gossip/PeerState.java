@@ -135,6 +135,6 @@ final class PeerState {
 
     /** Whether it can read the item and, as far as we know, has neither it nor our word of it. */
     boolean needs(TrackedItem item) {
-        return !item.knownBy.get(slot) && kinds.contains(item.item.kind());
+        return !item.knownBy.get(slot) && kinds.contains(item.item.kind()) && item.audience.test(id);
     }
 }

@@ -2,8 +2,11 @@ package org.nonos.mesh.gossip;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.topology.Storers;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Decides who gets an accepted item how: pushed, announced at once, or left to {@link Rounds}. Own items go as others do. */
 final class Spread {
@@ -20,6 +23,7 @@ final class Spread {
     private final Announcements announcements;
     private final Rounds rounds;
     private int nextPlace;
+    private Storers storers = Storers.NONE;
 
     Spread(
             GossipLimits limits,
@@ -36,7 +40,20 @@ final class Spread {
         this.rounds = rounds;
     }
 
+    void storers(Storers now) {
+        storers = now;
+    }
+
     void accepted(TrackedItem item, long now, Effects<GossipEffect> out) {
+        Optional<Bytes32> key = storers.radius() == 0
+                ? Optional.empty()
+                : ItemRules.of(item.item.kind()).key().apply(item.item.payload());
+        if (key.isPresent()) {
+            // Eager links span the whole mesh, and need not join the storers of one key.
+            item.audience = peer -> storers.keeps(peer, key.get());
+            peers.all().forEach(peer -> announcements.add(peer, item));
+            return;
+        }
         if (peers.areFew()) {
             toNeighbours(item, now);
             return;

@@ -3,9 +3,11 @@ package org.nonos.mesh.gossip;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.gossip.GossipItem;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -46,6 +48,9 @@ final class TrackedItem {
     final List<PeerState> bringers = new ArrayList<>(1);
     final List<Ask<Decoded<Bytes32>>> publishers = new ArrayList<>(0);
     Phase phase = Phase.HELD;
+
+    /** The peers that it is for. */
+    Predicate<NodeId> audience = _ -> true;
 
     /** What its verification is expected to cost; 0 for what costs next to nothing. */
     final int costUnits;

@@ -93,17 +93,19 @@ final class RollSide {
     // Those of others
 
     void gossiped(byte[] encoded, long nowMillis, Effects<RoutingEffect> out) {
-        take(encoded, nowMillis).ifPresent(code -> out.add(new RoutingEffect.Refused(code)));
+        if (take(encoded, nowMillis) instanceof Decoded.Refused<RollEntry>(String code, String _)) {
+            out.add(new RoutingEffect.Refused(code));
+        }
     }
 
     /** Signatures are looked at last, and only those of lines that are news. */
-    private Optional<String> take(byte[] encoded, long nowMillis) {
+    private Decoded<RollEntry> take(byte[] encoded, long nowMillis) {
         Decoded<RollEntry> taken = RollEntry.read(encoded)
                 .then(entry -> refusal(entry, nowMillis)
                         .<Decoded<RollEntry>>map(code -> Decoded.refused(code, "no news"))
                         .orElseGet(() -> RollEntry.decode(encoded)));
         taken.asOptional().ifPresent(this::add);
-        return taken.isOk() ? Optional.empty() : Optional.of(taken.refusalCode());
+        return taken;
     }
 
     /**
@@ -112,8 +114,8 @@ final class RollSide {
      */
     private boolean wasMissed(byte[] encoded, long nowMillis) {
         return !holds(encoded)
-                && take(encoded, nowMillis).isEmpty()
-                && RollEntry.read(encoded).asOptional().orElseThrow().issuedMillis() < nowMillis - GOSSIP_MILLIS;
+                && take(encoded, nowMillis) instanceof Decoded.Ok<RollEntry>(RollEntry entry)
+                && entry.issuedMillis() < nowMillis - GOSSIP_MILLIS;
     }
 
     /** Nearly all that a peer's roll brings is known to the byte. Both kinds name their node after the first byte. */

@@ -16,9 +16,11 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.LinkState;
+import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.DoorChoice;
 import org.nonos.mesh.routing.path.GuardPolicy;
+import org.nonos.mesh.routing.path.GuardShortage;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.PathChooser;
 import org.nonos.mesh.routing.path.PathPolicy;
@@ -60,6 +62,9 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final CreateResponder responder;
     private final FirstSeen seen;
     private final Guards guards;
+    private final GuardShortage shortage;
+    private final StorerNews storers;
+    private final NeighbourLinks neighbours;
     private final CircuitPool pool;
     private final CircuitRequests circuits;
     private final LegSets sets;
@@ -78,6 +83,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             RoutingLimits limits,
             PathPolicy policy,
             GuardPolicy guardPolicy,
+            RadiusRule radiusRule,
             List<Write> stored,
             CircuitHandshake handshake,
             int keyBytes,
@@ -89,11 +95,15 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.publisher = new LinkStatePublisher(limits, cycles, nodes, topology);
         this.responder = new CreateResponder(limits, handshake, realm, cycles, keyBytes, random);
         this.seen = new FirstSeen(2 * limits.maxNodes());
-        this.rollSide = new RollSide(self, new Roll(realm, nodes, limits.maxNodes()), nodes, random);
+        Roll roll = new Roll(realm, nodes, limits.maxNodes());
+        this.storers = new StorerNews(roll, radiusRule);
+        this.rollSide = new RollSide(self, roll, nodes, random);
         Weights weights = new Weights(policy, nodes, topology);
         this.guards = new Guards(guardPolicy, policy, nodes, seen, weights, random);
+        this.shortage = new GuardShortage(guards, nodes);
         this.linkStateNeed = new LinkStateNeed(nodes);
         this.dialler = new RelayDialler(nodes);
+        this.neighbours = new NeighbourLinks(self, nodes, dialler, random);
         this.doors = new OwnDoors(self, nodes, new DoorChoice(nodes, weights, guards, policy, random), dialler);
         stored.forEach(this::restore);
         PathChooser chooser = new PathChooser(self, nodes, topology, policy, weights, guards, random);
@@ -245,10 +255,13 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         topology.dropExpired(clocks.wallMillis());
         rollSide.tick(clocks, out);
         int guardsBefore = guards.size();
+        shortage.tick(!isSmall(), clocks);
         keepGuards(clocks.wallMillis(), out);
         // Guards are drawn one a tick, and all before any door: a door is public, and should be none of them.
         boolean drawing = guards.size() != guardsBefore;
         long reachDueAtMillis = stayReachable(!drawing, clocks, out);
+        storers.tick(RollUse.of(nodes, policy), clocks.steadyMillis(), out);
+        neighbours.tick(storers.told(), clocks.steadyMillis(), out);
         dialler.tick(clocks.steadyMillis(), out);
         circuits.tick(clocks, out);
         out.add(new RoutingEffect.Facts(report.facts(responder.ready(), clocks.wallMillis())));
@@ -273,6 +286,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private long dueAtMillis(long steadyMillis) {
         long due = steadyMillis + (isSmall() ? SMALL_MESH_UPKEEP_MILLIS : UPKEEP_MILLIS);
         due = Math.min(due, rollSide.dueAtMillis());
+        due = Math.min(due, shortage.dueAtMillis());
         due = Math.min(due, dialler.dueAtMillis());
         return Math.min(due, circuits.dueAtMillis(steadyMillis));
     }

@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.Path;
 
@@ -114,6 +115,9 @@ public sealed interface RoutingEffect {
 
     /** Evidence of class RELAY: MiB passed on, or circuits that failed at this node. */
     record Observe(NodeId subject, int positive, int negative, String reason) implements RoutingEffect {}
+
+    /** Who keeps records now. */
+    record StorersChanged(Storers storers) implements RoutingEffect {}
 
     /** Something was refused; for the counter. */
     record Refused(String reason) implements RoutingEffect {}

@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -140,6 +141,7 @@ final class MiniMesh {
                 LIMITS,
                 PathPolicy.DEFAULT,
                 GuardPolicy.DEFAULT,
+                RadiusRule.ALWAYS_ZERO,
                 stored,
                 new CircuitHandshake(keys::nextBytes),
                 KEY_BYTES,

@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.Tables.StoredManifest;
 import org.nonos.mesh.state.message.RootsFrame;
@@ -40,6 +41,7 @@ final class Catalogue {
     private final RunningTable running;
     private final TreeMap<Bytes32, Long> held = new TreeMap<>();
     private long holdChanges;
+    private Storers storers = Storers.NONE;
 
     /** No manifest in the tree was last offered before this cycle, unless a capsule has lost its last offer since. */
     private long oldestOfferCycle = Long.MAX_VALUE;
@@ -57,7 +59,7 @@ final class Catalogue {
         this.self = self;
         this.manifestCycles = MANIFEST_DAYS * cyclesPerDay;
         this.manifests = new ManifestTable(limits.maxManifests());
-        this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests);
+        this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps);
         this.holders = new HolderTable(limits, cyclesPerDay);
         this.running = new RunningTable(limits.maxRunning());
     }
@@ -87,7 +89,25 @@ final class Catalogue {
     }
 
     private boolean isOver(Manifest manifest, long currentCycle) {
-        return lastOffered(manifest) < currentCycle - manifestCycles;
+        return lastOffered(manifest) < currentCycle - manifestCycles || !keeps(manifest.capsuleId());
+    }
+
+    /** Whether this node keeps the capsule's records for others. */
+    boolean keeps(Bytes32 capsuleId) {
+        return storers.keeps(self, capsuleId);
+    }
+
+    Storers storers() {
+        return storers;
+    }
+
+    /** What others keep from now on leaves the trees. */
+    void storers(Storers now, long currentCycle, List<Write> writes) {
+        storers = now;
+        if (now.radius() > 0) {
+            endManifests(currentCycle, writes);
+            receipts.narrowTree();
+        }
     }
 
     private long lastOffered(Manifest manifest) {

@@ -14,7 +14,7 @@ import org.nonos.mesh.state.StateEffect.SignHolder;
 
 /**
  * This node's offers to serve what it holds, each renewed half a lease before its end. Every renewal goes to every node, so
- * among many capsules it is for several leases; who has missed it asks when it matters ({@link OfferLookup}).
+ * among many capsules it is for several leases; who has missed it asks when it matters ({@link Lookups}).
  */
 final class HolderOffers {
 
@@ -27,6 +27,7 @@ final class HolderOffers {
     private final int leaseCycles;
     private final Catalogue catalogue;
     private final AnchorChain cycles;
+    private final Handovers handovers;
     private final Outstanding signing = new Outstanding();
 
     /** When no offer was due, and what was held then. */
@@ -34,7 +35,8 @@ final class HolderOffers {
 
     private long quietChanges;
 
-    HolderOffers(NodeId self, int leaseCycles, Catalogue catalogue, AnchorChain cycles) {
+    HolderOffers(NodeId self, int leaseCycles, Catalogue catalogue, AnchorChain cycles, Handovers handovers) {
+        this.handovers = handovers;
         this.self = self;
         this.leaseCycles = leaseCycles;
         this.catalogue = catalogue;
@@ -83,5 +85,6 @@ final class HolderOffers {
         catalogue.offer(holder, cycles.current(), writes);
         out.add(new Persist(writes));
         out.add(new Gossip(GossipKind.HOLDER, holder.encode()));
+        handovers.holding(holder);
     }
 }

@@ -20,9 +20,16 @@ final class OwnReceipts {
     private final AnchorChain cycles;
     private final RecordIntake intake;
     private final ReceiptChecker checker;
+    private final Handovers handovers;
     private final Outstanding attesting = new Outstanding();
 
-    OwnReceipts(ReceiptTable receipts, AnchorChain cycles, RecordIntake intake, ReceiptChecker checker) {
+    OwnReceipts(
+            ReceiptTable receipts,
+            AnchorChain cycles,
+            RecordIntake intake,
+            ReceiptChecker checker,
+            Handovers handovers) {
+        this.handovers = handovers;
         this.receipts = receipts;
         this.cycles = cycles;
         this.intake = intake;
@@ -52,7 +59,7 @@ final class OwnReceipts {
     /** One that the core has asked for. */
     void issued(ReceiptFacts receipt, Effects<StateEffect> out) {
         if (intake.ownReceipt(receipt, out) == Result.NEW) {
-            out.add(new Gossip(GossipKind.RECEIPT, receipt.encoded()));
+            spread(receipt, out);
         }
     }
 
@@ -74,10 +81,15 @@ final class OwnReceipts {
         };
     }
 
-    private static Reply<ReceiptFacts> outcome(Result result, ReceiptFacts receipt, Effects<StateEffect> out) {
+    private void spread(ReceiptFacts receipt, Effects<StateEffect> out) {
+        out.add(new Gossip(GossipKind.RECEIPT, receipt.encoded()));
+        handovers.receipt(receipt);
+    }
+
+    private Reply<ReceiptFacts> outcome(Result result, ReceiptFacts receipt, Effects<StateEffect> out) {
         return switch (result) {
             case NEW -> {
-                out.add(new Gossip(GossipKind.RECEIPT, receipt.encoded()));
+                spread(receipt, out);
                 yield Reply.given(receipt);
             }
             case KNOWN -> Reply.given(receipt);

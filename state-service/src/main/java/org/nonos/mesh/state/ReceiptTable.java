@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Write;
@@ -31,6 +32,7 @@ final class ReceiptTable {
     private final NodeId self;
     private final int most;
     private final ManifestTable manifests;
+    private final Predicate<Bytes32> kept;
 
     /** Those in the tree that no manifest needs which all nodes keep. */
     private final FairShare<Bytes32, ReceiptFacts> others = new FairShare<>(FIRST_TO_EXPIRE);
@@ -50,8 +52,12 @@ final class ReceiptTable {
     /** Those that are kept outside the tree. */
     private final TreeSet<ReceiptFacts> outside = new TreeSet<>(FIRST_TO_EXPIRE);
 
-    /** @param manifests not changed here */
-    ReceiptTable(NodeId self, int most, ManifestTable manifests) {
+    /**
+     * @param manifests not changed here
+     * @param kept whether the receipts of a capsule belong into the tree
+     */
+    ReceiptTable(NodeId self, int most, ManifestTable manifests, Predicate<Bytes32> kept) {
+        this.kept = kept;
         this.self = self;
         this.most = most;
         this.manifests = manifests;
@@ -130,7 +136,18 @@ final class ReceiptTable {
         return receipts.containsKey(receipt.id()) ? Outcome.NEW : Outcome.GIVES_WAY;
     }
 
+    /** Takes out of the tree what no longer belongs there. */
+    void narrowTree() {
+        receipts.values().stream()
+                .filter(receipt -> !kept.test(receipt.capsuleId()))
+                .forEach(this::takeFromTree);
+    }
+
     private void putIntoTree(ReceiptFacts receipt, List<Write> writes) {
+        if (!kept.test(receipt.capsuleId())) {
+            outside.add(receipt);
+            return;
+        }
         tree.put(receipt.id(), Bytes32.ZERO);
         outside.remove(receipt);
         count(receipt);

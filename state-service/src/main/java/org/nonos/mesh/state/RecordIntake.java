@@ -16,6 +16,7 @@ import org.nonos.mesh.state.StateEffect.Persist;
 import org.nonos.mesh.state.StateEffect.Refused;
 import org.nonos.mesh.state.StateEffect.Trouble;
 import org.nonos.mesh.state.Tables.StoredManifest;
+import org.nonos.mesh.state.message.StreamMessage.Records;
 
 /**
  * The one door by which records of others come in: each is verified, then stored, then the tree moves. It does not
@@ -46,6 +47,15 @@ final class RecordIntake {
         LEFT,
         /** No honest node passes this on. */
         FALSE
+    }
+
+    /** A record of whichever kind; a receipt that has expired is left. */
+    Result any(Records kind, byte[] encoded, Effects<StateEffect> out) {
+        return switch (kind) {
+            case MANIFESTS -> manifest(encoded, out);
+            case RECEIPTS -> receipt(encoded, false, out);
+            case HOLDERS -> holder(encoded, out);
+        };
     }
 
     Result manifest(byte[] encoded, Effects<StateEffect> out) {
@@ -120,8 +130,9 @@ final class RecordIntake {
             case ReceiptChecker.Checked.Bad(String code, boolean misbehaviour) -> refuse(code, misbehaviour, out);
             case ReceiptChecker.Checked.Good(ReceiptFacts receipt) -> {
                 boolean expired = receipt.expiresCycle() < cycles.current();
-                if (expired && !(expiredToo && catalogue.receipts().isRequired(receipt))) {
-                    yield refuse("receipt-expired", false, out);
+                boolean needed = expiredToo && catalogue.receipts().isRequired(receipt);
+                if (!needed && (expired || !catalogue.keeps(receipt.capsuleId()))) {
+                    yield refuse(expired ? "receipt-expired" : "kept-elsewhere", false, out);
                 }
                 yield receipt(receipt, out);
             }
@@ -202,6 +213,9 @@ final class RecordIntake {
             case Decoded.Ok<Holder>(Holder holder) -> {
                 if (holder.untilCycle() < cycles.current()) {
                     yield refuse("holder-expired", false, out);
+                }
+                if (!catalogue.keeps(holder.capsuleId()) && catalogue.manifest(holder.capsuleId()) == null) {
+                    yield refuse("kept-elsewhere", false, out);
                 }
                 List<Write> writes = new ArrayList<>();
                 Outcome outcome = catalogue.offer(holder, cycles.current(), writes);

@@ -39,10 +39,12 @@ import org.nonos.mesh.state.tree.TreeNode;
 final class Responder {
 
     private final Catalogue catalogue;
+    private final OfferIntake offers;
     private final SketchAllowance sketches = new SketchAllowance();
     private final Set<Bytes32> servedThisCycle = new HashSet<>();
 
-    Responder(Catalogue catalogue) {
+    Responder(Catalogue catalogue, OfferIntake offers) {
+        this.offers = offers;
         this.catalogue = catalogue;
     }
 
@@ -83,6 +85,8 @@ final class Responder {
                     refuse(stream, request, Refusal.NOT_HELD, out);
                 }
             }
+            case StreamMessage.OfferRecords offer -> reply(stream, offers.take(offer, nowMillis, out), out);
+            case StreamMessage.OfferReply m -> notARequest(stream, m, out);
             case SketchReply m -> notARequest(stream, m, out);
             case TreeNodes m -> notARequest(stream, m, out);
             case RecordsReply m -> notARequest(stream, m, out);

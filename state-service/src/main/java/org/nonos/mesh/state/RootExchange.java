@@ -38,13 +38,14 @@ final class RootExchange implements Reconciliation.Listener {
     private final Reconciliation.Parts parts;
     private final TimeOfDay time;
     private final AnchorChain cycles;
+    private final SourceRanking ranking;
     private final RandomGenerator random;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
     private final RootAnnouncer announcer;
     private final RecentRoots recent = new RecentRoots();
     private final ReconciliationPace pace = new ReconciliationPace();
 
-    /** Peers whose last roots differed, and have not been looked into; who has waited longest comes first. */
+    /** Peers whose last roots differed, and have not been looked into. */
     private final Map<NodeId, Peer> unexplained = new LinkedHashMap<>();
 
     private int running;
@@ -60,11 +61,13 @@ final class RootExchange implements Reconciliation.Listener {
             Timing timing,
             TimeOfDay time,
             AnchorChain cycles,
+            SourceRanking ranking,
             RandomGenerator random) {
         this.parts =
                 new Reconciliation.Parts(catalogue, intake, sessions, limits, timing, new ProofAllowance(limits), this);
         this.time = time;
         this.cycles = cycles;
+        this.ranking = ranking;
         this.random = random;
         this.announcer = new RootAnnouncer(timing, random);
     }
@@ -221,14 +224,15 @@ final class RootExchange implements Reconciliation.Listener {
         compared.values().forEach(peer -> settle(peer, ours, nowMillis));
         unexplained.values().removeIf(peer -> !mayHaveMore(peer));
         dueMillis = announcer.tick(ours, peer -> Objects.requireNonNull(peers.get(peer)).agreed, nowMillis, out);
-        compared.forEach((id, peer) -> {
+        for (NodeId id : compared.size() > 1 ? ranking.order(compared.keySet()) : compared.keySet()) {
+            Peer peer = Objects.requireNonNull(compared.get(id));
             long atMillis = reconcileAtMillis(peer);
             if (atMillis <= nowMillis) {
                 reconcile(id, peer, nowMillis, out);
             } else {
                 dueMillis = Math.min(dueMillis, atMillis);
             }
-        });
+        }
     }
 
     /** By sketches, and by a walk when they found nothing: that finds whatever there is. */
@@ -278,7 +282,7 @@ final class RootExchange implements Reconciliation.Listener {
         return Math.max(atMillis, peer.notBeforeMillis);
     }
 
-    /** The peer waits behind the others, if there is a reason to ask it again. */
+    /** The peer waits with the others, if there is a reason to ask it again. */
     private void ended(NodeId id, Peer peer, boolean again) {
         peer.reconciling = false;
         if (unexplained.remove(id) != null && (again || !Objects.equals(peer.roots, peer.askedAbout))) {

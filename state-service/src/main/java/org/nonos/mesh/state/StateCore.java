@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.RecordIntake.Result;
 import org.nonos.mesh.state.StateEffect.Advertise;
@@ -44,7 +45,11 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final AnchorChain cycles;
     private final RecordIntake intake;
     private final Sessions sessions = new Sessions();
+    private final SourceRanking ranking;
     private final RootExchange exchange;
+    private final Neighbourhood neighbourhood;
+    private final Lookups lookups;
+    private final Handovers handovers;
     private final FoundContent foundContent;
     private final Transfers transfers;
     private final Responder responder;
@@ -73,16 +78,32 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.catalogue = new Catalogue(self, limits, AnchorChain.perDay(proofCycles));
         this.cycles = new AnchorChain(proofCycles, nowMillis);
         this.intake = new RecordIntake(catalogue, cycles, checker, time);
-        this.ownReceipts = new OwnReceipts(catalogue.receipts(), cycles, intake, checker);
-        this.exchange = new RootExchange(catalogue, intake, sessions, limits, timing, time, cycles, random);
+        this.handovers = new Handovers(self, catalogue, sessions, random);
+        this.ownReceipts = new OwnReceipts(catalogue.receipts(), cycles, intake, checker, handovers);
+        this.ranking = new SourceRanking(random);
+        this.exchange = new RootExchange(catalogue, intake, sessions, limits, timing, time, cycles, ranking, random);
+        this.neighbourhood = new Neighbourhood(self, catalogue, exchange);
+        this.lookups = new Lookups(self, catalogue, intake, sessions, cycles, random);
         this.foundContent = new FoundContent(catalogue, intake, time, limits);
         this.transfers = new Transfers(
-                new Transfer.Parts(self, catalogue, intake, sessions, cycles, limits, timing, time, exchange, random),
+                new Transfer.Parts(
+                        self,
+                        catalogue,
+                        intake,
+                        sessions,
+                        cycles,
+                        limits,
+                        timing,
+                        time,
+                        neighbourhood,
+                        lookups,
+                        ranking,
+                        random),
                 foundContent);
-        this.responder = new Responder(catalogue);
+        this.responder = new Responder(catalogue, new OfferIntake(intake));
         this.questions = new StateQuestions(catalogue, cycles, transfers, exchange);
         this.publications = new Publications(catalogue, cycles, intake, time, questions);
-        this.offers = new HolderOffers(self, timing.holderLeaseCycles(), catalogue, cycles);
+        this.offers = new HolderOffers(self, timing.holderLeaseCycles(), catalogue, cycles, handovers);
         this.running = new RunningReports(catalogue.running());
         this.damaged = new DamagedCapsules(catalogue, transfers);
         this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent);
@@ -105,22 +126,26 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         long nowMillis = clocks.steadyMillis();
         switch (input) {
             case StateInput.Tick() -> tick(nowMillis, out);
-            case StateInput.LinkUp(NodeId peer) -> exchange.linkUp(peer, nowMillis, out);
-            case StateInput.LinkDown(NodeId peer) -> exchange.linkDown(peer);
-            case StateInput.LinksLost() -> exchange.linksLost();
+            case StateInput.LinkUp(NodeId peer) -> neighbourhood.linkUp(peer, nowMillis, out);
+            case StateInput.LinkDown(NodeId peer) -> neighbourhood.linkDown(peer);
+            case StateInput.LinksLost() -> neighbourhood.linksLost();
+            case StateInput.StorersChanged(Storers storers) ->
+                neighbourhood.changed(storers, cycles.current(), nowMillis, out);
+            case StateInput.TrustChanged score -> ranking.scored(score);
             case StateInput.FrameIn(NodeId peer, int message, byte[] payload) ->
                 exchange.frame(peer, message, payload, nowMillis, out);
             case StateInput.Gossiped gossiped -> gossiped(gossiped, out);
             case StateInput.Publish publish -> {
                 if (publications.publish(publish, out)) {
+                    handovers.holding(publish.holder());
+                    handovers.receipt(publish.receipt());
                     intake.declined().tick(nowMillis);
                     exchange.tick(nowMillis, out);
                 }
             }
-            case StateInput.Fetch fetch -> {
-                Reply<TransferInfo> reply = transfers.fetch(fetch.capsuleId(), fetch.options(), nowMillis, out);
-                out.add(new Answer<>(fetch.ask(), reply));
-            }
+            case StateInput.Fetch fetch
+            when lookups.mayFind(fetch.capsuleId()) -> lookups.findManifest(fetch, nowMillis, out);
+            case StateInput.Fetch fetch -> fetch(fetch, nowMillis, out);
             case StateInput.ReportRunning report -> running.report(report, out);
             case StateInput.RemoveRunning remove -> running.remove(remove, out);
             case StateInput.Asked question -> out.add(questions.answer(question));
@@ -165,12 +190,17 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         boolean idle = hasBegun
                 && sessions.open() == 0
                 && foundContent.isIdle()
+                && lookups.isIdle()
                 && transfers.isIdle()
                 && damaged.isIdle()
                 && offers.isIdle()
                 && ownReceipts.isIdle();
         long nowMillis = clocks.steadyMillis();
-        long dueMillis = idle ? Math.min(exchange.dueMillis(), intake.declined().dueMillis()) : nowMillis;
+        long dueMillis = idle
+                ? Math.min(
+                        Math.min(exchange.dueMillis(), handovers.dueMillis()),
+                        intake.declined().dueMillis())
+                : nowMillis;
         return Math.clamp(dueMillis, nowMillis, nowMillis + cycles.millisLeft(clocks.wallMillis())) - nowMillis;
     }
 
@@ -216,12 +246,18 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private void tick(long nowMillis, Effects<StateEffect> out) {
         sessions.tick(nowMillis, out);
         foundContent.tick(out);
+        lookups.tick(nowMillis, out).forEach(fetch -> fetch(fetch, nowMillis, out));
+        handovers.tick(nowMillis, out);
         transfers.tick(nowMillis, out);
         damaged.tick(out);
         intake.declined().tick(nowMillis);
         exchange.tick(nowMillis, out);
         offers.tick(nowMillis, out);
         ownReceipts.tick(nowMillis, out);
+    }
+
+    private void fetch(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
+        out.add(new Answer<>(fetch.ask(), transfers.fetch(fetch.capsuleId(), fetch.options(), nowMillis, out)));
     }
 
     private void gossiped(StateInput.Gossiped item, Effects<StateEffect> out) {

@@ -10,6 +10,7 @@ import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -29,6 +30,12 @@ public sealed interface StateInput {
 
     /** The gateway is away, and all links with it. */
     record LinksLost() implements StateInput {}
+
+    /** What trust thinks of a node; the score is from 0 to 1. */
+    record TrustChanged(NodeId node, boolean distrusted, double score) implements StateInput {}
+
+    /** Who keeps records for others, as routing knows from the roll. */
+    record StorersChanged(Storers storers) implements StateInput {}
 
     /** A frame of this layer from a linked peer. */
     record FrameIn(NodeId peer, int message, byte[] payload) implements StateInput, FromAfar {}
@@ -53,7 +60,7 @@ public sealed interface StateInput {
         }
     }
 
-    /** Answered as soon as the transfer has begun; asked for again, it is the same one. */
+    /** Answered as soon as the transfer has begun; asked for again, it is the same one. An unknown capsule is looked up first. */
     record Fetch(Bytes32 capsuleId, FetchOptions options, Ask<Reply<TransferInfo>> ask) implements StateInput {}
 
     /** The local runtime runs a capsule. */

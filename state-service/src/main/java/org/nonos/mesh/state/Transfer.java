@@ -67,7 +67,9 @@ final class Transfer implements Leg.User {
             Limits limits,
             Timing timing,
             TimeOfDay time,
-            RootExchange links,
+            Neighbourhood links,
+            Lookups lookups,
+            SourceRanking ranking,
             RandomGenerator random) {}
 
     /** @param startedAtMillis by the steady clock, as all times here */

@@ -1,14 +1,12 @@
 package org.nonos.mesh.state;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
@@ -80,7 +78,7 @@ final class TransferLegs {
                 && roundsOver(holders) > 0
                 && lookups < parts.timing().fetchRounds()) {
             lookups++;
-            OfferLookup.start(manifest.capsuleId(), holders, parts, nowMillis, out);
+            parts.lookups().findHolders(manifest.capsuleId(), holders, nowMillis);
         }
         pause(nowMillis);
         if (holders.isEmpty()) {
@@ -119,12 +117,12 @@ final class TransferLegs {
 
     private void open(int missing, Set<NodeId> holders, long nowMillis, Effects<StateEffect> out) {
         Set<NodeId> avoid = avoided();
-        List<NodeId> shuffled = new ArrayList<>(holders);
-        Collections.shuffle(shuffled, Random.from(parts.random()));
+        List<NodeId> ranked = parts.ranking().order(holders);
         List<LegOpening> openings = new ArrayList<>();
         for (int i = 0; i < missing; i++) {
-            NodeId holder = shuffled.stream()
+            NodeId holder = ranked.stream()
                     .min(Comparator.<NodeId>comparingInt(node -> failures.getOrDefault(node, 0))
+                            .thenComparing(parts.ranking()::isDistrusted)
                             .thenComparingInt(node -> endingAt(node).size()))
                     .orElseThrow();
             opened++;
@@ -176,6 +174,7 @@ final class TransferLegs {
     /** A leg has brought something good: its holder can be trusted to go on. */
     void brought(Leg leg) {
         leg.brought();
+        parts.ranking().served(leg.holder());
         failures.clear();
         emptyRounds = 0;
         if (leg.shards() == 1) {

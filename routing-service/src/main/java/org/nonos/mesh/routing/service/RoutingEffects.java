@@ -26,6 +26,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
     private final TrustClient trust;
     private final GatewayAttachment gateway;
     private final PlaneClient line;
+    private final StorerWatchers storers;
     private final RoutingMetrics metrics;
     private final Findings findings;
     private final LongSupplier clock;
@@ -37,6 +38,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
             TrustClient trust,
             GatewayAttachment gateway,
             PlaneClient line,
+            StorerWatchers storers,
             RoutingMetrics metrics,
             Findings findings,
             LongSupplier clock,
@@ -45,6 +47,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
         this.trust = trust;
         this.gateway = gateway;
         this.line = line;
+        this.storers = storers;
         this.metrics = metrics;
         this.findings = findings;
         this.clock = clock;
@@ -98,6 +101,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
                         List.of(send.peer()),
                         send.message().number(),
                         send.message().encode());
+            case RoutingEffect.StorersChanged changed -> storers.changed(changed.storers());
             case RoutingEffect.Observe observe -> observe(observe);
             case RoutingEffect.Refused refused -> metrics.refused(refused.reason());
             case RoutingEffect.Event event -> gateway.event(event.type(), event.attributes(), clock.getAsLong());

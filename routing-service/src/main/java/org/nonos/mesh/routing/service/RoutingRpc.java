@@ -2,6 +2,7 @@ package org.nonos.mesh.routing.service;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import org.nonos.mesh.local.routing.CircuitsResponse;
 import org.nonos.mesh.local.routing.EdgeView;
 import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
+import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.routing.TopologyResponse;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
@@ -75,6 +77,11 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
         }
         runtime.acquireSet(destinations.get(), request.getLegs(), avoid.get(), new Caller(observer))
                 .thenAccept(answer -> reply(observer, answer, RoutingRpc::response));
+    }
+
+    @Override
+    public void watchStorers(Empty request, StreamObserver<StorersView> observer) {
+        runtime.storers().add((ServerCallStreamObserver<StorersView>) observer);
     }
 
     private static AcquireSetResponse response(LentSet set) {

@@ -39,6 +39,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.LentCircuit;
@@ -72,6 +73,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
     private final RoutingMetrics metrics;
     private final LongSupplier clock;
     private final Findings findings = new Findings();
+    private final StorerWatchers storers = new StorerWatchers();
     private final GatewayAttachment gateway;
     private final PlaneClient line;
     private final OnionKeyService key;
@@ -104,6 +106,10 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
 
     GatewayAttachment gateway() {
         return gateway;
+    }
+
+    StorerWatchers storers() {
+        return storers;
     }
 
     Findings findings() {
@@ -174,12 +180,13 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
                 properties.limits().toLimits(),
                 properties.path().toPolicy(),
                 properties.guards().toPolicy(),
+                RadiusRule.ALWAYS_ZERO,
                 stored(),
                 new CircuitHandshake(random::nextBytes),
                 RelayCryptography.production().seedBytes() + HopRenewal.SECRET_BYTES,
                 random);
         RoutingEffects effects = new RoutingEffects(
-                gossip, trust, gateway, line, metrics, findings, clock, () -> Objects.requireNonNull(loop));
+                gossip, trust, gateway, line, storers, metrics, findings, clock, () -> Objects.requireNonNull(loop));
         LayerLoop<RoutingInput, RoutingEffect> fresh = new LayerLoop<>(
                 Layer.ROUTING.id(),
                 new CoreLoop<>(Layer.ROUTING.id(), core, clock, effects, store, findings, properties.inputQueue()),
@@ -304,6 +311,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
     @Override
     public void close() {
         watches.forEach(Watch::stop);
+        storers.close();
         key.close();
         line.close();
         LayerLoop<RoutingInput, RoutingEffect> running = loop;

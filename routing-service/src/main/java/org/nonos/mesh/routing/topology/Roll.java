@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 
@@ -40,9 +41,15 @@ public final class Roll {
     private long firstEndMillis = Long.MAX_VALUE;
     private long sweptAtMillis = Long.MAX_VALUE;
     private int localLines;
+    private long storerChanges;
     private final EntryDigest digest = new EntryDigest();
 
-    private record Entry(RollLine line, Optional<AddressGroup> group, AddressScope scope, int slice) {}
+    private record Entry(RollLine line, Optional<AddressGroup> group, AddressScope scope, Storers.Storer storer) {
+
+        int slice() {
+            return (int) (storer.place() >>> (Long.SIZE - Byte.SIZE));
+        }
+    }
 
     /** @param nodes are told of their lines */
     public Roll(Realm realm, Nodes nodes, int limit) {
@@ -90,13 +97,18 @@ public final class Roll {
     }
 
     private void put(RollLine line) {
+        Entry before = byNode.get(line.node());
         remove(line.node());
         Optional<AddressGroup> group = AddressGroup.of(line.endpoint());
         group.ifPresent(it -> groups.merge(it, 1, Integer::sum));
         byte[] network =
                 group.map(AddressGroup::bytes).orElseGet(() -> line.node().toArray());
-        int slice = Hashes.domain("place", realm.tag(), network).at(0);
-        byNode.put(line.node(), new Entry(line, group, AddressScope.of(line.endpoint()), slice));
+        Storers.Storer storer = new Storers.Storer(
+                line.node(),
+                Storers.placeOf(Hashes.domain("place", realm.tag(), network)),
+                Subnet.ofEndpoint(line.endpoint().text()).map(Subnet::prefix).orElse(""));
+        byNode.put(line.node(), new Entry(line, group, AddressScope.of(line.endpoint()), storer));
+        storerChanges += before != null && before.storer.equals(storer) ? 0 : 1;
         firstEndMillis = Math.min(firstEndMillis, line.endsAtMillis());
         localLines += group.isEmpty() ? 1 : 0;
         digest.toggle(line);
@@ -126,6 +138,7 @@ public final class Roll {
                 .toList();
         for (NodeId node : over) {
             remove(node);
+            storerChanges++;
             nodes.unlisted(node);
             changes.add(Write.delete(TABLE, node.toArray()));
         }
@@ -139,6 +152,16 @@ public final class Roll {
         return Optional.ofNullable(byNode.get(node)).map(Entry::line);
     }
 
+    /** Everybody on the roll keeps records. */
+    public List<Storers.Storer> storers() {
+        return byNode.values().stream().map(Entry::storer).toList();
+    }
+
+    /** Grows when a node comes, goes or moves. */
+    public long storerChanges() {
+        return storerChanges;
+    }
+
     public int size() {
         return byNode.size();
     }
@@ -147,7 +170,7 @@ public final class Roll {
     public List<List<RollEntry>> slices() {
         List<List<RollEntry>> slices =
                 Stream.<List<RollEntry>>generate(ArrayList::new).limit(SLICES).toList();
-        byNode.values().forEach(entry -> slices.get(entry.slice).add(entry.line));
+        byNode.values().forEach(entry -> slices.get(entry.slice()).add(entry.line));
         nodes.doors().all().forEach(list -> slices.get(list.node().key().at(0)).add(list));
         return slices;
     }

@@ -39,7 +39,7 @@ class RoutingEffectsTest {
                     RoutingFindings.OVERLOADED)
             .start();
     private final RoutingEffects effects =
-            new RoutingEffects(null, null, null, null, metrics, findings, () -> 0, () -> loop);
+            new RoutingEffects(null, null, null, null, null, metrics, findings, () -> 0, () -> loop);
 
     @AfterEach
     void close() {

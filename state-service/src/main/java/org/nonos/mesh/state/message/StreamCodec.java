@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Supplier;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
@@ -18,6 +19,9 @@ import org.nonos.mesh.state.message.StreamMessage.GetShard;
 import org.nonos.mesh.state.message.StreamMessage.GetSketch;
 import org.nonos.mesh.state.message.StreamMessage.GetStarting;
 import org.nonos.mesh.state.message.StreamMessage.GetTree;
+import org.nonos.mesh.state.message.StreamMessage.OfferRecords;
+import org.nonos.mesh.state.message.StreamMessage.OfferReply;
+import org.nonos.mesh.state.message.StreamMessage.Offered;
 import org.nonos.mesh.state.message.StreamMessage.Padding;
 import org.nonos.mesh.state.message.StreamMessage.Records;
 import org.nonos.mesh.state.message.StreamMessage.RecordsReply;
@@ -25,6 +29,7 @@ import org.nonos.mesh.state.message.StreamMessage.Refusal;
 import org.nonos.mesh.state.message.StreamMessage.Refused;
 import org.nonos.mesh.state.message.StreamMessage.Shard;
 import org.nonos.mesh.state.message.StreamMessage.SketchReply;
+import org.nonos.mesh.state.message.StreamMessage.Taken;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
 import org.nonos.mesh.state.message.StreamMessage.TreeNodes;
 import org.nonos.mesh.state.sketch.Sketch;
@@ -46,6 +51,8 @@ public final class StreamCodec {
 
     public static final int MAX_PREFIXES = 32;
 
+    public static final int MAX_OFFERED = 16;
+
     /** Cells of a sketch in one message. */
     public static final int MAX_CELLS = 5_000;
 
@@ -54,6 +61,7 @@ public final class StreamCodec {
     private static final int GET_RECEIPTS = 3;
     private static final int GET_HOLDERS = 4;
     private static final int GET_CAPSULE_RECEIPTS = 5;
+    private static final int OFFER = 6;
     private static final int GET_SHARD = 8;
     private static final int GET_PADDING = 9;
     private static final int GET_SKETCH = 10;
@@ -62,6 +70,7 @@ public final class StreamCodec {
     private static final int MANIFESTS = 130;
     private static final int RECEIPTS = 131;
     private static final int HOLDERS = 132;
+    private static final int OFFER_REPLY = 134;
     private static final int SHARD = 136;
     private static final int PADDING = 137;
     private static final int SKETCH = 138;
@@ -70,6 +79,11 @@ public final class StreamCodec {
     private static final int EMPTY_NODE = 0;
     private static final int BUCKET_NODE = 1;
     private static final int INNER_NODE = 2;
+
+    /** By their numbers in OFFER and its reply. */
+    private static final List<Records> OFFERED_KINDS = List.of(Records.MANIFESTS, Records.RECEIPTS, Records.HOLDERS);
+
+    private static final List<Taken> OUTCOMES = List.of(Taken.NEW, Taken.KNOWN, Taken.LEFT);
 
     private StreamCodec() {}
 
@@ -116,6 +130,15 @@ public final class StreamCodec {
                         .bytes32(capsule)
                         .u32(generation)
                         .u8(shard);
+            case OfferRecords(int request, List<Offered> records) -> {
+                head(writer, OFFER, request).u16(records.size());
+                records.forEach(record ->
+                        writer.u8(OFFERED_KINDS.indexOf(record.kind())).var(record.encoded()));
+            }
+            case OfferReply(int request, List<Taken> outcomes) -> {
+                head(writer, OFFER_REPLY, request).u16(outcomes.size());
+                outcomes.forEach(outcome -> writer.u8(OUTCOMES.indexOf(outcome)));
+            }
             case Shard shard -> writeShard(writer, shard);
             case GetPadding(int request, Bytes32 capsule) ->
                 head(writer, GET_PADDING, request).bytes32(capsule);
@@ -159,6 +182,9 @@ public final class StreamCodec {
                     case RECEIPTS -> new RecordsReply(request, Records.RECEIPTS, readRecords(reader, Records.RECEIPTS));
                     case HOLDERS -> new RecordsReply(request, Records.HOLDERS, readRecords(reader, Records.HOLDERS));
                     case GET_SHARD -> new GetShard(request, reader.bytes32(), smallNumber(reader), reader.u8());
+                    case OFFER -> new OfferRecords(request, readList(reader, MAX_OFFERED, () -> readOffered(reader)));
+                    case OFFER_REPLY ->
+                        new OfferReply(request, readList(reader, MAX_OFFERED, () -> readOneOf(reader, OUTCOMES)));
                     case SHARD -> readShard(reader, request, bytes.length);
                     case GET_PADDING -> new GetPadding(request, reader.bytes32());
                     case PADDING -> {
@@ -239,13 +265,31 @@ public final class StreamCodec {
         return reader.failed() ? 0 : count;
     }
 
-    private static List<Bytes32> readHashes(ByteReader reader, int most) {
+    private static <T> List<T> readList(ByteReader reader, int most, Supplier<T> next) {
         int count = readCount(reader, most);
-        List<Bytes32> hashes = new ArrayList<>();
+        List<T> all = new ArrayList<>();
         for (int i = 0; i < count && !reader.failed(); i++) {
-            hashes.add(reader.bytes32());
+            all.add(next.get());
         }
-        return hashes;
+        return all;
+    }
+
+    private static List<Bytes32> readHashes(ByteReader reader, int most) {
+        return readList(reader, most, reader::bytes32);
+    }
+
+    private static Offered readOffered(ByteReader reader) {
+        Records kind = readOneOf(reader, OFFERED_KINDS);
+        return new Offered(kind, reader.var(kind.longestBytes()));
+    }
+
+    private static <T> T readOneOf(ByteReader reader, List<T> all) {
+        int number = reader.u8();
+        if (number >= all.size()) {
+            reader.fail("unknown-kind", "number " + number + ", known are 0 to " + (all.size() - 1));
+            return all.getFirst();
+        }
+        return all.get(number);
     }
 
     private static Tree treeOf(Records records) {

@@ -128,6 +128,22 @@ public sealed interface StreamMessage {
     /** Nothing, in a message of this length. */
     record Padding(int request, int messageBytes) implements StreamMessage {}
 
+    /** Hands records to one of their storers: 1 to {@value StreamCodec#MAX_OFFERED}. */
+    record OfferRecords(int request, List<Offered> records) implements StreamMessage {}
+
+    /** One of them, in its own encoding. */
+    record Offered(Records kind, byte[] encoded) {}
+
+    /** What became of each, in order. */
+    record OfferReply(int request, List<Taken> outcomes) implements StreamMessage {}
+
+    /** What a storer did with a record. */
+    enum Taken {
+        NEW,
+        KNOWN,
+        LEFT
+    }
+
     /** The request is not served; the stream goes on. */
     record Refused(int request, Refusal refusal) implements StreamMessage {}
 }

@@ -41,6 +41,7 @@ final class StateEngine implements AutoCloseable {
     private final ReceiptHandler receiptHandler;
     private final ReceiptProver prover;
     private final CycleAdvertiser advertiser;
+    private final SourceSubscription sources;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
             2, Thread.ofPlatform().name("mesh-state-timer-", 0).daemon(true).factory());
 
@@ -87,6 +88,7 @@ final class StateEngine implements AutoCloseable {
                 parts.signer(),
                 StateFindings.NO_GATEWAY);
         calls = new CoreCalls(loop);
+        sources = new SourceSubscription(parts.channels(), this::tell);
         farStreams = new FarStreams(parts.channels(), this::tell, loop::tellSurely, timing.openMillis());
         ShardSource shards = new ShardSource(parts.storage());
         content = new ContentWorker(
@@ -136,6 +138,7 @@ final class StateEngine implements AutoCloseable {
         loop.repeat(new StateInput.Tick(), TICK_MILLIS);
         timer.execute(this::beginAdvertising);
         keeper.start();
+        sources.start();
         return this;
     }
 
@@ -179,6 +182,7 @@ final class StateEngine implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+        sources.close();
         prover.close();
         farStreams.closeAll();
         publisher.close();

@@ -66,6 +66,22 @@ class StreamCodecTest {
     }
 
     @Test
+    void offersAndTheirRepliesHaveTheBytesOfTheSpecification() {
+        String offer = "06" + "00000001" + "0001" + "02" + "0002abcd";
+        String reply = "86" + "00000001" + "0003" + "000102";
+        byte[] holder = HexFormat.of().parseHex("abcd");
+
+        assertThat(hex(new StreamMessage.OfferRecords(1, List.of(new StreamMessage.Offered(Records.HOLDERS, holder)))))
+                .isEqualTo(offer);
+        assertThat(hex(new StreamMessage.OfferReply(1, List.of(StreamMessage.Taken.values()))))
+                .isEqualTo(reply);
+        assertThat(List.of(offer, reply, "06000000010001030000", "06000000010011", "8600000001000103"))
+                .map(text -> StreamCodec.decode(HexFormat.of().parseHex(text)))
+                .map(read -> read.asOptional().map(StreamCodecTest::hex).orElseGet(read::refusalCode))
+                .containsExactly(offer, reply, "unknown-kind", "bad-count", "unknown-kind");
+    }
+
+    @Test
     void sketchesKeepTheirCells() {
         SketchKey key = SketchKey.read(new ByteReader(HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f")));
         StreamMessage get = new StreamMessage.GetSketch(1, Tree.RECEIPTS, new Prefix("0f3"), key, 256, 1_500);

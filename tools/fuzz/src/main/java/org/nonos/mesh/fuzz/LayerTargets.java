@@ -161,6 +161,11 @@ final class LayerTargets {
                         StreamCodec.encode(new StreamMessage.Shard(7, keys, keys, Samples.bytes(50, 101), 250)),
                         StreamCodec.encode(new StreamMessage.GetPadding(8, keys.getFirst())),
                         StreamCodec.encode(new StreamMessage.Padding(9, 40)),
+                        StreamCodec.encode(new StreamMessage.OfferRecords(
+                                11,
+                                List.of(new StreamMessage.Offered(
+                                        StreamMessage.Records.HOLDERS, Samples.bytes(20, 103))))),
+                        StreamCodec.encode(new StreamMessage.OfferReply(12, List.of(StreamMessage.Taken.values()))),
                         StreamCodec.encode(new StreamMessage.Refused(10, StreamMessage.Refusal.NOT_HELD)));
     }
 

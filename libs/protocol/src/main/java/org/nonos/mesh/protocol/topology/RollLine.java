@@ -203,7 +203,7 @@ public record RollLine(
 
     @Override
     public long issuedMillis() {
-        return 60_000 * issuedMinute;
+        return MINUTE_MILLIS * issuedMinute;
     }
 
     @Override

@@ -23,6 +23,9 @@ final class Inspection {
 
     /** Links, traffic and penalties so far. */
     void count() {
+        population
+                .honest(0)
+                .forEach(node -> result.radii().add(node.program().storers().radius()));
         population.honest(0).forEach(node -> result.links().add(node.links().size()));
         for (SimulatedNode node : population.all()) {
             if (node.isHonest()) {
@@ -64,6 +67,7 @@ final class Inspection {
             if (running.contains(it.node())) {
                 running.stream()
                         .filter(it.node()::reaches)
+                        .filter(node -> node.program().keeps(it.capsule()))
                         .forEach(node -> node.program()
                                 .state()
                                 .ask(

@@ -4,6 +4,7 @@ package org.nonos.mesh.simulator.mesh;
 enum Invariant {
     KEPT("what a node acknowledged is there after it starts again", 1),
     HEARD("word of a capsule reaches a linked node in time", 0.99),
+    FOUND("a capsule that others keep is found within 10 s", 0.99),
     FETCHED("a capsule that somebody holds is fetched at the first try", 0.99),
     UNCHANGED("what is fetched is what was published", 1),
     HEALED("ten minutes after a partition all know of all capsules", 1),

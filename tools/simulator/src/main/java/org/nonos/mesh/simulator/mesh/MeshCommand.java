@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -74,6 +75,9 @@ public final class MeshCommand implements Callable<Integer> {
             completionCandidates = CryptographyName.class)
     private @Nullable Cryptography cryptography;
 
+    @Option(names = "--split-at", description = "storers at which the radius rises (default: never, as in real nodes)")
+    private @Nullable Integer splitAt;
+
     @Option(names = "--fault", description = "a fault to plant: ${COMPLETION-CANDIDATES}", defaultValue = "NONE")
     private PlantedFault fault = PlantedFault.NONE;
 
@@ -112,6 +116,9 @@ public final class MeshCommand implements Callable<Integer> {
         if (!(nat >= 0 && nat <= 1 && loss >= 0 && loss <= 1)) {
             throw wrong("--nat and --loss take a share from 0 to 1, like 0.3");
         }
+        if (splitAt != null && splitAt < RadiusRule.LEAST_SPLIT) {
+            throw wrong("--split-at takes " + RadiusRule.LEAST_SPLIT + " or more");
+        }
         long millis = Math.round(days * DAY_MILLIS);
         // A capsule for each node and day; in a short run more, so that some two hundred are tried.
         long publishMillis = publishSeconds == null
@@ -122,7 +129,8 @@ public final class MeshCommand implements Callable<Integer> {
                 new ProofCycles(ProofCycles.DEFAULT_LENGTH_MILLIS),
                 small ? GatewayLimits.PADDING_HIGH_MILLIS : 0,
                 fault,
-                Objects.requireNonNullElse(cryptography, small ? Cryptography.REAL : Cryptography.STAND_IN));
+                Objects.requireNonNullElse(cryptography, small ? Cryptography.REAL : Cryptography.STAND_IN),
+                splitAt == null ? RadiusRule.ALWAYS_ZERO : new RadiusRule(splitAt));
         return new RunPlan(nodes, millis, seed, nat, loss, publishMillis, settings, scenario());
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -22,12 +23,18 @@ record MeshSettings(
         int paddingMillis,
         PlantedFault fault,
         Cryptography cryptography,
+        RadiusRule radiusRule,
         Map<Bytes32, Ring> rings,
         SharedVerdicts verdicts) {
 
-    MeshSettings(ProofCycles cycles, int paddingMillis, PlantedFault fault, Cryptography cryptography) {
+    MeshSettings(
+            ProofCycles cycles,
+            int paddingMillis,
+            PlantedFault fault,
+            Cryptography cryptography,
+            RadiusRule radiusRule) {
 
-        this(cycles, paddingMillis, fault, cryptography, new HashMap<>(), new SharedVerdicts());
+        this(cycles, paddingMillis, fault, cryptography, radiusRule, new HashMap<>(), new SharedVerdicts());
     }
 
     /** From so many nodes on a mesh is not small any more, as routing sees it. */

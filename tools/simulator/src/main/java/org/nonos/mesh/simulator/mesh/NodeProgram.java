@@ -42,7 +42,9 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.RoutingCore;
 import org.nonos.mesh.routing.RoutingEffect;
@@ -52,6 +54,7 @@ import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
+import org.nonos.mesh.state.StateInput;
 import org.nonos.mesh.trust.Observation;
 import org.nonos.mesh.trust.TrustCore;
 import org.nonos.mesh.trust.TrustEffect;
@@ -88,6 +91,8 @@ final class NodeProgram {
     private final SimulatedLoop<GossipInput, GossipEffect> gossip;
     private final StateSide state;
     private final Map<NodeId, TrustScore> scores = new HashMap<>();
+
+    private Storers storers = Storers.NONE;
 
     NodeProgram(SimulatedNode node, MeshSettings settings, SimulatedProcess process) {
         this.node = node;
@@ -172,6 +177,7 @@ final class NodeProgram {
                 RoutingLimits.DEFAULT,
                 PathPolicy.DEFAULT,
                 GuardPolicy.DEFAULT,
+                settings.radiusRule(),
                 node.disk(Layer.ROUTING).rows(RoutingCore.TABLES),
                 new CircuitHandshake(node.random()::nextBytes),
                 settings.cryptography().relays().seedBytes() + HopRenewal.SECRET_BYTES,
@@ -234,7 +240,7 @@ final class NodeProgram {
         routing.tell(new RoutingInput.LinkUp(id, peer.endpoint()));
         routing.tell(new RoutingInput.LinkQuality(id, rttMicros, 10_000_000));
         gossip.tell(new GossipInput.LinkUp(id, rttMicros));
-        state.linkUp(id);
+        state.tell(new StateInput.LinkUp(id));
     }
 
     void linkDown(NodeId peer, LinkEnd reason) {
@@ -243,7 +249,7 @@ final class NodeProgram {
         trust.tell(new TrustInput.LinkDown(peer, reason.isOrderly()));
         routing.tell(new RoutingInput.LinkDown(peer));
         gossip.tell(new GossipInput.LinkDown(peer));
-        state.linkDown(peer);
+        state.tell(new StateInput.LinkDown(peer));
     }
 
     void dialFailed(NodeId peer, LinkEnd reason) {
@@ -256,7 +262,7 @@ final class NodeProgram {
             case DISCOVERY -> discovery.tell(new DiscoveryInput.FrameIn(peer, message, payload));
             case TRUST -> trust.tell(new TrustInput.FrameIn(peer, message, payload));
             case GOSSIP -> gossip.tell(new GossipInput.FrameIn(peer, message, payload));
-            case STATE -> state.frameIn(peer, message, payload);
+            case STATE -> state.tell(new StateInput.FrameIn(peer, message, payload));
             case ROUTING -> routing.tell(new RoutingInput.FrameIn(peer, message, payload));
             case GATEWAY -> throw new IllegalStateException("no frames of " + layer);
         }
@@ -292,6 +298,14 @@ final class NodeProgram {
 
     StateSide state() {
         return state;
+    }
+
+    Storers storers() {
+        return storers;
+    }
+
+    boolean keeps(Bytes32 capsule) {
+        return storers.keeps(node.id(), capsule);
     }
 
     Prover prover() {
@@ -408,6 +422,8 @@ final class NodeProgram {
             }
             case TrustEffect.ScoreChanged(TrustScore score) -> {
                 scores.put(score.node(), score);
+                state.tell(new StateInput.TrustChanged(
+                        score.node(), score.verdict() == TrustLevel.DISTRUSTED, score.score()));
                 gossip.tell(new GossipInput.Tier(score.node(), score.tier()));
                 routing.tell(new RoutingInput.TrustChanged(score.node(), score.verdict(), score.score()));
             }
@@ -436,6 +452,11 @@ final class NodeProgram {
                 node.send(List.of(peer), Layer.ROUTING, message.number(), message.encode());
             case RoutingEffect.Observe it ->
                 observe(it.subject(), EvidenceClass.RELAY, it.positive(), it.negative(), it.reason());
+            case RoutingEffect.StorersChanged(Storers now) -> {
+                storers = now;
+                gossip.tell(new GossipInput.StorersChanged(now));
+                state.tell(new StateInput.StorersChanged(now));
+            }
             case RoutingEffect.AcquiredSet it -> it.deliver();
             default -> {
                 // As above.
@@ -483,7 +504,8 @@ final class NodeProgram {
             case RING -> trust.tell(new TrustInput.RingIn(item.payload()));
             case LINK_STATE -> routing.tell(new RoutingInput.LinkStateIn(item.payload()));
             case ROLL_LINE -> routing.tell(new RoutingInput.RollLineIn(item.payload()));
-            case MANIFEST, RECEIPT, HOLDER -> state.gossiped(item.kind(), item.payload(), source);
+            case MANIFEST, RECEIPT, HOLDER ->
+                state.tell(new StateInput.Gossiped(item.kind(), item.payload(), source, true));
             case SLASHING, OPERATOR_EVENT -> {
                 // Nobody in a simulated mesh uses a slot twice or writes events.
             }

@@ -104,6 +104,7 @@ final class Operators {
         long dueMillis = population.all().size() < MeshSettings.LARGE_FROM_NODES ? WORD_MILLIS : 2 * WORD_MILLIS;
         population.honest(FETCH_DELAY_MILLIS).stream()
                 .filter(node -> node.reaches(news.node()) && !node.links().isEmpty())
+                .filter(node -> node.program().keeps(news.capsule()))
                 .forEach(node -> awaitWord(node, news, dueMillis));
     }
 
@@ -145,7 +146,16 @@ final class Operators {
 
     private void fetch(SimulatedNode reader, Bytes32 capsule) {
         Holding wanted = new Holding(capsule, reader, time.nowMillis());
+        boolean keptElsewhere = !reader.program().keeps(capsule);
         reader.program().state().fetch(capsule, answer -> {
+            if (keptElsewhere) {
+                long tookMillis = time.nowMillis() - wanted.sinceMillis();
+                result.lookupMillis().add(tookMillis);
+                result.look(
+                        Invariant.FOUND,
+                        answer instanceof Reply.Given<TransferInfo> && tookMillis <= 2 * WORD_MILLIS,
+                        reader::toString);
+            }
             switch (answer) {
                 case Reply.Given<TransferInfo>(TransferInfo transfer) -> watch(wanted, transfer.transferId());
                 case Reply.Refused<TransferInfo> refusal -> failed(wanted, refusal.sentence());

@@ -20,6 +20,8 @@ final class RunResult {
     private final Map<String, Integer> refusals = new TreeMap<>();
     private final Distribution wordMillis = new Distribution();
     private final Distribution fetchMillis = new Distribution();
+    private final Distribution lookupMillis = new Distribution();
+    private final Distribution radii = new Distribution();
     private final Distribution links = new Distribution();
     private final Distribution bytesPerSecond = new Distribution();
     private final Traffic traffic = new Traffic();
@@ -67,6 +69,14 @@ final class RunResult {
         return fetchMillis;
     }
 
+    Distribution lookupMillis() {
+        return lookupMillis;
+    }
+
+    Distribution radii() {
+        return radii;
+    }
+
     Distribution links() {
         return links;
     }
@@ -103,6 +113,10 @@ final class RunResult {
         List<String> rows = new ArrayList<>(List.of("| figure | value |", "|---|---|"));
         rows.add(row("capsules published", "%d", published));
         rows.add(times("found by a node", wordMillis));
+        if (lookupMillis.count() > 0) {
+            rows.add(row("radius at the end: least, most", "%d, %d", radii.at(0), radii.at(1)));
+            rows.add(times("asked for by place", lookupMillis));
+        }
         rows.add(times("fetched", fetchMillis));
         rows.add(row("links of a node: fewest, median, most", "%d, %d, %d", links.at(0), links.at(0.5), links.at(1)));
         rows.add(row("sent by a node: median, most", "%d, %d B/s", bytesPerSecond.at(0.5), bytesPerSecond.at(1)));

@@ -101,20 +101,8 @@ final class StateSide {
         ask(StateInput.AskRoots::new, roots -> program.advertise(roots.anchorCycle(), roots.anchor()));
     }
 
-    void linkUp(NodeId peer) {
-        loop.tell(new StateInput.LinkUp(peer));
-    }
-
-    void linkDown(NodeId peer) {
-        loop.tell(new StateInput.LinkDown(peer));
-    }
-
-    void frameIn(NodeId peer, int message, byte[] payload) {
-        loop.tell(new StateInput.FrameIn(peer, message, payload));
-    }
-
-    void gossiped(GossipKind kind, byte[] payload, Optional<NodeId> source) {
-        loop.tell(new StateInput.Gossiped(kind, payload, source, true));
+    void tell(StateInput input) {
+        loop.tell(input);
     }
 
     <A> void ask(Function<Ask<A>, StateInput> question, Consumer<A> answered) {

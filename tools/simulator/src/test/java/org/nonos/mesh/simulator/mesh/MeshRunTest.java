@@ -2,12 +2,14 @@ package org.nonos.mesh.simulator.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.topology.RadiusRule;
 
 /** Whole nodes for twenty minutes; each run takes a few seconds. */
 class MeshRunTest {
@@ -19,7 +21,14 @@ class MeshRunTest {
     }
 
     private static RunResult run(Cryptography cryptography, int nodes, PlantedFault fault, String... scenario) {
-        MeshSettings settings = new MeshSettings(ProofCycles.ofSeconds(60), 60_000, fault, cryptography);
+        return run(settings(cryptography, fault, RadiusRule.ALWAYS_ZERO), nodes, scenario);
+    }
+
+    private static MeshSettings settings(Cryptography cryptography, PlantedFault fault, RadiusRule rule) {
+        return new MeshSettings(ProofCycles.ofSeconds(60), 60_000, fault, cryptography, rule);
+    }
+
+    private static RunResult run(MeshSettings settings, int nodes, String... scenario) {
         MeshRun mesh = new MeshRun(new RunPlan(
                 nodes,
                 1_200_000,
@@ -39,7 +48,7 @@ class MeshRunTest {
         RunResult found =
                 run(cryptography, 6, PlantedFault.NONE, "4m kill 0.4 30s", "6m partition 0.5 1m", "10m join 1");
         assertThat(found.broken()).as(String.join("\n", found.table())).isEmpty();
-        for (Invariant invariant : Invariant.values()) {
+        for (Invariant invariant : EnumSet.complementOf(EnumSet.of(Invariant.FOUND))) {
             assertThat(found.count(invariant)).as(invariant.name()).isPositive();
         }
     }
@@ -64,6 +73,16 @@ class MeshRunTest {
         RunResult found = run(Cryptography.STAND_IN, 30, PlantedFault.NONE, "19m fetch 20");
         assertThat(found.broken()).as(String.join("\n", found.table())).isEmpty();
         assertThat(found.count(Invariant.FETCHED)).isGreaterThan(30);
+    }
+
+    @Test
+    void whereTheRadiusRisesCapsulesAreFoundByPlace() {
+        RunResult found =
+                run(settings(Cryptography.STAND_IN, PlantedFault.NONE, new RadiusRule(16)), 32, "19m fetch 20");
+
+        assertThat(found.broken()).as(String.join("\n", found.table())).isEmpty();
+        assertThat(found.radii().at(0)).isEqualTo(1);
+        assertThat(found.count(Invariant.FOUND)).isGreaterThan(10);
     }
 
     @Test

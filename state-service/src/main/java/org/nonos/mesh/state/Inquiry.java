@@ -1,0 +1,81 @@
+package org.nonos.mesh.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.state.message.StreamMessage;
+
+/** A few requests to one far node, on a stream of their own. */
+final class Inquiry implements Sessions.SessionUser {
+
+    /** Told once. */
+    interface Listener {
+
+        /** @param replies one for each request, whatever they are worth; none where not all came */
+        void ended(List<StreamMessage> replies, long nowMillis, Effects<StateEffect> out);
+    }
+
+    private final Sessions sessions;
+    private final List<StreamMessage> requests;
+    private final long deadlineMillis;
+    private final Listener listener;
+    private final List<StreamMessage> replies = new ArrayList<>();
+
+    private long session;
+    private boolean sent;
+
+    Inquiry(Sessions sessions, List<StreamMessage> requests, long deadlineMillis, Listener listener) {
+        this.sessions = sessions;
+        this.requests = requests;
+        this.deadlineMillis = deadlineMillis;
+        this.listener = listener;
+    }
+
+    void start(NodeId node, Effects<StateEffect> out) {
+        session = sessions.open(node, this, out);
+    }
+
+    /** The listener is not told. */
+    void cancel(Effects<StateEffect> out) {
+        sessions.close(session, out);
+    }
+
+    @Override
+    public void opened(Way way, long nowMillis, Effects<StateEffect> out) {
+        if (!sent) {
+            sent = true;
+            requests.forEach(request -> sessions.send(session, request, out));
+        }
+    }
+
+    @Override
+    public void message(StreamMessage message, long nowMillis, Effects<StateEffect> out) {
+        replies.add(message);
+        if (replies.size() == requests.size()) {
+            end(replies, nowMillis, out);
+        }
+    }
+
+    @Override
+    public void garbage(String code, long nowMillis, Effects<StateEffect> out) {
+        end(List.of(), nowMillis, out);
+    }
+
+    @Override
+    public void ended(String reason, long nowMillis, Effects<StateEffect> out) {
+        end(List.of(), nowMillis, out);
+    }
+
+    @Override
+    public void tick(long nowMillis, Effects<StateEffect> out) {
+        if (nowMillis >= deadlineMillis) {
+            end(List.of(), nowMillis, out);
+        }
+    }
+
+    private void end(List<StreamMessage> all, long nowMillis, Effects<StateEffect> out) {
+        cancel(out);
+        listener.ended(all, nowMillis, out);
+    }
+}

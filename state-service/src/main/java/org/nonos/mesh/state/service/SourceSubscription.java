@@ -1,0 +1,55 @@
+package org.nonos.mesh.state.service;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.TrustClient;
+import org.nonos.mesh.kit.local.Watch;
+import org.nonos.mesh.local.routing.RoutingGrpc;
+import org.nonos.mesh.local.routing.StorersView;
+import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.trust.TrustScore;
+import org.nonos.mesh.local.trust.TrustVerdict;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.topology.Storers;
+import org.nonos.mesh.state.StateInput;
+
+/** Tells the core whom it can turn to: routing's storers and trust's scores. While either is away, what it said last counts. */
+final class SourceSubscription implements AutoCloseable {
+
+    private final List<Watch<?>> watches;
+
+    SourceSubscription(LocalChannels channels, Consumer<StateInput> core) {
+        this.watches = List.of(
+                new Watch<StorersView>(
+                        observer -> RoutingGrpc.newStub(channels.to(Layer.ROUTING))
+                                .watchStorers(Empty.getDefaultInstance(), observer),
+                        view -> core.accept(storers(view))),
+                new TrustClient(channels).scores(score -> core.accept(score(score)), () -> {}));
+    }
+
+    private static StateInput storers(StorersView view) {
+        List<Storers.Storer> all = view.getStorersList().stream()
+                .map(storer -> new Storers.Storer(
+                        NodeId.of(storer.getNodeId().toByteArray()), storer.getPlace(), storer.getNetwork()))
+                .toList();
+        return new StateInput.StorersChanged(new Storers(view.getRadius(), all));
+    }
+
+    private static StateInput score(TrustScore score) {
+        return new StateInput.TrustChanged(
+                NodeId.of(score.getNodeId().toByteArray()),
+                score.getVerdict() == TrustVerdict.DISTRUSTED,
+                score.getScore());
+    }
+
+    void start() {
+        watches.forEach(Watch::start);
+    }
+
+    @Override
+    public void close() {
+        watches.forEach(Watch::stop);
+    }
+}
