@@ -46,9 +46,10 @@ public class KitAutoConfiguration {
         return new LocalChannels(transport);
     }
 
+    /** Layers may have called each other while they were being made. */
     @Bean
-    LocalServer localServer(LocalTransport transport, ObjectProvider<LocalService> services) {
-        return new LocalServer(transport, services.orderedStream().toList());
+    LocalServer localServer(LocalTransport transport, LocalChannels channels, ObjectProvider<LocalService> services) {
+        return new LocalServer(transport, services.orderedStream().toList(), channels::reconnect);
     }
 
     @Bean

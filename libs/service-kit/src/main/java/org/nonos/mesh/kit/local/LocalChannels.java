@@ -22,6 +22,11 @@ public final class LocalChannels implements AutoCloseable {
                 l -> transport.channel(l).intercept(transport.token().client()).build());
     }
 
+    /** Channels that have failed try again now, instead of failing all calls until their pause is over. */
+    public synchronized void reconnect() {
+        channels.values().forEach(ManagedChannel::resetConnectBackoff);
+    }
+
     @Override
     public synchronized void close() {
         channels.values().forEach(ManagedChannel::shutdownNow);

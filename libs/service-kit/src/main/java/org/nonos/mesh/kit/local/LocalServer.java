@@ -28,9 +28,16 @@ public final class LocalServer implements SmartLifecycle {
 
     private final LocalTransport transport;
     private final List<LocalService> services;
+    private final Runnable serving;
     private @Nullable Server server;
 
     public LocalServer(LocalTransport transport, List<LocalService> services) {
+        this(transport, services, () -> {});
+    }
+
+    /** @param serving run once calls are taken */
+    public LocalServer(LocalTransport transport, List<LocalService> services, Runnable serving) {
+        this.serving = serving;
         this.transport = transport;
         this.services = List.copyOf(services);
     }
@@ -43,6 +50,7 @@ public final class LocalServer implements SmartLifecycle {
         builder.callExecutor(new PromptCalls());
         try {
             server = builder.build().start();
+            serving.run();
             LOG.debug("local API serves {} layers", services.size());
         } catch (IOException e) {
             throw new OperatorError(

@@ -60,6 +60,24 @@ class LocalApiTest {
     }
 
     @Test
+    void aLayerThatWasCalledTooEarlyAnswersAsSoonAsItServes() {
+        LocalTransport transport = LocalTransport.InProcess.create();
+        try (LocalChannels channels = new LocalChannels(transport)) {
+            TrustGrpc.TrustBlockingStub trust = TrustGrpc.newBlockingStub(channels.to(Layer.TRUST));
+            assertThatThrownBy(() -> trust.status(Empty.getDefaultInstance())).hasMessageContaining("UNAVAILABLE");
+            LocalServer server = new LocalServer(transport, List.of(service), channels::reconnect);
+
+            server.start();
+
+            try {
+                assertThat(trust.status(Empty.getDefaultInstance()).getLayer()).isEqualTo("trust");
+            } finally {
+                server.stop();
+            }
+        }
+    }
+
+    @Test
     void aCallWithAnotherTokenIsRefused() throws Exception {
         int port = freePort();
         LocalTransport server = network(LocalToken.random(), port);
