@@ -24,6 +24,9 @@ public final class Reconcile {
     private static final int NOT_UNDERSTOOD = 2;
     private static final int[] DIFFERENCES = {1, 10, 100, 1_000, 10_000};
 
+    /** Longer than a difference must stand; all of them fit into one cycle, since only roots of one are compared. */
+    private static final long PAUSE_MILLIS = 5_000;
+
     private Reconcile() {}
 
     /** What a search cost, without the records themselves. */
@@ -72,8 +75,8 @@ public final class Reconcile {
         lacking.step(new StateInput.LinkUp(full.id()));
         lacking.step(new StateInput.FrameIn(
                 full.id(), RootsFrame.MESSAGE, full.roots().roots().encode()));
-        lacking.tickAfter(1_000);
-        long session = lacking.tickAfter(10_000).stream()
+        full.tickAfter(PAUSE_MILLIS);
+        long session = lacking.tickAfter(PAUSE_MILLIS).stream()
                 .filter(StateEffect.OpenSession.class::isInstance)
                 .map(effect -> ((StateEffect.OpenSession) effect).session())
                 .findFirst()
