@@ -1,5 +1,6 @@
 package org.nonos.mesh.fuzz;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ public final class Campaign {
 
     private static final Pattern DONE = Pattern.compile("Done (\\d+) runs in (\\d+) second");
     private static final Pattern COVERAGE = Pattern.compile("cov: (\\d+)");
+
+    private static final String SANITIZERS = "com.code_intelligence.jazzer.sanitizers.";
 
     private final Path folder;
     private final long inputs;
@@ -86,8 +89,10 @@ public final class Campaign {
                 "--target_args=" + target.name(),
                 "--instrumentation_includes=org.nonos.mesh.**",
                 "--instrumentation_excludes=org.nonos.mesh.fuzz.**",
-                // It breaks Netty's queues; nothing here uses Unsafe on its own.
-                "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.UnsafeSanitizer",
+                // The first breaks Netty's queues; nothing here uses Unsafe on its own.
+                // The second allocates megabytes inside a regular expression, which would count against the decoder.
+                "--disabled_hooks=" + SANITIZERS + "UnsafeSanitizer" + File.pathSeparator + SANITIZERS
+                        + "RegexRoadblocks",
                 "--reproducer_path=" + own,
                 "-artifact_prefix=" + own + "/",
                 "-runs=" + inputs,

@@ -35,7 +35,15 @@ public final class Base32 {
     }
 
     public static boolean isDigit(char c) {
-        return ALPHABET.indexOf(c) >= 0;
+        return valueOf(c) >= 0;
+    }
+
+    /** -1 for what is no digit. */
+    private static int valueOf(char c) {
+        if (c >= 'a' && c <= 'z') {
+            return c - 'a';
+        }
+        return c >= '2' && c <= '7' ? c - '2' + 26 : -1;
     }
 
     /** Refuses characters outside the alphabet and left-over bits that are not zero, so every value has one text. */
@@ -44,7 +52,7 @@ public final class Base32 {
         int buffer = 0;
         int bits = 0;
         for (int i = 0; i < text.length(); i++) {
-            int digit = ALPHABET.indexOf(text.charAt(i));
+            int digit = valueOf(text.charAt(i));
             if (digit < 0) {
                 return Decoded.refused("bad-base32", "character " + (i + 1) + " is not one of a-z, 2-7");
             }
