@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.Stamp;
+import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.Base32;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
@@ -61,6 +62,13 @@ final class DiscoveryTargets {
         NodeRecord plain = NodeRecord.sign(FACTS, STAMP, null, Samples.KEY);
         String invitation = new Invitation(plain, Samples.TIME).uri(Samples.KEY);
         return List.of(
+                Target.<VouchedScore>of(
+                                "beacon-score",
+                                Beacon.MAX_BYTES + 8,
+                                bytes -> Decoded.ok(VouchedScore.ofBeacon(bytes)),
+                                "VouchedScore.ofBeacon")
+                        .seededWith(
+                                small, new Beacon(FEW, STAMP, null, digest()).sign(new VouchedScore(321), Samples.KEY)),
                 Target.of(
                                 "beacon",
                                 Beacon.MAX_BYTES + 8,

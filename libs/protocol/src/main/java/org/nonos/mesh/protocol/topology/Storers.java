@@ -1,5 +1,6 @@
 package org.nonos.mesh.protocol.topology;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -11,7 +12,6 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -47,7 +47,7 @@ public final class Storers {
 
     /** The bits of a hash by which places and keys are compared. */
     public static long placeOf(Bytes32 hash) {
-        return new ByteReader(hash.toArray()).i64();
+        return ByteBuffer.wrap(hash.toArray()).getLong();
     }
 
     public int radius() {
