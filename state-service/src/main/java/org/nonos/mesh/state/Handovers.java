@@ -105,7 +105,7 @@ final class Handovers {
                             sessions,
                             List.of(new OfferRecords(1, handover.records)),
                             nowMillis + FIRST_PAUSE_MILLIS,
-                            (replies, _, _) -> ended(handover, storer, replies))
+                            (replies, _) -> ended(handover, storer, replies))
                     .start(storer, out);
         }
     }

@@ -13,7 +13,7 @@ final class Inquiry implements Sessions.SessionUser {
     interface Listener {
 
         /** @param replies one for each request, whatever they are worth; none where not all came */
-        void ended(List<StreamMessage> replies, long nowMillis, Effects<StateEffect> out);
+        void ended(List<StreamMessage> replies, Effects<StateEffect> out);
     }
 
     private final Sessions sessions;
@@ -53,29 +53,29 @@ final class Inquiry implements Sessions.SessionUser {
     public void message(StreamMessage message, long nowMillis, Effects<StateEffect> out) {
         replies.add(message);
         if (replies.size() == requests.size()) {
-            end(replies, nowMillis, out);
+            end(replies, out);
         }
     }
 
     @Override
     public void garbage(String code, long nowMillis, Effects<StateEffect> out) {
-        end(List.of(), nowMillis, out);
+        end(List.of(), out);
     }
 
     @Override
     public void ended(String reason, long nowMillis, Effects<StateEffect> out) {
-        end(List.of(), nowMillis, out);
+        end(List.of(), out);
     }
 
     @Override
     public void tick(long nowMillis, Effects<StateEffect> out) {
         if (nowMillis >= deadlineMillis) {
-            end(List.of(), nowMillis, out);
+            end(List.of(), out);
         }
     }
 
-    private void end(List<StreamMessage> all, long nowMillis, Effects<StateEffect> out) {
+    private void end(List<StreamMessage> all, Effects<StateEffect> out) {
         cancel(out);
-        listener.ended(all, nowMillis, out);
+        listener.ended(all, out);
     }
 }

@@ -78,7 +78,7 @@ final class Lookup {
     private void ask(NodeId node, Effects<StateEffect> out) {
         List<StreamMessage> requests = List.of(
                 new GetRecords(1, Records.MANIFESTS, List.of(capsuleId)), new GetAbout(2, Records.HOLDERS, capsuleId));
-        Inquiry inquiry = new Inquiry(sessions, requests, deadlineMillis, (replies, _, effects) -> {
+        Inquiry inquiry = new Inquiry(sessions, requests, deadlineMillis, (replies, effects) -> {
             open.remove(node);
             if (!replies.isEmpty()) {
                 take(replies.getFirst(), replies.getLast(), effects);
@@ -92,19 +92,15 @@ final class Lookup {
         List<byte[]> manifests = records(first, Records.MANIFESTS);
         if (manifests.isEmpty()) {
             denials++;
-        } else if (isWanted(manifests.getFirst())
-                && intake.manifest(manifests.getFirst(), out) != Result.FALSE
+        } else if (Manifest.decode(manifests.getFirst()) instanceof Decoded.Ok<Manifest>(Manifest manifest)
+                && manifest.capsuleId().equals(capsuleId)
+                && intake.manifest(manifest, out) != Result.FALSE
                 && records(second, Records.HOLDERS).stream()
                         .allMatch(offer -> intake.holder(offer, out) != Result.FALSE)) {
             lists++;
         } else {
             out.add(new StateEffect.Refused("false-reply"));
         }
-    }
-
-    private boolean isWanted(byte[] encoded) {
-        return Manifest.decode(encoded) instanceof Decoded.Ok<Manifest>(Manifest manifest)
-                && manifest.capsuleId().equals(capsuleId);
     }
 
     private static List<byte[]> records(StreamMessage message, Records kind) {

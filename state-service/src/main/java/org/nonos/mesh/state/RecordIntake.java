@@ -61,26 +61,27 @@ final class RecordIntake {
     Result manifest(byte[] encoded, Effects<StateEffect> out) {
         return switch (Manifest.decode(encoded)) {
             case Decoded.Refused<Manifest>(String code, String ignored) -> refuse(code, isFalse(code), out);
-            case Decoded.Ok<Manifest>(Manifest manifest) -> {
-                List<Write> writes = new ArrayList<>();
-                Outcome outcome =
-                        catalogue.add(new StoredManifest(manifest, time.nowMillis()), cycles.current(), writes);
-                out.add(new Condition(
-                        Trouble.MANIFESTS_FULL, catalogue.manifests().isFull()));
-                if (outcome == Outcome.NEW) {
-                    out.add(new Persist(writes));
-                    out.add(new Notify("capsule-learned", about(manifest)));
-                } else if (outcome == Outcome.GIVES_WAY) {
-                    declined.add(manifest.capsuleId(), time.steadyMillis());
-                }
-                yield outcome == Outcome.OVER ? Result.UNOFFERED : result(outcome, "manifest", out);
-            }
+            case Decoded.Ok<Manifest>(Manifest manifest) -> manifest(manifest, out);
         };
+    }
+
+    /** One that is decoded, and so verified. */
+    Result manifest(Manifest manifest, Effects<StateEffect> out) {
+        List<Write> writes = new ArrayList<>();
+        Outcome outcome = catalogue.add(new StoredManifest(manifest, time.nowMillis()), cycles.current(), writes);
+        out.add(new Condition(Trouble.MANIFESTS_FULL, catalogue.manifests().isFull()));
+        if (outcome == Outcome.NEW) {
+            out.add(new Persist(writes));
+            out.add(new Notify("capsule-learned", about(manifest)));
+        } else if (outcome == Outcome.GIVES_WAY) {
+            declined.add(manifest.capsuleId(), time.steadyMillis());
+        }
+        return outcome == Outcome.OVER ? Result.UNOFFERED : result(outcome, "manifest", out);
     }
 
     /** One that was unoffered, once its capsule's offers were asked for: if there is none, it is not asked for again. */
     Result manifestWithOffers(Manifest manifest, Effects<StateEffect> out) {
-        Result result = manifest(manifest.encode(), out);
+        Result result = manifest(manifest, out);
         if (result == Result.UNOFFERED) {
             declined.add(manifest.capsuleId(), time.steadyMillis());
             return refuse("manifest-over", false, out);
