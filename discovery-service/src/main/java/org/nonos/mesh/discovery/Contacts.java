@@ -73,6 +73,10 @@ final class Contacts {
         return dials.isProbed(id);
     }
 
+    boolean isFull() {
+        return table.isFull();
+    }
+
     boolean isLargeMesh() {
         return table.isLargeMesh();
     }

@@ -266,7 +266,7 @@ final class ExchangeChannel implements DiscoveryChannel {
         KnownNode node = known == null
                 ? new KnownNode(subject, NAME, introducer, "by " + peer.key().hex())
                 : known;
-        boolean news = node.isNews(record);
+        boolean news = known == null ? !contacts.isFull() : known.isNews(record);
         node.accept(record, now.wallMillis());
         node.reportedAt(item.observed());
         if (known != null) {

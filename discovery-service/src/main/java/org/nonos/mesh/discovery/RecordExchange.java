@@ -56,7 +56,7 @@ final class RecordExchange {
     /** What we hold, newest known sequence each; a random part of it when it is too much for one message. */
     Summary summary(long nowMillis) {
         List<KnownNode> all = held(nowMillis);
-        boolean complete = all.size() <= ExchangeMessage.MAX_SUMMARY;
+        boolean complete = !table.isFull() && all.size() <= ExchangeMessage.MAX_SUMMARY;
         if (!complete) {
             shuffle(all);
         }
@@ -85,7 +85,7 @@ final class RecordExchange {
         List<NodeId> lacking = new ArrayList<>();
         for (RecordVersion line : theirs.lines()) {
             KnownNode ours = table.get(line.node());
-            boolean lack = ours == null || ours.recordSequence() < line.sequence();
+            boolean lack = ours == null ? !table.isFull() : ours.recordSequence() < line.sequence();
             if (lack && !line.node().equals(self)) {
                 lacking.add(line.node());
             }

@@ -46,6 +46,11 @@ final class RecordTable {
         return nodes.size();
     }
 
+    /** The mesh is larger than the table, so a node that is not in it is no news. */
+    boolean isFull() {
+        return nodes.size() >= limits.maxRecords();
+    }
+
     boolean isLargeMesh() {
         return large;
     }

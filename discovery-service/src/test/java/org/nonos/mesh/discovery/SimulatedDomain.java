@@ -148,7 +148,7 @@ final class SimulatedDomain {
     /** What a node that starts on this disk knows. */
     static DiscoveryMemory memory(SimulatedDisk disk) {
         return DiscoveryMemory.read(
-                        disk.read(DiscoveryMemory.SELF_TABLE, DiscoveryMemory.sequenceKey()),
+                        disk.get(DiscoveryMemory.SELF_TABLE, DiscoveryMemory.sequenceKey()),
                         disk.rows(List.of(DiscoveryMemory.PEERS_TABLE)).stream()
                                 .map(Write::value)
                                 .toList())

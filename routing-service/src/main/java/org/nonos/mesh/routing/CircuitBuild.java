@@ -17,12 +17,15 @@ final class CircuitBuild {
     final long startedAtMillis;
     int hopsDone;
     private int hopsProven;
-    /** The hop whose answer is awaited. */
+    /** When the last request went out. */
+    long askedAtMillis;
+
+    /** The hop whose answer is awaited; null while its record is. */
     @Nullable
     AskedHop asked;
 
     /** @param proven whether it was asked with an anchor of its own */
-    record AskedHop(CircuitHandshake.Pending handshake, boolean proven, long sinceMillis) {}
+    record AskedHop(CircuitHandshake.Pending handshake, boolean proven) {}
 
     CircuitBuild(long handle, Path path, Optional<CircuitRequest> request, long steadyMillis) {
         this.handle = handle;

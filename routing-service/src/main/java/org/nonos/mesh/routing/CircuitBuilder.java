@@ -63,16 +63,38 @@ final class CircuitBuilder {
     }
 
     private Optional<BuildOutcome> askNext(CircuitBuild circuit, Clocks clocks, Effects<RoutingEffect> out) {
-        Optional<Relay> relay = nodes.find(circuit.nextHop());
+        Optional<Relay> relay = nodes.hop(circuit.nextHop());
         if (relay.isEmpty()) {
             return failed(circuit, BuildFailure.own("hop-forgotten"), circuit.hopsDone > 0, clocks, out);
         }
-        byte[] onionKey = relay.get().onionKey().orElse(new byte[0]);
+        if (circuit.hopsDone > 0 && !relay.get().hasOnionKey()) {
+            circuit.askedAtMillis = clocks.steadyMillis();
+            out.add(new RoutingEffect.DialOrigin(circuit.handle, circuit.nextHop()));
+            return Optional.empty();
+        }
+        return shakeHands(circuit, relay.get(), relay.get().onionKey().orElse(new byte[0]), clocks, out);
+    }
+
+    Optional<BuildOutcome> dialled(RoutingInput.OriginDialled dialled, Clocks clocks, Effects<RoutingEffect> out) {
+        CircuitBuild circuit = byHandle.get(dialled.handle());
+        if (circuit == null || circuit.asked != null) {
+            return Optional.empty();
+        }
+        Optional<Relay> next = nodes.hop(circuit.nextHop());
+        Optional<byte[]> key = next.flatMap(hop -> PeerRecords.onionKey(hop, dialled.record(), clocks.wallMillis()));
+        return key.isPresent()
+                ? shakeHands(circuit, next.orElseThrow(), key.get(), clocks, out)
+                : failed(circuit, BuildFailure.ofHop("dialled-record"), true, clocks, out);
+    }
+
+    private Optional<BuildOutcome> shakeHands(
+            CircuitBuild circuit, Relay relay, byte[] onionKey, Clocks clocks, Effects<RoutingEffect> out) {
         byte[] message = CreateMessage.at(clocks.wallMillis()).encode();
-        VerificationString verification = anchors.of(relay.get(), clocks.wallMillis());
+        VerificationString verification = anchors.of(relay, clocks.wallMillis());
         return switch (handshake.begin(circuit.nextHop(), onionKey, message, verification.bytes())) {
             case Decoded.Ok<CircuitHandshake.Pending>(CircuitHandshake.Pending pending) -> {
-                circuit.asked = new AskedHop(pending, verification.proven(), clocks.steadyMillis());
+                circuit.asked = new AskedHop(pending, verification.proven());
+                circuit.askedAtMillis = clocks.steadyMillis();
                 out.add(request(circuit, new Envelope(Envelope.HYBRID, pending.request()).encode()));
                 yield Optional.empty();
             }
@@ -143,8 +165,7 @@ final class CircuitBuilder {
             return Optional.empty();
         }
         return circuits()
-                .filter(circuit ->
-                        circuit.asked != null && clocks.steadyMillis() - circuit.asked.sinceMillis() >= hopMillis)
+                .filter(circuit -> clocks.steadyMillis() - circuit.askedAtMillis >= hopMillis)
                 .findFirst()
                 .flatMap(circuit -> failed(circuit, BuildFailure.of(CircuitEnd.TIMEOUT), true, clocks, out));
     }

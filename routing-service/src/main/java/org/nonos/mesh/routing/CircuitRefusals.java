@@ -20,11 +20,11 @@ final class CircuitRefusals {
 
     /** Empty where circuits can end at the node. */
     Optional<Decoded<LentCircuit>> of(NodeId destination) {
-        Optional<Relay> node = nodes.find(destination);
+        Optional<Relay> node = nodes.hop(destination);
         if (destination.equals(self)) {
             return refused("destination-self", "the destination is this node itself; no circuit is needed");
         }
-        if (node.isEmpty() || !node.get().hasOnionKey()) {
+        if (node.isEmpty()) {
             return refused("destination-unknown", "no record of " + destination.shortName() + " is known yet");
         }
         return node.get().verdict() == TrustLevel.DISTRUSTED

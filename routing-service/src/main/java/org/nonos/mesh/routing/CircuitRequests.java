@@ -126,6 +126,10 @@ final class CircuitRequests {
         settle(builder.answered(handle, reply, extended, clocks, out), clocks, out);
     }
 
+    void dialled(RoutingInput.OriginDialled dialled, Clocks clocks, Effects<RoutingEffect> out) {
+        settle(builder.dialled(dialled, clocks, out), clocks, out);
+    }
+
     void closed(RoutingInput.CircuitClosed closed, Clocks clocks, Effects<RoutingEffect> out) {
         pool.closed(closed, out);
         settle(builder.closed(closed, clocks, out), clocks, out);

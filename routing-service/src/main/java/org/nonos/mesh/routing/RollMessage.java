@@ -2,6 +2,7 @@ package org.nonos.mesh.routing;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.nonos.mesh.onion.cell.RelayMessage;
 import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -72,6 +73,36 @@ public sealed interface RollMessage {
         }
     }
 
+    /** Asks the peer for its own record; no payload. */
+    record AskRecord() implements RollMessage {
+        static final int NUMBER = 4;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            return new byte[0];
+        }
+    }
+
+    /** The answer: the signed record, no longer than one cell can carry. */
+    record OwnRecord(byte[] record) implements RollMessage {
+        static final int NUMBER = 5;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            return record.clone();
+        }
+    }
+
     /** Refuses "unknown-message" for numbers that a later version may use. */
     static Decoded<RollMessage> decode(int number, byte[] payload) {
         ByteReader in = new ByteReader(payload);
@@ -86,6 +117,11 @@ public sealed interface RollMessage {
                 yield in.finish(() -> new Digest(digest));
             }
             case Slices.NUMBER -> slices(in);
+            case AskRecord.NUMBER -> in.finish(AskRecord::new);
+            case OwnRecord.NUMBER -> {
+                byte[] record = in.bytes(Math.min(in.remaining(), RelayMessage.MAX_DATA_BYTES));
+                yield in.finish(() -> new OwnRecord(record));
+            }
             default -> Decoded.refused("unknown-message", "routing message " + number);
         };
     }

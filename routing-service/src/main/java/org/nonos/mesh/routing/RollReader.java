@@ -47,6 +47,11 @@ final class RollReader {
     private boolean whole;
     private long againAtMillis;
 
+    /** A reading takes many answers, which must not each go through the whole roll. */
+    private List<List<RollEntry>> sliced = List.of();
+
+    private long slicedDigest;
+
     private static final class Reading {
         private int next;
         private int left = Roll.SLICES;
@@ -175,11 +180,14 @@ final class RollReader {
             out.add(new RoutingEffect.Send(peer, new RollMessage.Slices(ask.first(), Roll.SLICES, List.of())));
             return;
         }
-        List<List<RollEntry>> all = roll.slices();
+        if (sliced.isEmpty() || slicedDigest != roll.digest()) {
+            sliced = roll.slices();
+            slicedDigest = roll.digest();
+        }
         List<byte[]> lines = new ArrayList<>();
         int slices = 0;
         while (slices < Roll.SLICES) {
-            List<RollEntry> slice = all.get((ask.first() + slices) % Roll.SLICES);
+            List<RollEntry> slice = sliced.get((ask.first() + slices) % Roll.SLICES);
             if (slices > 0 && lines.size() + slice.size() > RollMessage.Slices.MOST_LINES) {
                 break;
             }

@@ -28,9 +28,11 @@ final class RollSide {
     private final Roll roll;
     private final Nodes nodes;
     private final RollReader reader;
+    private final PeerRecords records;
     private final RollLinePublisher publisher;
 
-    RollSide(NodeId self, Roll roll, Nodes nodes, RandomGenerator random) {
+    RollSide(NodeId self, Roll roll, Nodes nodes, PeerRecords records, RandomGenerator random) {
+        this.records = records;
         this.self = self;
         this.roll = roll;
         this.nodes = nodes;
@@ -153,6 +155,10 @@ final class RollSide {
             case Decoded.Ok<RollMessage>(RollMessage.Slices slices) ->
                 reader.heard(frame.peer(), slices, entry -> wasMissed(entry, clocks.wallMillis()), clocks, out);
             case Decoded.Ok<RollMessage>(RollMessage.Digest digest) -> reader.heard(frame.peer(), digest);
+            case Decoded.Ok<RollMessage>(RollMessage.AskRecord()) ->
+                records.asked(frame.peer(), clocks.steadyMillis(), out);
+            case Decoded.Ok<RollMessage>(RollMessage.OwnRecord(byte[] record)) ->
+                records.told(frame.peer(), record, out);
         }
     }
 

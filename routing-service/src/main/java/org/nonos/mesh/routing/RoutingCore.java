@@ -58,6 +58,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final LinkStateNeed linkStateNeed;
     private final RollSide rollSide;
     private final RelayDialler dialler;
+    private final PeerRecords records;
     private final OwnDoors doors;
     private final CreateResponder responder;
     private final FirstSeen seen;
@@ -97,12 +98,13 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.seen = new FirstSeen(2 * limits.maxNodes());
         Roll roll = new Roll(realm, nodes, limits.maxNodes());
         this.storers = new StorerNews(roll, radiusRule);
-        this.rollSide = new RollSide(self, roll, nodes, random);
+        this.dialler = new RelayDialler(nodes);
+        this.records = new PeerRecords(nodes, dialler, limits);
+        this.rollSide = new RollSide(self, roll, nodes, records, random);
         Weights weights = new Weights(policy, nodes, topology);
         this.guards = new Guards(guardPolicy, policy, nodes, seen, weights, random);
         this.shortage = new GuardShortage(guards, nodes);
         this.linkStateNeed = new LinkStateNeed(nodes);
-        this.dialler = new RelayDialler(nodes);
         this.neighbours = new NeighbourLinks(self, nodes, dialler, random);
         this.doors = new OwnDoors(self, nodes, new DoorChoice(nodes, weights, guards, policy, random), dialler);
         stored.forEach(this::restore);
@@ -164,6 +166,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.TrustChanged _,
                     RoutingInput.Tick _,
                     RoutingInput.OwnAnchor _,
+                    RoutingInput.OwnRecord _,
                     RoutingInput.Reached _,
                     RoutingInput.LinkQuality _,
                     RoutingInput.CircuitUse _,
@@ -205,11 +208,15 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 nodes.allLinksDown();
             }
             case RoutingInput.LinkWanted(NodeId peer) -> dialler.wanted(peer, clocks.steadyMillis(), out);
+            case RoutingInput.RecordWanted(NodeId peer) -> records.wanted(peer, clocks.steadyMillis(), out);
+            case RoutingInput.OwnRecord(byte[] record) -> records.own(record);
+            case RoutingInput.OriginDialled dialled -> circuits.dialled(dialled, clocks, out);
             case RoutingInput.DialFailed(NodeId peer) -> dialler.failed(peer, clocks.steadyMillis(), out);
             case RoutingInput.LinkUp up -> {
                 nodes.linkUp(up.peer(), up.remoteAddress());
                 guards.linked(up.peer());
                 dialler.linked(up.peer());
+                records.linked(up.peer(), out);
                 publisher.linksChanged(clocks.steadyMillis());
             }
             case RoutingInput.LinkDown down -> {

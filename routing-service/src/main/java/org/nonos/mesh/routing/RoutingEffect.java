@@ -28,6 +28,12 @@ public sealed interface RoutingEffect {
     /** Circuits that wait for a link with this node wait in vain. */
     record RefuseLink(NodeId peer) implements RoutingEffect {}
 
+    /** For the circuits that have asked for it; verified. */
+    record PeerRecord(NodeId peer, byte[] record) implements RoutingEffect {}
+
+    /** Asks the circuit's last hop for the record of the next. */
+    record DialOrigin(long handle, NodeId nextHop) implements RoutingEffect {}
+
     record CreateOrigin(long handle, NodeId firstHop, byte[] handshake) implements RoutingEffect {}
 
     record ExtendOrigin(long handle, NodeId nextHop, byte[] handshake) implements RoutingEffect {}

@@ -46,6 +46,15 @@ public sealed interface RoutingInput {
     /** A circuit is to be extended to a node with which there is no link. */
     record LinkWanted(NodeId peer) implements RoutingInput, FromAfar {}
 
+    /** A circuit asks for a link with this node, and for its record. */
+    record RecordWanted(NodeId peer) implements RoutingInput, FromAfar {}
+
+    /** This node's own, as signed. */
+    record OwnRecord(byte[] record) implements RoutingInput {}
+
+    /** What a circuit's last hop gives as the record of the next. */
+    record OriginDialled(long handle, byte[] record) implements RoutingInput {}
+
     record LinkQuality(NodeId peer, long rttMicros, long bytesPerSecond) implements RoutingInput {}
 
     /**

@@ -161,4 +161,21 @@ class LargeMeshTest {
         node.time.passMillis(HOUR);
         assertThat(node.time.planned() - before).isLessThan(40);
     }
+
+    @Test
+    void theFewWhoIntroducedThemselvesGainNothingWhereOnePeerIntroducedAllOthers() {
+        IntStream.range(8, 40).forEach(other -> node.tell(new RoutingInput.Introduced(id(other), id(7))));
+
+        assertThat(IntStream.range(0, 200).mapToObj(_ -> node.pathTo(20).get(1)).distinct())
+                .hasSize(RollNode.LISTED - 2);
+    }
+
+    @Test
+    void aLineOrADoorListIsEnoughForAPath() {
+        node.line(50, RollNode.address(50));
+        doorsOf(51, node.nowMillis(), id(50));
+
+        assertThat(node.pathTo(50)).hasSize(3);
+        assertThat(node.pathTo(51)).hasSize(4).endsWith(id(50), id(51));
+    }
 }

@@ -41,7 +41,12 @@ class RollSideTest {
             key = key(number);
             nodes = new Nodes(key.nodeId(), 10_000);
             roll = new Roll(new Realm("test"), nodes, 10_000);
-            side = new RollSide(key.nodeId(), roll, nodes, new Random(number));
+            side = new RollSide(
+                    key.nodeId(),
+                    roll,
+                    nodes,
+                    new PeerRecords(nodes, new RelayDialler(nodes), RoutingLimits.DEFAULT),
+                    new Random(number));
         }
 
         void tick() {

@@ -55,11 +55,11 @@ final class Catalogue {
     private final Map<Bytes32, Integer> inUse = new HashMap<>();
 
     /** @param cyclesPerDay how many proof cycles a day has */
-    Catalogue(NodeId self, Limits limits, long cyclesPerDay) {
+    Catalogue(NodeId self, Limits limits, long cyclesPerDay, WriteBuffer rows, ReceiptChecker checker) {
         this.self = self;
         this.manifestCycles = MANIFEST_DAYS * cyclesPerDay;
         this.manifests = new ManifestTable(limits.maxManifests());
-        this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps);
+        this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps, rows, checker);
         this.holders = new HolderTable(limits, cyclesPerDay);
         this.running = new RunningTable(limits.maxRunning());
     }
@@ -103,8 +103,9 @@ final class Catalogue {
 
     /** What others keep from now on leaves the trees. */
     void storers(Storers now, long currentCycle, List<Write> writes) {
+        boolean moved = now.radius() != storers.radius() || !now.find(self).equals(storers.find(self));
         storers = now;
-        if (now.radius() > 0) {
+        if (moved && now.radius() > 0) {
             endManifests(currentCycle, writes);
             receipts.narrowTree();
         }
@@ -143,7 +144,7 @@ final class Catalogue {
     private void forget(Manifest manifest, List<Write> writes) {
         manifests.remove(manifest);
         writes.add(Tables.noManifest(manifest.capsuleId()));
-        receipts.forgotten(manifest, writes);
+        receipts.forgotten(manifest);
         holders.manifestKnown(manifest.capsuleId(), false);
     }
 
@@ -160,7 +161,7 @@ final class Catalogue {
                 forget(manifest, writes);
             }
         }
-        receipts.expire(currentCycle, writes);
+        receipts.expire(currentCycle);
         holders.expire(currentCycle, writes);
     }
 
@@ -277,7 +278,7 @@ final class Catalogue {
     static boolean hasStart(NavigableSet<Bytes32> keys, long start) {
         byte[] first = ByteBuffer.allocate(Bytes32.LENGTH).putLong(start).array();
         Bytes32 next = keys.ceiling(Bytes32.of(first));
-        return next != null && PrefixTree.startOf(next) == start;
+        return next != null && next.start() == start;
     }
 
     /** Grows with each change of a tree; costs no hash. */

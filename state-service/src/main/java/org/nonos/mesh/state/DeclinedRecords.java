@@ -4,7 +4,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.tree.PrefixTree;
 
 /**
  * Records that came and were not kept, through no fault of who brought them: they are not asked for again until the reason
@@ -28,7 +27,7 @@ final class DeclinedRecords {
     }
 
     void add(Bytes32 id, long nowMillis) {
-        long start = PrefixTree.startOf(id);
+        long start = id.start();
         declined.remove(start);
         declined.put(start, nowMillis);
         if (declined.size() > most) {
@@ -42,7 +41,7 @@ final class DeclinedRecords {
 
     /** It may be kept now. */
     void forget(Bytes32 id) {
-        if (declined.remove(PrefixTree.startOf(id)) != null) {
+        if (declined.remove(id.start()) != null) {
             forgotten++;
         }
     }

@@ -6,7 +6,7 @@ package org.nonos.mesh.state;
  * @param maxCapsuleBytes largest capsule that this node publishes or fetches
  * @param maxManifests manifests in the tree; each takes some 700 bytes of memory. What this node published, holds or fetches
  *     stays beyond that
- * @param maxReceipts receipts kept beside those that manifests require; each takes some 1,000 bytes of memory and one
+ * @param maxReceipts receipts kept beside those that manifests require; each takes some 50 bytes of memory and one
  *     verification
  * @param maxHolders holder records known at once, over all capsules
  * @param maxHoldersPerCapsule holder records of one capsule: enough to choose from

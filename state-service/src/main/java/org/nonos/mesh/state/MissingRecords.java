@@ -20,7 +20,6 @@ import org.nonos.mesh.state.message.StreamMessage.GetStarting;
 import org.nonos.mesh.state.message.StreamMessage.Records;
 import org.nonos.mesh.state.message.StreamMessage.RecordsReply;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
-import org.nonos.mesh.state.tree.PrefixTree;
 
 /**
  * What a peer has and this node lacks, from being found to being stored. Each record is verified as it comes, receipts
@@ -62,7 +61,7 @@ final class MissingRecords {
     }
 
     void add(Tree tree, Bytes32 id) {
-        if (!isEnough() && isMissing(tree, PrefixTree.startOf(id))) {
+        if (!isEnough() && isMissing(tree, id.start())) {
             of(tree).ids().add(id);
         }
     }

@@ -48,7 +48,7 @@ final class Publications {
         }
         catalogue.hold(id, publish.holder().untilCycle(), writes);
         catalogue.add(new StoredManifest(manifest, time.nowMillis()), cycles.current(), writes);
-        catalogue.receipts().add(publish.receipt(), cycles.current(), writes);
+        catalogue.receipts().add(publish.receipt(), cycles.current());
         for (int generation = 0; generation < publish.generations().size(); generation++) {
             writes.add(Tables.generation(id, generation, publish.generations().get(generation)));
         }

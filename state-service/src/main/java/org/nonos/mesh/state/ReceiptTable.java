@@ -1,23 +1,22 @@
 package org.nonos.mesh.state;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.capsule.Manifest;
-import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.Tables.StoredManifest;
 import org.nonos.mesh.state.tree.PrefixTree;
+import org.nonos.mesh.state.tree.SortedKeys;
 
 /**
  * The receipts that this node knows, and the tree over those that have not expired: which of them settle proofs that
@@ -29,24 +28,33 @@ final class ReceiptTable {
     private static final Comparator<ReceiptFacts> FIRST_TO_EXPIRE =
             Comparator.comparingLong(ReceiptFacts::expiresCycle).thenComparing(ReceiptFacts::id);
 
+    /** What one step does at most after a lowered limit, or after days of rest; the next cycle goes on. */
+    private static final int MOST_GIVING_WAY = 256;
+
+    private static final int MOST_EXPIRING = 100_000;
+
+    /** Pending receipts that one question about a capsule has this node read. */
+    private static final int MOST_READ = 64;
+
+    private static final int MOST_DOUBLED = 16_384;
+
     private final NodeId self;
     private final int most;
     private final ManifestTable manifests;
     private final Predicate<Bytes32> kept;
 
     /** Those in the tree that no manifest needs which all nodes keep. */
-    private final FairShare<Bytes32, ReceiptFacts> others = new FairShare<>(FIRST_TO_EXPIRE);
+    private final PendingReceipts pending;
 
-    private final TreeMap<Bytes32, ReceiptFacts> receipts = new TreeMap<>();
-    private final Map<Bytes32, Set<Bytes32>> byCapsule = new HashMap<>();
-    private final SlotUses slots = new SlotUses();
+    private final PinnedReceipts pinned;
+    private final Set<Bytes32> doubledSlots = Collections.newSetFromMap(new NewestMap<>(MOST_DOUBLED));
     private final RequiredProofs required = new RequiredProofs();
     private final PrefixTree tree = new PrefixTree("receipts");
 
     /** What this node has published, and has no receipt for under its name. */
     private final TreeSet<Bytes32> unattested = new TreeSet<>();
 
-    /** All but those that have expired and were found to stay for their manifest. */
+    /** The pinned ones, without those that have expired and were found to stay for their manifest. */
     private final TreeSet<ReceiptFacts> expiring = new TreeSet<>(FIRST_TO_EXPIRE);
 
     /** Those that are kept outside the tree. */
@@ -56,7 +64,15 @@ final class ReceiptTable {
      * @param manifests not changed here
      * @param kept whether the receipts of a capsule belong into the tree
      */
-    ReceiptTable(NodeId self, int most, ManifestTable manifests, Predicate<Bytes32> kept) {
+    ReceiptTable(
+            NodeId self,
+            int most,
+            ManifestTable manifests,
+            Predicate<Bytes32> kept,
+            WriteBuffer rows,
+            ReceiptChecker checker) {
+        this.pending = new PendingReceipts(rows, checker);
+        this.pinned = new PinnedReceipts(rows);
         this.kept = kept;
         this.self = self;
         this.most = most;
@@ -65,20 +81,30 @@ final class ReceiptTable {
 
     /** A manifest has become known, and may require what is here already. */
     void learned(Manifest manifest) {
-        of(manifest.capsuleId()).forEach(receipt -> required.settle(receipt, manifest));
-        count(manifest);
+        settle(manifest);
         if (manifest.description().publisher().equals(self)
                 && required.missing(manifest).stream().anyMatch(RequiredProofs::isSignedFor)) {
             unattested.add(manifest.capsuleId());
         }
     }
 
+    private void settle(Manifest manifest) {
+        List<ReceiptFacts> settling = new ArrayList<>();
+        Stream.concat(pinned.of(manifest.capsuleId()).stream(), pending.of(manifest.capsuleId()))
+                .filter(receipt -> required.isMissing(receipt, manifest))
+                .forEach(receipt -> {
+                    required.settle(receipt, manifest);
+                    settling.add(receipt);
+                });
+        settling.forEach(receipt -> place(receipt, tree.contains(receipt.id())));
+    }
+
     /** A manifest is known no more: its receipts stay only until they expire, as all others do. */
-    void forgotten(Manifest manifest, List<Write> writes) {
-        for (ReceiptFacts receipt : of(manifest.capsuleId())) {
+    void forgotten(Manifest manifest) {
+        for (ReceiptFacts receipt : pinned.of(manifest.capsuleId())) {
             required.remove(receipt);
             if (!tree.contains(receipt.id())) {
-                forget(receipt, writes);
+                forget(receipt);
             }
         }
         count(manifest);
@@ -86,30 +112,67 @@ final class ReceiptTable {
 
     /** Sees again which of a manifest's receipts stay with it, after it came into the table or tree or left them. */
     void count(Manifest manifest) {
-        of(manifest.capsuleId()).stream()
+        pinned.of(manifest.capsuleId()).stream()
                 .filter(receipt -> tree.contains(receipt.id()))
-                .forEach(this::count);
+                .forEach(receipt -> place(receipt, true));
     }
 
-    private void count(ReceiptFacts receipt) {
+    /** Puts a receipt that stays where it belongs: among the pending ones, the pinned ones, or both. */
+    private void place(ReceiptFacts receipt, boolean inTree) {
         StoredManifest stored = manifests.get(receipt.capsuleId());
-        if (stored != null && manifests.isShared(stored.manifest()) && required.isSettledBy(receipt)) {
-            others.remove(receipt.capsuleId(), receipt);
+        boolean settles = required.isSettledBy(receipt);
+        if (inTree && !(settles && stored != null && manifests.isShared(stored.manifest()))) {
+            pending.add(receipt);
+        } else if (tree.contains(receipt.id())) {
+            pending.remove(ReceiptKey.of(receipt));
+        }
+        if (inTree) {
+            tree.put(receipt.id(), Bytes32.ZERO);
+            outside.remove(receipt);
         } else {
-            others.add(receipt.capsuleId(), receipt);
+            tree.remove(receipt.id());
+            outside.add(receipt);
+        }
+        if (settles || !inTree) {
+            pinned.add(receipt);
+            expiring.add(receipt);
+        } else {
+            pinned.remove(receipt);
+            expiring.remove(receipt);
         }
     }
 
     /** Whether a further receipt makes another give way. */
     boolean isFull() {
-        return others.size() >= most;
+        return pending.size() >= most;
+    }
+
+    /** A row of {@link Tables#PENDING_IDS}; false if it is damaged. */
+    boolean restoreIds(byte[] ids) {
+        if (!SortedKeys.isSet(ids)) {
+            return false;
+        }
+        tree.putAll(ids);
+        pending.restore(ids);
+        return true;
+    }
+
+    /** A row of {@link Tables#RECEIPT}. Earlier formats have all receipts there; the pending ones move. */
+    Outcome restore(ReceiptFacts receipt, long currentCycle) {
+        pinned.restore(receipt);
+        return take(receipt, currentCycle);
     }
 
     /** Expired receipts stay outside the tree. */
-    Outcome add(ReceiptFacts receipt, long currentCycle, List<Write> writes) {
-        if (receipts.containsKey(receipt.id())) {
-            return Outcome.KNOWN;
-        }
+    Outcome add(ReceiptFacts receipt, long currentCycle) {
+        return holds(receipt) ? Outcome.KNOWN : take(receipt, currentCycle);
+    }
+
+    private boolean holds(ReceiptFacts receipt) {
+        return tree.contains(receipt.id()) || outside.contains(receipt);
+    }
+
+    private Outcome take(ReceiptFacts receipt, long currentCycle) {
         StoredManifest stored = manifests.get(receipt.capsuleId());
         if (stored != null) {
             required.settle(receipt, stored.manifest());
@@ -119,114 +182,97 @@ final class ReceiptTable {
         }
         if (required.isSettledBy(receipt)) {
             // Others that stayed in its place may be needless now.
-            expiring.addAll(of(receipt.capsuleId()));
+            expiring.addAll(pinned.of(receipt.capsuleId()));
         }
-        receipts.put(receipt.id(), receipt);
-        expiring.add(receipt);
-        slots.add(receipt);
-        byCapsule
-                .computeIfAbsent(receipt.capsuleId(), c -> new LinkedHashSet<>())
-                .add(receipt.id());
-        writes.add(Tables.receipt(receipt));
-        if (receipt.expiresCycle() >= currentCycle) {
-            putIntoTree(receipt, writes);
+        place(receipt, receipt.expiresCycle() >= currentCycle && kept.test(receipt.capsuleId()));
+        makeRoom();
+        return holds(receipt) ? Outcome.NEW : Outcome.GIVES_WAY;
+    }
+
+    private void makeRoom() {
+        for (int gone = 0; gone < MOST_GIVING_WAY && pending.size() > most; gone++) {
+            pending.nextToGiveWay().ifPresent(key -> leaveTree(key, required::isSettledBy));
+        }
+    }
+
+    private void leaveTree(ReceiptKey key, Predicate<ReceiptFacts> stays) {
+        ReceiptFacts receipt = get(key.id());
+        if (receipt == null) {
+            pending.remove(key);
+            tree.remove(key.id());
+        } else if (stays.test(receipt)) {
+            place(receipt, false);
         } else {
-            outside.add(receipt);
+            forget(receipt);
         }
-        return receipts.containsKey(receipt.id()) ? Outcome.NEW : Outcome.GIVES_WAY;
     }
 
     /** Takes out of the tree what no longer belongs there. */
     void narrowTree() {
-        receipts.values().stream()
-                .filter(receipt -> !kept.test(receipt.capsuleId()))
-                .forEach(this::takeFromTree);
-    }
-
-    private void putIntoTree(ReceiptFacts receipt, List<Write> writes) {
-        if (!kept.test(receipt.capsuleId())) {
-            outside.add(receipt);
-            return;
-        }
-        tree.put(receipt.id(), Bytes32.ZERO);
-        outside.remove(receipt);
-        count(receipt);
-        for (ReceiptFacts next = others.next(); next != null && others.size() > most; next = others.next()) {
-            takeFromTree(next);
-            if (!required.isSettledBy(next)) {
-                forget(next, writes);
-            }
-        }
-    }
-
-    private void takeFromTree(ReceiptFacts receipt) {
-        tree.remove(receipt.id());
-        outside.add(receipt);
-        others.remove(receipt.capsuleId(), receipt);
+        Stream.concat(expiring.stream().map(ReceiptKey::of), pending.byExpiry())
+                .filter(key -> !kept.test(key.capsuleId()))
+                .toList()
+                .forEach(key -> leaveTree(key, _ -> true));
     }
 
     /** The receipt that has the same slot of the same key, and says another thing. */
     @Nullable
     ReceiptFacts rivalOf(ReceiptFacts receipt) {
-        Bytes32 other = slots.otherThan(receipt);
-        return other == null ? null : receipts.get(other);
+        return receipt.slot()
+                .flatMap(slot -> pinned.inSlot(slot).or(() -> pending.inSlot(slot)))
+                .filter(other -> !other.equals(receipt))
+                .orElse(null);
     }
 
     /** True the first time that somebody is seen to use this receipt's slot twice. */
     boolean markDoubled(ReceiptFacts receipt) {
-        return slots.markDoubled(receipt);
+        return receipt.slot().map(doubledSlots::add).orElse(false);
     }
 
     /** Puts one receipt in the place of another of the same slot. */
-    void replace(ReceiptFacts rival, ReceiptFacts receipt, long currentCycle, List<Write> writes) {
-        slots.add(receipt);
-        takeFromTree(rival);
-        forget(rival, writes);
-        add(receipt, currentCycle, writes);
+    void replace(ReceiptFacts rival, ReceiptFacts receipt, long currentCycle) {
+        forget(rival);
+        add(receipt, currentCycle);
     }
 
     /**
-     * Takes receipts that have expired out of the tree. Those that a known manifest requires stay in the store as long as
-     * it does, for whoever fetches the capsule later; the others go. Where the clock was set back they may be pending again.
+     * Takes receipts that have expired out of the tree. Those that a known manifest requires stay in the store as long as it
+     * does, for whoever fetches the capsule later; the others go. Where the clock was set back they may be pending again.
      */
-    void expire(long currentCycle, List<Write> writes) {
+    void expire(long currentCycle) {
+        pending.byExpiry()
+                .takeWhile(key -> key.expiresCycle() < currentCycle)
+                .limit(MOST_EXPIRING)
+                .toList()
+                .forEach(key -> leaveTree(key, this::isOfUse));
         while (!expiring.isEmpty() && expiring.first().expiresCycle() < currentCycle) {
-            ReceiptFacts receipt = expiring.removeFirst();
-            takeFromTree(receipt);
-            if (!isRequired(receipt) || required.isNeedless(receipt)) {
-                forget(receipt, writes);
-            }
+            ReceiptFacts receipt = expiring.first();
+            leaveTree(ReceiptKey.of(receipt), this::isOfUse);
+            expiring.remove(receipt);
         }
-        if (outside.isEmpty() || outside.last().expiresCycle() < currentCycle) {
-            return;
+        if (!outside.isEmpty() && outside.last().expiresCycle() >= currentCycle) {
+            outside.descendingSet().stream()
+                    .takeWhile(receipt -> receipt.expiresCycle() >= currentCycle)
+                    .toList()
+                    .forEach(receipt -> place(receipt, kept.test(receipt.capsuleId())));
         }
-        List<ReceiptFacts> pending = outside.descendingSet().stream()
-                .takeWhile(receipt -> receipt.expiresCycle() >= currentCycle)
-                .toList();
-        for (ReceiptFacts receipt : pending) {
-            expiring.add(receipt);
-            putIntoTree(receipt, writes);
-        }
+        makeRoom();
     }
 
-    private void forget(ReceiptFacts receipt, List<Write> writes) {
-        receipts.remove(receipt.id());
+    private boolean isOfUse(ReceiptFacts receipt) {
+        return isRequired(receipt) && !required.isNeedless(receipt);
+    }
+
+    private void forget(ReceiptFacts receipt) {
+        pending.remove(ReceiptKey.of(receipt));
+        pinned.remove(receipt);
+        tree.remove(receipt.id());
         expiring.remove(receipt);
         outside.remove(receipt);
-        slots.remove(receipt);
-        Set<Bytes32> siblings = byCapsule.get(receipt.capsuleId());
-        if (siblings != null) {
-            siblings.remove(receipt.id());
-            if (siblings.isEmpty()) {
-                byCapsule.remove(receipt.capsuleId());
-            }
-        }
         StoredManifest stored = manifests.get(receipt.capsuleId());
         if (stored != null && required.remove(receipt)) {
-            of(receipt.capsuleId()).forEach(other -> required.settle(other, stored.manifest()));
-            count(stored.manifest());
+            settle(stored.manifest());
         }
-        writes.add(Tables.noReceipt(receipt.id()));
     }
 
     boolean isRequired(ReceiptFacts receipt) {
@@ -236,8 +282,10 @@ final class ReceiptTable {
 
     /** For whoever fetches the capsule: first the receipts that this node goes by itself. */
     List<ReceiptFacts> requiredOf(Bytes32 capsuleId) {
-        return of(capsuleId).stream()
-                .filter(receipt -> isRequired(receipt) && !required.isNeedless(receipt))
+        return Stream.concat(
+                        pinned.of(capsuleId).stream(), pending.of(capsuleId).limit(MOST_READ))
+                .distinct()
+                .filter(this::isOfUse)
                 .sorted(Comparator.comparing(receipt -> !required.isSettledBy(receipt)))
                 .toList();
     }
@@ -264,25 +312,20 @@ final class ReceiptTable {
         return !unattested.isEmpty();
     }
 
-    List<ReceiptFacts> of(Bytes32 capsuleId) {
-        return byCapsule.getOrDefault(capsuleId, Set.of()).stream()
-                .map(receipts::get)
-                .filter(Objects::nonNull)
-                .toList();
-    }
-
     @Nullable
     ReceiptFacts get(Bytes32 id) {
-        return receipts.get(id);
+        return pinned.get(id)
+                .or(() -> tree.contains(id) ? pending.get(id) : Optional.empty())
+                .orElse(null);
     }
 
     /** Whether there is one whose id begins with these bytes. */
     boolean contains(long start) {
-        return Catalogue.hasStart(receipts.navigableKeySet(), start);
+        return pinned.contains(start) || tree.sizeAt(PrefixTree.prefixOf(start)) > 0;
     }
 
     int size() {
-        return receipts.size();
+        return tree.size() + outside.size();
     }
 
     /** Those that have not expired. */
@@ -291,7 +334,11 @@ final class ReceiptTable {
     }
 
     List<ReceiptFacts> after(Optional<Bytes32> after, int limit) {
-        var tail = after.map(id -> receipts.tailMap(id, false)).orElse(receipts);
-        return tail.values().stream().limit(limit).toList();
+        return Stream.concat(
+                        pinned.after(after).limit(limit), pending.after(after).limit(limit))
+                .distinct()
+                .sorted(Comparator.comparing(ReceiptFacts::id))
+                .limit(limit)
+                .toList();
     }
 }

@@ -163,15 +163,14 @@ final class RecordIntake {
 
     /** A receipt that is verified already. */
     Result receipt(ReceiptFacts receipt, Effects<StateEffect> out) {
-        List<Write> writes = new ArrayList<>();
         ReceiptFacts rival = catalogue.receipts().rivalOf(receipt);
         if (rival != null) {
             return rivals(rival, receipt, out);
         }
-        Outcome outcome = catalogue.receipts().add(receipt, cycles.current(), writes);
+        Outcome outcome = catalogue.receipts().add(receipt, cycles.current());
         out.add(new Condition(Trouble.RECEIPTS_FULL, catalogue.receipts().isFull()));
         if (outcome == Outcome.NEW) {
-            stored(receipt, writes, out);
+            stored(receipt, out);
         }
         return result(outcome, "receipt", out);
     }
@@ -192,14 +191,12 @@ final class RecordIntake {
         if (rival.id().compareTo(receipt.id()) < 0) {
             return refuse("slot-taken", false, out);
         }
-        List<Write> writes = new ArrayList<>();
-        catalogue.receipts().replace(rival, receipt, cycles.current(), writes);
-        stored(receipt, writes, out);
+        catalogue.receipts().replace(rival, receipt, cycles.current());
+        stored(receipt, out);
         return Result.NEW;
     }
 
-    private static void stored(ReceiptFacts receipt, List<Write> writes, Effects<StateEffect> out) {
-        out.add(new Persist(writes));
+    private static void stored(ReceiptFacts receipt, Effects<StateEffect> out) {
         out.add(new Notify(
                 "receipt-verified",
                 Map.of(

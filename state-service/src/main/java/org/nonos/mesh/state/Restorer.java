@@ -52,7 +52,8 @@ final class Restorer {
         return switch (table) {
             case Tables.MANIFEST -> taken(Tables.readManifest(value), stored -> catalogue.add(stored, 0, writes));
             case Tables.RECEIPT ->
-                taken(checker.reread(value), receipt -> catalogue.receipts().add(receipt, cycles.current(), writes));
+                taken(checker.reread(value), receipt -> catalogue.receipts().restore(receipt, cycles.current()));
+            case Tables.PENDING_IDS -> catalogue.receipts().restoreIds(value) ? "" : "bad-ids";
             case Tables.HOLDER ->
                 taken(Holder.decode(value), holder -> catalogue.offer(holder, cycles.current(), writes));
             case Tables.HELD ->

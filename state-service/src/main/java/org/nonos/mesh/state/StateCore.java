@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
+import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
@@ -41,6 +42,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final Timing timing;
     private final TimeOfDay time;
     private final OwnReceipts ownReceipts;
+    private final WriteBuffer rows;
     private final Catalogue catalogue;
     private final AnchorChain cycles;
     private final RecordIntake intake;
@@ -62,6 +64,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private boolean hasBegun;
 
     /**
+     * @param store where what this core persists is committed
      * @param random decides jitter, the order of holders, and the keys of sketches, which peers must not foresee
      * @param nowMillis the time of day, which says what cycle it is
      */
@@ -71,11 +74,13 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             Timing timing,
             ProofCycles proofCycles,
             ReceiptChecker checker,
+            Rows store,
             RandomGenerator random,
             long nowMillis) {
         this.timing = timing;
         this.time = new TimeOfDay(Clocks.at(nowMillis));
-        this.catalogue = new Catalogue(self, limits, AnchorChain.perDay(proofCycles));
+        this.rows = new WriteBuffer(store);
+        this.catalogue = new Catalogue(self, limits, AnchorChain.perDay(proofCycles), rows, checker);
         this.cycles = new AnchorChain(proofCycles, nowMillis);
         this.intake = new RecordIntake(catalogue, cycles, checker, time);
         this.handovers = new Handovers(self, catalogue, sessions, random);
@@ -120,6 +125,25 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
 
     @Override
     public void step(StateInput input, Clocks clocks, Effects<StateEffect> out) {
+        rows.forgetCommitted();
+        // One transaction, before all else: a publication is its manifest and its receipt, or nothing.
+        List<Write> writes = new ArrayList<>();
+        List<StateEffect> effects = new ArrayList<>();
+        take(input, clocks, effect -> {
+            if (effect instanceof Persist persist) {
+                writes.addAll(persist.writes());
+            } else {
+                effects.add(effect);
+            }
+        });
+        writes.addAll(rows.take());
+        if (!writes.isEmpty()) {
+            out.add(new Persist(writes));
+        }
+        out.addAll(effects);
+    }
+
+    private void take(StateInput input, Clocks clocks, Effects<StateEffect> out) {
         time.turnTo(clocks);
         begin(out);
         turnCycle(out);

@@ -18,8 +18,33 @@ public final class Tables {
     /** Capsule id → {@code storedAt i64 | manifest}. */
     public static final String MANIFEST = "manifest";
 
-    /** Receipt id → receipt. */
+    /** Receipt id → receipt, of those that are read at the start. */
     public static final String RECEIPT = "receipt";
+
+    /** Receipt id → receipt, of those that are read when needed. */
+    public static final String PENDING = "pending";
+
+    /** Two bytes → the ids of the pending receipts that begin so, ascending. */
+    static final String PENDING_IDS = "pending_ids";
+
+    /** {@code capsule id | expiry i64 | id} → slot, if it has one. */
+    static final String PENDING_BY_CAPSULE = "pending_by_capsule";
+
+    /** {@code expiry i64 | id | capsule id} → the same. */
+    static final String PENDING_BY_EXPIRY = "pending_by_expiry";
+
+    /** Slot → id. */
+    static final String PENDING_BY_SLOT = "pending_by_slot";
+
+    /** Capsule id → how many pending receipts it has, u32. */
+    static final String PENDING_COUNT = "pending_count";
+
+    /** {@code count u32 | capsule id} with all bits inverted → capsule id. */
+    static final String PENDING_BY_COUNT = "pending_by_count";
+
+    /** All that follows from {@link #PENDING}. */
+    public static final List<String> PENDING_INDEXES = List.of(
+            PENDING_IDS, PENDING_BY_CAPSULE, PENDING_BY_EXPIRY, PENDING_BY_SLOT, PENDING_COUNT, PENDING_BY_COUNT);
 
     /** {@code capsule id | holder} → holder record. */
     public static final String HOLDER = "holder";
@@ -46,11 +71,12 @@ public final class Tables {
     public static final String LOST = "lost";
 
     /**
-     * What {@link StateCore#restore} takes, in this order: what is held or fetched says which manifests stay. {@link
+     * What {@link StateCore#restore} takes, in this order: what is held or fetched says which manifests stay, and
+     * manifests that came after the pending ids would each look through the pending receipts. {@link
      * #GENERATION} and {@link #SLOT} are read when needed.
      */
     public static final List<String> RESTORED =
-            List.of(CYCLE, HELD, TRANSFER, MANIFEST, RECEIPT, HOLDER, RUNNING, LOST);
+            List.of(CYCLE, HELD, TRANSFER, MANIFEST, PENDING_IDS, RECEIPT, HOLDER, RUNNING, LOST);
 
     private static final byte[] ANCHOR_KEY = "anchor".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] RECORDS_KEY = "records".getBytes(StandardCharsets.US_ASCII);

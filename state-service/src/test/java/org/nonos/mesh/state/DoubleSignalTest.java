@@ -36,7 +36,7 @@ class DoubleSignalTest {
         assertThat(mesh.agree()).as("seed %d", seed).isTrue();
         for (Node node : mesh.nodes) {
             assertThat(node.roots().receipts()).isEqualTo(1);
-            assertThat(node.stored(Tables.RECEIPT)).hasSize(1);
+            assertThat(node.storedReceipts()).hasSize(1);
             assertThat(receiptOf(node)).isEqualTo(Reply.given(lower));
         }
         assertThat(told(left).size() + told(right).size()).isPositive();

@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.message.RootsFrame;
 
@@ -40,12 +41,14 @@ class IdleTicksTest {
     private List<String> run(int peers, boolean skip) {
         long start = SimulatedMesh.CYCLES.startMillis(1_000);
         Random script = new Random(peers);
+        SimulatedDisk disk = new SimulatedDisk(0);
         StateCore core = new StateCore(
                 nodes.getFirst().id(),
                 Limits.defaults(),
                 Timing.defaults(),
                 SimulatedMesh.CYCLES,
                 new FakeReceipts(),
+                disk,
                 new Random(1),
                 start);
         List<String> log = new ArrayList<>();

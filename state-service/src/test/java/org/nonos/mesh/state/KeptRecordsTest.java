@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 
 /** What a node keeps where there is more than it may keep, or for long. */
@@ -82,7 +83,7 @@ class KeptRecordsTest {
         assertThat(reader.capsule(abandoned)).isInstanceOf(Reply.Refused.class);
         assertThat(reader.capsule(held)).isInstanceOf(Reply.Given.class);
         assertThat(reader.stored(Tables.MANIFEST)).hasSize(1);
-        assertThat(reader.stored(Tables.RECEIPT)).hasSize(1);
+        assertThat(reader.storedReceipts()).hasSize(1);
         assertThat(reader.stored(Tables.HOLDER)).hasSize(1);
         assertThat(mesh.agree()).isTrue();
 
@@ -96,7 +97,12 @@ class KeptRecordsTest {
 
     @Test
     void ofManyHoldersHalfAreThoseWhoseOffersEndLastAndHalfAreDrawn() {
-        Catalogue catalogue = new Catalogue(new IdentityKey(new byte[32]).nodeId(), few(10, 10, 8), 1_440);
+        Catalogue catalogue = new Catalogue(
+                new IdentityKey(new byte[32]).nodeId(),
+                few(10, 10, 8),
+                1_440,
+                new WriteBuffer(new SimulatedDisk(0)),
+                new FakeReceipts());
         Bytes32 capsule = Hashes.sha256(new byte[] {1});
         List<Holder> offers = new ArrayList<>();
         for (int i = 1; i <= 40; i++) {

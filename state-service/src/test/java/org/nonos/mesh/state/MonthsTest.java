@@ -42,7 +42,7 @@ class MonthsTest {
                 .as(newcomer.transfer().failure())
                 .isEqualTo(TransferState.DONE);
         assertThat(newcomer.content(capsule, content.length)).isEqualTo(content);
-        assertThat(newcomer.stored(Tables.RECEIPT))
+        assertThat(newcomer.storedReceipts())
                 .as("the publisher's own")
                 .singleElement()
                 .satisfies(receipt -> assertThat(

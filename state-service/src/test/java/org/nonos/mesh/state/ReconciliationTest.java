@@ -8,7 +8,6 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.SimulatedMesh.Node;
-import org.nonos.mesh.state.tree.PrefixTree;
 
 class ReconciliationTest {
 
@@ -153,6 +152,6 @@ class ReconciliationTest {
     }
 
     private static long start(int number) {
-        return PrefixTree.startOf(id(number));
+        return id(number).start();
     }
 }

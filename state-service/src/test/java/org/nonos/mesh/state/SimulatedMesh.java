@@ -139,6 +139,7 @@ final class SimulatedMesh {
                     Timing.defaults(),
                     CYCLES,
                     receipts,
+                    store,
                     new Random(random.nextLong()),
                     host.clocks().wallMillis());
             loop = new SimulatedLoop<>(
@@ -202,6 +203,12 @@ final class SimulatedMesh {
 
         List<byte[]> stored(String table) {
             return store.rows(List.of(table)).stream().map(Write::value).toList();
+        }
+
+        List<byte[]> storedReceipts() {
+            return List.of(Tables.RECEIPT, Tables.PENDING).stream()
+                    .flatMap(table -> stored(table).stream())
+                    .toList();
         }
 
         void loseTable(String table) {
@@ -323,12 +330,12 @@ final class SimulatedMesh {
         }
 
         private boolean isRecorded(Bytes32 capsule, int generation) {
-            return store.read(Tables.GENERATION, Tables.generationKey(capsule, generation))
+            return store.get(Tables.GENERATION, Tables.generationKey(capsule, generation))
                     .isPresent();
         }
 
         private List<Bytes32> hashes(Bytes32 capsule, int generation) {
-            return Tables.readGeneration(store.read(Tables.GENERATION, Tables.generationKey(capsule, generation))
+            return Tables.readGeneration(store.get(Tables.GENERATION, Tables.generationKey(capsule, generation))
                     .orElseThrow());
         }
 

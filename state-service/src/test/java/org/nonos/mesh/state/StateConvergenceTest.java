@@ -86,7 +86,7 @@ class StateConvergenceTest {
         mesh.run(120_000);
         assertThat(mesh.nodes).allMatch(node -> node.roots().receipts() == 0);
         assertThat(mesh.agree()).isTrue();
-        assertThat(prover.stored(Tables.RECEIPT)).isEmpty();
+        assertThat(prover.storedReceipts()).isEmpty();
     }
 
     @ParameterizedTest(name = "seed {0}")

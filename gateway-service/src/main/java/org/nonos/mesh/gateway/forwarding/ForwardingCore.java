@@ -5,6 +5,7 @@ import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.onion.cell.RelayMessage;
 import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
@@ -82,6 +83,9 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
             case ForwardingInput.RoutingDetached() -> relays.routing(false);
             case ForwardingInput.CreateOrigin create -> origins.create(create);
             case ForwardingInput.ExtendOrigin extend -> origins.extend(extend);
+            case ForwardingInput.DialOrigin(long handle, NodeId next) ->
+                origins.askLastHop(handle, new RelayMessage.Dial(next));
+            case ForwardingInput.PeerRecord(NodeId peer, byte[] record) -> relays.recordCame(peer, record);
             case ForwardingInput.InstallHop(long handle, byte[] keys) -> origins.installHop(handle, keys);
             case ForwardingInput.OriginReady ready -> origins.ready(ready);
             case ForwardingInput.DestroyOrigin(long handle, String reason) -> origins.destroy(handle, reason);

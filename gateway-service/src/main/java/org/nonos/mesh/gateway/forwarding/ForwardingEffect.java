@@ -15,6 +15,11 @@ public sealed interface ForwardingEffect {
     /** To routing: an EXTEND waits for a link with this node. */
     record LinkWanted(NodeId peer) implements ForwardingEffect {}
 
+    /** To routing: a DIAL waits for a link with this node, and for its record. */
+    record RecordWanted(NodeId peer) implements ForwardingEffect {}
+
+    record OriginDialled(long handle, byte[] record) implements ForwardingEffect {}
+
     record OriginCreated(long handle, byte[] reply) implements ForwardingEffect {}
 
     record OriginExtended(long handle, byte[] reply) implements ForwardingEffect {}

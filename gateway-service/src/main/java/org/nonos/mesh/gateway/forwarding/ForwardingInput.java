@@ -42,6 +42,12 @@ public sealed interface ForwardingInput {
 
     record ExtendOrigin(long handle, NodeId nextHop, byte[] handshake) implements ForwardingInput {}
 
+    /** Asks the circuit's last hop for the record of the next. */
+    record DialOrigin(long handle, NodeId nextHop) implements ForwardingInput {}
+
+    /** Answers {@code RecordWanted}. */
+    record PeerRecord(NodeId peer, byte[] record) implements ForwardingInput {}
+
     record InstallHop(long handle, byte[] keyMaterial) implements ForwardingInput {
         @Override
         public String toString() {
@@ -62,7 +68,7 @@ public sealed interface ForwardingInput {
 
     record RefuseRelay(long request, String reason) implements ForwardingInput {}
 
-    /** Answers {@code LinkWanted}: there will be none. */
+    /** Answers {@code LinkWanted} and {@code RecordWanted}: there will be none. */
     record RefuseLink(NodeId peer) implements ForwardingInput {}
 
     /** @param stream a number that the shell chose, new for this plane and positive */

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.forwarding;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.nonos.mesh.gateway.forwarding.Circuit.Relayed;
@@ -12,7 +13,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
 /**
- * Links that are opened for circuits: an EXTEND waits here while routing dials, and the link is closed again when it has
+ * Links that are opened for circuits: an EXTEND or DIAL waits here while routing dials, and the link is closed again when it has
  * had no circuit for a minute. The plane knows no addresses; whom to dial is routing's decision.
  */
 final class OnDemandLinks {
@@ -26,11 +27,14 @@ final class OnDemandLinks {
     private static final int MOST_GIVEN_UP = 256;
 
     private final Circuits circuits;
-    private final Map<Relayed, RelayMessage.Extend> waiting = new LinkedHashMap<>();
+    private final Map<Relayed, Wait> waiting = new LinkedHashMap<>();
     /** When each node was last wanted: a dial may succeed after its circuits have given up. */
     private final Map<NodeId, Long> wantedAtMillis = new BoundedMap<>(MOST + MOST_GIVEN_UP);
     /** When each link is closed; {@link Long#MAX_VALUE} while it has circuits. */
     private final Map<PlaneLink, Long> closeAtMillis = new LinkedHashMap<>();
+
+    /** @param extend empty for a DIAL, which waits for the record too */
+    private record Wait(NodeId next, Optional<RelayMessage.Extend> extend) {}
 
     OnDemandLinks(Circuits circuits) {
         this.circuits = circuits;
@@ -41,20 +45,39 @@ final class OnDemandLinks {
     }
 
     void await(Relayed circuit, RelayMessage.Extend extend) {
+        await(circuit, new Wait(extend.next(), Optional.of(extend)), new ForwardingEffect.LinkWanted(extend.next()));
+    }
+
+    void awaitRecord(Relayed circuit, NodeId next) {
+        await(circuit, new Wait(next, Optional.empty()), new ForwardingEffect.RecordWanted(next));
+    }
+
+    void recordCame(NodeId peer, byte[] record) {
+        if (record.length <= RelayMessage.MAX_DATA_BYTES) {
+            release(
+                    (_, wait) -> wait.next().equals(peer) && wait.extend().isEmpty(),
+                    (circuit, _) -> circuits.sendTo(circuit, new RelayMessage.Dialled(record)));
+        }
+    }
+
+    private void await(Relayed circuit, Wait wait, ForwardingEffect request) {
+        boolean linked = circuits.links.containsKey(wait.next());
         waiting.keySet().removeIf(other -> other.closed);
         NodeId from = circuit.streamPort().link.peer;
         long ofPeer = waiting.keySet().stream()
                 .filter(other -> other.streamPort().link.peer.equals(from))
                 .count();
-        if (ofPeer >= MOST_WAITING_PER_PEER || waiting.size() + closeAtMillis.size() >= MOST) {
+        if (ofPeer >= MOST_WAITING_PER_PEER || waiting.size() + (linked ? 0 : closeAtMillis.size()) >= MOST) {
             fail(circuit, "on-demand-links-full", DestroyReason.RESOURCE_LIMIT);
             return;
         }
-        waiting.put(circuit, extend);
-        wantedAtMillis.put(extend.next(), circuits.nowMillis);
+        waiting.put(circuit, wait);
+        if (!linked) {
+            wantedAtMillis.put(wait.next(), circuits.nowMillis);
+        }
         circuit.askedAtMillis = circuits.nowMillis;
         circuits.awaitHop(circuit.askedAtMillis);
-        circuits.emit(new ForwardingEffect.LinkWanted(extend.next()));
+        circuits.emit(request);
     }
 
     /** @param resume is given each EXTEND that has waited for this link */
@@ -64,19 +87,21 @@ final class OnDemandLinks {
             closeAtMillis.put(link, Long.MAX_VALUE);
             circuits.circuitAlarm.after(circuits.nowMillis + UNUSED_MILLIS);
         }
-        release((circuit, extend) -> extend.next().equals(link.peer), resume);
+        release(
+                (_, wait) -> wait.next().equals(link.peer) && wait.extend().isPresent(),
+                (circuit, wait) -> resume.accept(circuit, wait.extend().orElseThrow()));
     }
 
     void refused(NodeId peer) {
         release(
-                (circuit, extend) -> extend.next().equals(peer),
-                (circuit, extend) -> fail(circuit, "extend-unreachable", DestroyReason.UNREACHABLE));
+                (circuit, wait) -> wait.next().equals(peer),
+                (circuit, wait) -> fail(circuit, "extend-unreachable", DestroyReason.UNREACHABLE));
     }
 
     void tick() {
         release(
-                (circuit, extend) -> circuits.nowMillis - circuit.askedAtMillis > circuits.limits.extendTimeoutMillis(),
-                (circuit, extend) -> fail(circuit, "extend-timeout", DestroyReason.TIMEOUT));
+                (circuit, wait) -> circuits.nowMillis - circuit.askedAtMillis > circuits.limits.extendTimeoutMillis(),
+                (circuit, wait) -> fail(circuit, "extend-timeout", DestroyReason.TIMEOUT));
         waiting.keySet().forEach(circuit -> circuits.awaitHop(circuit.askedAtMillis));
         closeAtMillis.keySet().removeIf(link -> !link.equals(circuits.links.get(link.peer)));
         new LinkedHashMap<>(closeAtMillis).forEach(this::age);
@@ -94,13 +119,12 @@ final class OnDemandLinks {
         circuits.circuitAlarm.after(lookAtMillis);
     }
 
-    private void release(
-            BiPredicate<Relayed, RelayMessage.Extend> which, BiConsumer<Relayed, RelayMessage.Extend> then) {
-        new LinkedHashMap<>(waiting).forEach((circuit, extend) -> {
-            if (which.test(circuit, extend)) {
+    private void release(BiPredicate<Relayed, Wait> which, BiConsumer<Relayed, Wait> then) {
+        new LinkedHashMap<>(waiting).forEach((circuit, wait) -> {
+            if (which.test(circuit, wait)) {
                 waiting.remove(circuit);
                 if (!circuit.closed) {
-                    then.accept(circuit, extend);
+                    then.accept(circuit, wait);
                 }
             }
         });

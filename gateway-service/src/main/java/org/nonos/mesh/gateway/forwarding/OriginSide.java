@@ -62,11 +62,24 @@ final class OriginSide {
     }
 
     void extend(ForwardingInput.ExtendOrigin extend) {
-        Origin origin = circuits.origins.get(extend.handle());
-        boolean tooLong = extend.handshake().length > RelayMessage.MAX_DATA_BYTES - 32;
-        if (origin == null || origin.layers.hops() == 0 || origin.awaitsAnswer || tooLong) {
-            circuits.emit(new ForwardingEffect.CircuitClosed(
-                    extend.handle(), CircuitEnd.CANNOT_EXTEND, origin == null ? 0 : origin.layers.hops()));
+        if (extend.handshake().length > RelayMessage.MAX_DATA_BYTES - 32) {
+            cannotExtend(extend.handle());
+        } else {
+            askLastHop(extend.handle(), new RelayMessage.Extend(extend.nextHop(), extend.handshake()));
+        }
+    }
+
+    private void cannotExtend(long handle) {
+        Origin origin = circuits.origins.get(handle);
+        circuits.emit(new ForwardingEffect.CircuitClosed(
+                handle, CircuitEnd.CANNOT_EXTEND, origin == null ? 0 : origin.layers.hops()));
+    }
+
+    /** An EXTEND or a DIAL. */
+    void askLastHop(long handle, RelayMessage message) {
+        Origin origin = circuits.origins.get(handle);
+        if (origin == null || origin.layers.hops() == 0 || origin.awaitsAnswer) {
+            cannotExtend(handle);
             return;
         }
         if (++origin.earlyCells > CellCommand.MAX_EARLY_CELLS) {
@@ -76,7 +89,6 @@ final class OriginSide {
         origin.awaitsAnswer = true;
         origin.askedAtMillis = circuits.nowMillis;
         circuits.awaitHop(origin.askedAtMillis);
-        RelayMessage message = new RelayMessage.Extend(extend.nextHop(), extend.handshake());
         circuits.send(origin.streamPort(), circuits.sealed(origin, CellCommand.RELAY_EARLY, message));
     }
 
@@ -171,7 +183,10 @@ final class OriginSide {
             // Beyond changing its keys, only the last hop has anything to say to us.
             case RelayMessage ignored when hop != origin.layers.hops() - 1 -> circuits.protocol(origin);
             case RelayMessage.Connected(int number) -> streams.connected(origin, number);
-            case RelayMessage.Extended(byte[] reply) -> extended(origin, reply);
+            case RelayMessage.Extended(byte[] reply) ->
+                answered(origin, new ForwardingEffect.OriginExtended(origin.handle, reply));
+            case RelayMessage.Dialled(byte[] record) ->
+                answered(origin, new ForwardingEffect.OriginDialled(origin.handle, record));
             case RelayMessage.ExtendFailed(DestroyReason reason)
             when origin.awaitsAnswer ->
                 circuits.closeOrigin(origin, DestroyReason.FINISHED, CircuitEnd.extendFailed(reason));
@@ -184,10 +199,10 @@ final class OriginSide {
         }
     }
 
-    private void extended(Origin origin, byte[] reply) {
+    private void answered(Origin origin, ForwardingEffect answer) {
         if (origin.awaitsAnswer) {
             origin.awaitsAnswer = false;
-            circuits.emit(new ForwardingEffect.OriginExtended(origin.handle, reply));
+            circuits.emit(answer);
         } else {
             circuits.protocol(origin);
         }

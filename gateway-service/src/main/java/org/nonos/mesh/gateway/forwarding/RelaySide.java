@@ -173,6 +173,7 @@ final class RelaySide {
             case RelayMessage.Xon(int number) -> streams.stopped(circuit, number, false);
             case RelayMessage.Sendme(byte[] tag) -> streams.acknowledged(circuit, tag);
             case RelayMessage.Extend extend -> extend(circuit, command, extend);
+            case RelayMessage.Dial dial -> dial(circuit, command, dial);
             case RelayMessage.Cycle cycle -> hopCycles.asked(circuit, cycle);
             case RelayMessage.Renew(byte[] request) -> hopCycles.renewed(circuit, request);
             case RelayMessage.Drop() -> {}
@@ -182,11 +183,27 @@ final class RelaySide {
 
     // How they grow
 
-    private void extend(Relayed circuit, CellCommand command, RelayMessage.Extend extend) {
-        NodeId to = extend.next();
+    private boolean mayGrow(Relayed circuit, CellCommand command, NodeId to) {
         boolean turnsBack = to.equals(self) || to.equals(circuit.streamPort().link.peer);
         boolean again = circuit.next != null || onDemand.holds(circuit);
-        if (command != CellCommand.RELAY_EARLY || again || !circuit.streams.isEmpty() || turnsBack) {
+        return command == CellCommand.RELAY_EARLY && !again && circuit.streams.isEmpty() && !turnsBack;
+    }
+
+    private void dial(Relayed circuit, CellCommand command, RelayMessage.Dial dial) {
+        if (mayGrow(circuit, command, dial.next())) {
+            onDemand.awaitRecord(circuit, dial.next());
+        } else {
+            circuits.protocol(circuit);
+        }
+    }
+
+    void recordCame(NodeId peer, byte[] record) {
+        onDemand.recordCame(peer, record);
+    }
+
+    private void extend(Relayed circuit, CellCommand command, RelayMessage.Extend extend) {
+        NodeId to = extend.next();
+        if (!mayGrow(circuit, command, to)) {
             circuits.protocol(circuit);
             return;
         }

@@ -2,8 +2,10 @@ package org.nonos.mesh.gateway.forwarding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.onion.cell.CellCommand;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -76,5 +78,21 @@ class OnDemandLinksTest {
             extend(handle);
         }
         assertThat(ends()).containsExactly(CircuitEnd.EXTEND_FAILED_RESOURCE_LIMIT);
+    }
+
+    @Test
+    void aDialIsAnsweredWithTheRecordAndOnlySoOften() {
+        mesh.buildHops(1, 1);
+        for (int dial = 0; dial <= CellCommand.MAX_EARLY_CELLS; dial++) {
+            mesh.put(0, new ForwardingInput.DialOrigin(1, far));
+            mesh.run();
+            mesh.put(1, new ForwardingInput.PeerRecord(far, new byte[] {7}));
+            mesh.run();
+        }
+
+        assertThat(mesh.of(0, ForwardingEffect.OriginDialled.class))
+                .hasSize(CellCommand.MAX_EARLY_CELLS)
+                .allMatch(dialled -> Arrays.equals(dialled.record(), new byte[] {7}));
+        assertThat(ends()).containsExactly(CircuitEnd.TOO_MANY_HOPS);
     }
 }

@@ -1,30 +1,21 @@
 package org.nonos.mesh.simulation;
 
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 
 /** What one layer of a node has synced. It outlives the node's process. */
-public final class SimulatedDisk {
+public final class SimulatedDisk implements Rows {
 
-    private final Map<String, Map<Key, byte[]>> tables = new HashMap<>();
+    private final Map<String, NavigableMap<byte[], byte[]>> tables = new HashMap<>();
     private final long syncMicros;
-
-    private record Key(byte[] bytes) {
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Key key && Arrays.equals(bytes, key.bytes);
-        }
-
-        @Override
-        public int hashCode() {
-            return Arrays.hashCode(bytes);
-        }
-    }
 
     /** @param syncMicros how long a {@link SimulatedLoop} waits for a transaction; with 0 it does not wait */
     public SimulatedDisk(long syncMicros) {
@@ -39,23 +30,36 @@ public final class SimulatedDisk {
         for (Write write : writes) {
             byte[] value = write.value();
             if (value == null) {
-                table(write.table()).remove(new Key(write.key()));
+                table(write.table()).remove(write.key());
             } else {
-                table(write.table()).put(new Key(write.key()), value);
+                table(write.table()).put(write.key(), value);
             }
         }
     }
 
-    public Optional<byte[]> read(String table, byte[] key) {
-        return Optional.ofNullable(table(table).get(new Key(key)));
+    @Override
+    public Optional<byte[]> get(String table, byte[] key) {
+        return Optional.ofNullable(table(table).get(key));
+    }
+
+    @Override
+    public List<Write> after(String table, byte[] afterKey, int limit) {
+        List<Write> page = new ArrayList<>();
+        for (Map.Entry<byte[], byte[]> row :
+                table(table).tailMap(afterKey, false).entrySet()) {
+            if (page.size() == limit) {
+                break;
+            }
+            page.add(Write.put(table, row.getKey(), row.getValue()));
+        }
+        return page;
     }
 
     /** All rows of these tables, each table in the order of its keys. */
     public List<Write> rows(List<String> names) {
         return names.stream()
-                .flatMap(name -> table(name).entrySet().stream()
-                        .map(row -> Write.put(name, row.getKey().bytes(), row.getValue()))
-                        .sorted(Comparator.comparing(Write::key, Arrays::compareUnsigned)))
+                .flatMap(name ->
+                        table(name).entrySet().stream().map(row -> Write.put(name, row.getKey(), row.getValue())))
                 .toList();
     }
 
@@ -70,7 +74,7 @@ public final class SimulatedDisk {
         write(rows);
     }
 
-    private Map<Key, byte[]> table(String name) {
-        return tables.computeIfAbsent(name, absent -> new HashMap<>());
+    private NavigableMap<byte[], byte[]> table(String name) {
+        return tables.computeIfAbsent(name, absent -> new TreeMap<>(Arrays::compareUnsigned));
     }
 }

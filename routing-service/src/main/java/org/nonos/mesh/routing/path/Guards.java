@@ -227,7 +227,7 @@ public final class Guards implements FirstHops {
 
     private void list(Guard guard, long nowMillis) {
         boolean listed = nodes.find(guard.id)
-                .filter(node -> node.hasOnionKey() && node.verdict() != TrustLevel.DISTRUSTED)
+                .filter(node -> node.isHop() && node.verdict() != TrustLevel.DISTRUSTED)
                 .isPresent();
         if (listed != guard.listed()) {
             guard.unlistedSinceMillis = listed ? 0 : Math.max(1, nowMillis);

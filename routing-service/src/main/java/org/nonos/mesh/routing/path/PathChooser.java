@@ -67,9 +67,9 @@ public final class PathChooser {
         }
     }
 
-    /** A path to a destination whose onion key is known and that is not distrusted. */
+    /** A path to a destination that is known and not distrusted. */
     public Optional<Path> choose(NodeId destination, PathConstraints constraints, long nowMillis) {
-        Optional<Relay> last = nodes.find(destination).filter(PathChooser::canServe);
+        Optional<Relay> last = nodes.hop(destination).filter(PathChooser::canServe);
         if (last.isEmpty()) {
             return Optional.empty();
         }
@@ -138,7 +138,7 @@ public final class PathChooser {
     }
 
     static boolean canServe(Relay node) {
-        return node.hasOnionKey() && node.verdict() != TrustLevel.DISTRUSTED;
+        return node.verdict() != TrustLevel.DISTRUSTED;
     }
 
     boolean canRelay(Relay node) {

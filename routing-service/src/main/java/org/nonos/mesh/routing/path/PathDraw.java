@@ -23,7 +23,7 @@ final class PathDraw {
     }
 
     boolean isFirst(Relay node) {
-        return isRelay(node) && !constraints.avoidFirst().contains(node.id());
+        return node.hasOnionKey() && isRelay(node) && !constraints.avoidFirst().contains(node.id());
     }
 
     private boolean isMiddle(Relay node) {
@@ -51,8 +51,9 @@ final class PathDraw {
         };
     }
 
+    /** Relays of earlier releases lie on edges too, and cannot be asked for a record. */
     private Optional<List<NodeId>> overEdges(List<Relay> firsts, Apart apart) {
-        return threeHops(firsts, apart).or(() -> fourHops(firsts, apart));
+        return last.hasOnionKey() ? threeHops(firsts, apart).or(() -> fourHops(firsts, apart)) : Optional.empty();
     }
 
     private Optional<List<NodeId>> threeHops(List<Relay> firsts, Apart apart) {
@@ -129,7 +130,7 @@ final class PathDraw {
 
     Optional<List<NodeId>> twoHops(List<Relay> firsts) {
         List<Relay> entries = firsts.stream()
-                .filter(entry -> chooser.topology().counts(entry.id(), last.id(), nowMillis))
+                .filter(entry -> last.hasOnionKey() && chooser.topology().counts(entry.id(), last.id(), nowMillis))
                 .toList();
         List<Relay> apart = entries.stream()
                 .filter(entry -> chooser.areApart(entry, last, Apart.NETWORK))
@@ -141,7 +142,7 @@ final class PathDraw {
     }
 
     Optional<List<NodeId>> direct() {
-        return last.linked() ? Optional.of(List.of(last.id())) : Optional.empty();
+        return last.linked() && last.hasOnionKey() ? Optional.of(List.of(last.id())) : Optional.empty();
     }
 
     /** Of a node, those that can be middle hops. */
@@ -149,7 +150,7 @@ final class PathDraw {
         return chooser.topology().neighbours(node.id(), nowMillis).stream()
                 .map(chooser::find)
                 .flatMap(Optional::stream)
-                .filter(this::isMiddle)
+                .filter(next -> next.hasOnionKey() && isMiddle(next))
                 .toList();
     }
 }

@@ -54,7 +54,7 @@ public final class Weights {
     private void observe(long nowMillis) {
         observed.clear();
         for (Relay node : nodes.all()) {
-            if (node.hasOnionKey()) {
+            if (node.isHop()) {
                 long seen = Math.max(topology.observedBytesPerSecond(node.id(), nowMillis), node.bytesPerSecond());
                 observed.put(node.id(), Math.max(policy.floorBytesPerSecond(), seen));
             }

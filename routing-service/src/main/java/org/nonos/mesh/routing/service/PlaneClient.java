@@ -14,11 +14,13 @@ import org.nonos.mesh.local.gateway.CircuitDown;
 import org.nonos.mesh.local.gateway.CircuitUp;
 import org.nonos.mesh.local.gateway.CreateOrigin;
 import org.nonos.mesh.local.gateway.DestroyOrigin;
+import org.nonos.mesh.local.gateway.DialOrigin;
 import org.nonos.mesh.local.gateway.ExtendOrigin;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.local.gateway.InstallHop;
 import org.nonos.mesh.local.gateway.InstallRelay;
 import org.nonos.mesh.local.gateway.OriginReady;
+import org.nonos.mesh.local.gateway.PeerRecord;
 import org.nonos.mesh.local.gateway.RefuseRelay;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -131,6 +133,13 @@ final class PlaneClient implements AutoCloseable {
             case LINK_WANTED ->
                 core.accept(new RoutingInput.LinkWanted(
                         NodeId.of(message.getLinkWanted().toByteArray())));
+            case RECORD_WANTED ->
+                core.accept(new RoutingInput.RecordWanted(
+                        NodeId.of(message.getRecordWanted().toByteArray())));
+            case DIALLED ->
+                core.accept(new RoutingInput.OriginDialled(
+                        message.getDialled().getHandle(),
+                        message.getDialled().getSignedRecord().toByteArray()));
             case MESSAGE_NOT_SET -> {}
         }
     }
@@ -149,6 +158,18 @@ final class PlaneClient implements AutoCloseable {
                         .setHandle(extend.handle())
                         .setNextHop(bytes(extend.nextHop()))
                         .setHandshake(ByteString.copyFrom(extend.handshake()))));
+    }
+
+    void dial(RoutingEffect.DialOrigin dial) {
+        send(CircuitUp.newBuilder()
+                .setDial(DialOrigin.newBuilder().setHandle(dial.handle()).setNextHop(bytes(dial.nextHop()))));
+    }
+
+    void peerRecord(RoutingEffect.PeerRecord told) {
+        send(CircuitUp.newBuilder()
+                .setPeerRecord(PeerRecord.newBuilder()
+                        .setPeer(bytes(told.peer()))
+                        .setSignedRecord(ByteString.copyFrom(told.record()))));
     }
 
     void installHop(RoutingEffect.InstallHop install) {

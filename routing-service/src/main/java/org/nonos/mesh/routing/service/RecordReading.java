@@ -49,6 +49,7 @@ final class RecordReading {
                     .toList();
             boolean relays = Capability.RELAY.in(own.claim().facts().capabilities());
             inputs.add(new RoutingInput.Reached(reachedAt, relays));
+            inputs.add(new RoutingInput.OwnRecord(own.claim().encode()));
         });
         return inputs;
     }

@@ -64,6 +64,8 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
             case RoutingEffect.RefuseLink refuse -> line.refuseLink(refuse);
             case RoutingEffect.CreateOrigin create -> line.create(create);
             case RoutingEffect.ExtendOrigin extend -> line.extend(extend);
+            case RoutingEffect.DialOrigin dial -> line.dial(dial);
+            case RoutingEffect.PeerRecord record -> line.peerRecord(record);
             case RoutingEffect.InstallHop install -> line.installHop(install);
             case RoutingEffect.OriginReady ready -> line.ready(ready);
             case RoutingEffect.DestroyOrigin destroy -> line.destroy(destroy);

@@ -15,6 +15,9 @@ import org.nonos.mesh.protocol.identity.NodeId;
  *
  * <p>The tree is cut as near to its roots as gives {@value #LEAST} branches, for with fewer none can be held to 15 % of
  * the weight. A mesh that is too small for that has no branches.
+ *
+ * <p>Nor has one with a roll in which most nodes lie in branches above that share. That is how a node sees a mesh that its first
+ * few peers have told it of, and caps would hand its paths to the handful who introduced themselves.
  */
 public final class Branches {
 
@@ -37,10 +40,20 @@ public final class Branches {
         for (int depth = 0; depth < MAX_DEPTH && lines.size() >= LEAST; depth++) {
             Map<NodeId, NodeId> cut = cut(lines, depth);
             if (new HashSet<>(cut.values()).size() >= LEAST) {
-                return new Branches(cut);
+                return new Branches(nodes.rollServes() && isLopsided(cut) ? Map.of() : cut);
             }
         }
         return new Branches(Map.of());
+    }
+
+    private static boolean isLopsided(Map<NodeId, NodeId> cut) {
+        Map<NodeId, Integer> sizes = new HashMap<>();
+        cut.values().forEach(branch -> sizes.merge(branch, 1, Integer::sum));
+        return 2
+                        * sizes.values().stream()
+                                .mapToInt(size -> LEAST * size > cut.size() ? size : 0)
+                                .sum()
+                > cut.size();
     }
 
     /** The node's root first, itself last. Introducers in a circle end where the circle closes. */

@@ -53,6 +53,11 @@ public final class Nodes {
         return Optional.ofNullable(byId.get(id));
     }
 
+    /** A node to which circuits can lead: its record, its line or its doors are known. */
+    public Optional<Relay> hop(NodeId id) {
+        return find(id).filter(Relay::isHop).or(() -> doors.find(id).map(_ -> find(id).orElseGet(() -> new Relay(id))));
+    }
+
     /** Ascending by id, so that what is drawn from it depends on the random source alone. */
     public Collection<Relay> all() {
         return Collections.unmodifiableCollection(ascending.values());
@@ -89,7 +94,7 @@ public final class Nodes {
         return rollIsWhole && (ROLL_SHARE * lines >= hops || lines >= MANY_LISTED);
     }
 
-    /** Relays on the roll whose onion keys are known. */
+    /** Relays on the roll. */
     public int listedRelays() {
         return listedRelays;
     }
@@ -273,7 +278,7 @@ public final class Nodes {
     private void count(Relay node, int by) {
         hops += node.isHop() ? by : 0;
         listed += node.isListed() ? by : 0;
-        listedRelays += node.isListedRelay() && node.hasOnionKey() ? by : 0;
+        listedRelays += node.isListedRelay() ? by : 0;
         notDialling += node.hasOnionKey() && !node.dials ? by : 0;
         localLinks += node.linked && node.linkIsLocal ? by : 0;
     }

@@ -52,7 +52,7 @@ public final class Relay {
         return id;
     }
 
-    /** The onion key of its record, both halves; without one it can be no hop. */
+    /** The onion key of its record, both halves; without one, the hop before it is asked. */
     public Optional<byte[]> onionKey() {
         return Optional.ofNullable(onionKey).map(byte[]::clone);
     }
@@ -112,7 +112,7 @@ public final class Relay {
 
     /** Where it says that it accepts links. */
     public List<String> endpoints() {
-        return endpoints;
+        return endpoints.isEmpty() && line != null ? List.of(line.endpoint().text()) : endpoints;
     }
 
     public boolean linked() {

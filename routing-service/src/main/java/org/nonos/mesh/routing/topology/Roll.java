@@ -105,7 +105,7 @@ public final class Roll {
                 group.map(AddressGroup::bytes).orElseGet(() -> line.node().toArray());
         Storers.Storer storer = new Storers.Storer(
                 line.node(),
-                Storers.placeOf(Hashes.domain("place", realm.tag(), network)),
+                Hashes.domain("place", realm.tag(), network).start(),
                 Subnet.ofEndpoint(line.endpoint().text()).map(Subnet::prefix).orElse(""));
         byNode.put(line.node(), new Entry(line, group, AddressScope.of(line.endpoint()), storer));
         storerChanges += before != null && before.storer.equals(storer) ? 0 : 1;

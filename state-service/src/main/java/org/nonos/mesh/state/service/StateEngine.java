@@ -68,6 +68,7 @@ final class StateEngine implements AutoCloseable {
                 timing,
                 parts.mesh().cycles(),
                 parts.receipts().checker(),
+                parts.storage().records(),
                 new SecureRandom(),
                 parts.clock().getAsLong());
         parts.findings().recordsDamaged(parts.storage().restore(core));

@@ -63,6 +63,7 @@ record StateStorage(DataFolder folder, Store records, ContentStore content) impl
 
     /** Gives the core everything back; answers with how many entries were damaged and left out. */
     int restore(StateCore core) {
+        records.lastDamage().ifPresent(damage -> IndexRepair.after(damage, records));
         List<String> refused = new ArrayList<>();
         for (String table : Tables.RESTORED) {
             records.scan(table, (key, value) -> {

@@ -1,11 +1,10 @@
 package org.nonos.mesh.state.tree;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -41,6 +40,48 @@ public final class PrefixTree {
         changes++;
         rootHash = null;
         return true;
+    }
+
+    /** Puts in a set of {@link SortedKeys}, each with the value zero; many times as fast as one by one. */
+    public void putAll(byte[] keys) {
+        root = putAll(root, 0, keys, 0, keys.length / Bytes32.LENGTH);
+        changes++;
+        rootHash = null;
+    }
+
+    private static Node putAll(Node node, int depth, byte[] keys, int from, int to) {
+        if (to - from <= TreeNode.BUCKET_KEYS) {
+            return putFew(node, depth, Arrays.copyOfRange(keys, Bytes32.LENGTH * from, Bytes32.LENGTH * to));
+        }
+        InnerNode inner =
+                switch (node) {
+                    case InnerNode already -> already;
+                    case BucketNode bucket -> split(bucket, depth);
+                };
+        inner.hash = null;
+        for (int first = from, end = from; first < to; first = end) {
+            int digit = SortedKeys.digit(keys, first, depth);
+            while (end < to && SortedKeys.digit(keys, end, depth) == digit) {
+                end++;
+            }
+            Node child = Objects.requireNonNullElseGet(inner.children[digit], BucketNode::new);
+            int before = child.size();
+            Node after = putAll(child, depth + 1, keys, first, end);
+            inner.children[digit] = after;
+            inner.size += after.size() - before;
+        }
+        return inner;
+    }
+
+    private static Node putFew(Node node, int depth, byte[] keys) {
+        if (node.size() == 0) {
+            return new BucketNode(keys);
+        }
+        Node grown = node;
+        for (int index = 0; index < keys.length / Bytes32.LENGTH; index++) {
+            grown = put(grown, depth, SortedKeys.at(keys, index), Bytes32.ZERO);
+        }
+        return grown;
     }
 
     /** False when there was no such key. */
@@ -100,8 +141,8 @@ public final class PrefixTree {
         Node node = at(prefix);
         return switch (node) {
             case null -> new TreeNode.Empty();
-            case BucketNode bucket when bucket.entries.isEmpty() -> new TreeNode.Empty();
-            case BucketNode bucket -> new TreeNode.Bucket(List.copyOf(bucket.entries.keySet()));
+            case BucketNode bucket when bucket.size() == 0 -> new TreeNode.Empty();
+            case BucketNode bucket -> new TreeNode.Bucket(bucket.entries.keys());
             case InnerNode inner -> new TreeNode.Inner(childHashes(inner));
         };
     }
@@ -112,7 +153,7 @@ public final class PrefixTree {
         return node == null ? 0 : node.size();
     }
 
-    /** Passes on {@link #startOf} of each key under the prefix. */
+    /** Passes on {@link Bytes32#start} of each key under the prefix. */
     public void forEachStart(Prefix prefix, LongConsumer start) {
         Node node = at(prefix);
         if (node != null) {
@@ -122,7 +163,7 @@ public final class PrefixTree {
 
     private static void forEachStart(Node node, LongConsumer start) {
         switch (node) {
-            case BucketNode bucket -> bucket.entries.keySet().forEach(key -> start.accept(startOf(key)));
+            case BucketNode bucket -> bucket.entries.forEachStart(start);
             case InnerNode inner -> {
                 for (Node child : inner.children) {
                     if (child != null) {
@@ -131,15 +172,6 @@ public final class PrefixTree {
                 }
             }
         }
-    }
-
-    /** The first eight bytes of a key, big-endian: enough to tell one record from all others. */
-    public static long startOf(Bytes32 key) {
-        long start = 0;
-        for (int i = 0; i < Long.BYTES; i++) {
-            start = start << 8 | key.at(i);
-        }
-        return start;
     }
 
     /** The place of all keys with this start: sixteen half-bytes. */
@@ -173,7 +205,7 @@ public final class PrefixTree {
                 part.entries.put(key, value);
             }
         });
-        return part.entries.isEmpty() ? null : part;
+        return part.size() == 0 ? null : part;
     }
 
     private static Node put(Node node, int depth, Bytes32 key, Bytes32 value) {
@@ -195,7 +227,7 @@ public final class PrefixTree {
         }
     }
 
-    private static Node split(BucketNode bucket, int depth) {
+    private static InnerNode split(BucketNode bucket, int depth) {
         InnerNode inner = new InnerNode();
         bucket.entries.forEach((key, value) -> put(inner, depth, key, value));
         return inner;
@@ -223,8 +255,8 @@ public final class PrefixTree {
         for (Node child : inner.children) {
             switch (child) {
                 case null -> {}
-                case BucketNode leaf -> bucket.entries.putAll(leaf.entries);
-                case InnerNode deeper -> bucket.entries.putAll(collapse(deeper).entries);
+                case BucketNode leaf -> leaf.entries.forEach(bucket.entries::put);
+                case InnerNode deeper -> collapse(deeper).entries.forEach(bucket.entries::put);
             }
         }
         return bucket;
@@ -243,14 +275,10 @@ public final class PrefixTree {
     }
 
     private Bytes32 hashOf(BucketNode bucket) {
-        if (bucket.entries.isEmpty()) {
+        if (bucket.size() == 0) {
             return Bytes32.ZERO;
         }
-        ByteWriter writer = new ByteWriter(1 + 64 * bucket.entries.size()).u8(bucket.entries.size());
-        for (Map.Entry<Bytes32, Bytes32> entry : bucket.entries.entrySet()) {
-            writer.bytes32(entry.getKey()).bytes32(entry.getValue());
-        }
-        return Hashes.domain("state-bucket/" + name, writer.toArray());
+        return Hashes.domain("state-bucket/" + name, bucket.entries.encode());
     }
 
     private Bytes32 hashOf(InnerNode inner) {
@@ -275,7 +303,15 @@ public final class PrefixTree {
     }
 
     private static final class BucketNode extends Node {
-        final TreeMap<Bytes32, Bytes32> entries = new TreeMap<>();
+        final BucketEntries entries;
+
+        BucketNode() {
+            this(new byte[0]);
+        }
+
+        BucketNode(byte[] keys) {
+            this.entries = new BucketEntries(keys);
+        }
 
         @Override
         int size() {

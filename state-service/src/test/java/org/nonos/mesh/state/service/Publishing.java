@@ -49,6 +49,7 @@ final class Publishing implements AutoCloseable {
                 Timing.defaults(),
                 CYCLES,
                 receipts.checker(),
+                storage.records(),
                 new Random(1),
                 System.currentTimeMillis());
         int damaged = storage.restore(protocol);

@@ -2,6 +2,7 @@ package org.nonos.mesh.state.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -138,5 +139,24 @@ class PrefixTreeTest {
             keys.add(Bytes32.of(key));
         }
         return keys;
+    }
+
+    @Test
+    void setsOfKeysThatOverlapGiveTheTreeOfTheirKeys() {
+        PrefixTree singly = new PrefixTree("receipts");
+        PrefixTree together = new PrefixTree("receipts");
+        for (int count : new int[] {0, 3, 16, 17, 5, 700, 400}) {
+            byte[] keys = {};
+            for (int number = count; number < 2 * count; number++) {
+                Bytes32 key =
+                        Hashes.sha256(ByteBuffer.allocate(4).putInt(number).array());
+                keys = SortedKeys.with(keys, key);
+                singly.put(key, Bytes32.ZERO);
+            }
+            together.putAll(keys);
+
+            assertThat(SortedKeys.isSet(keys)).isTrue();
+            assertThat(together.root()).isEqualTo(singly.root());
+        }
     }
 }

@@ -1,9 +1,12 @@
 package org.nonos.mesh.fuzz;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** What Jazzer calls; its argument is the target's name. */
 public final class JazzerEntry {
 
-    private static Target<?> target = Targets.all().getFirst();
+    private static @Nullable Target<?> target;
 
     private JazzerEntry() {}
 
@@ -12,6 +15,6 @@ public final class JazzerEntry {
     }
 
     public static void fuzzerTestOneInput(byte[] input) {
-        target.check(input);
+        Objects.requireNonNull(target).check(input);
     }
 }

@@ -116,6 +116,8 @@ final class LayerTargets {
                 .seededWith(
                         encoder.apply(new RollMessage.Ask(7, 9)),
                         encoder.apply(new RollMessage.Digest(9)),
+                        encoder.apply(new RollMessage.AskRecord()),
+                        encoder.apply(new RollMessage.OwnRecord(Samples.bytes(128, 96))),
                         encoder.apply(new RollMessage.Slices(7, 256, List.of(Samples.bytes(128, 96)))));
     }
 

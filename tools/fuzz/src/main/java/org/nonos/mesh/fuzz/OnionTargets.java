@@ -15,6 +15,7 @@ import org.nonos.mesh.onion.handshake.Envelope;
 import org.nonos.mesh.onion.handshake.HopRenewal;
 import org.nonos.mesh.onion.handshake.NtorV3;
 import org.nonos.mesh.onion.handshake.OnionKeys;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** Cells, what is in them, and handshakes. Inputs for cells are their first bytes; the rest is zero. */
@@ -127,6 +128,8 @@ final class OnionTargets {
                         written(
                                 new RelayMessage.Extended(Samples.bytes(50, 71)),
                                 new RelayMessage.ExtendFailed(DestroyReason.UNREACHABLE),
+                                new RelayMessage.Dial(NodeId.of(new byte[32])),
+                                new RelayMessage.Dialled(new byte[40]),
                                 new RelayMessage.Drop()),
                         written(
                                 new RelayMessage.Renew(Samples.bytes(50, 72)),

@@ -23,6 +23,7 @@ final class Proposer {
     private long heldBackUntilMillis = Long.MIN_VALUE;
     private long lastGrownMillis = Long.MIN_VALUE / 2;
     private int largestHeard;
+    private long leftOutSinceEpoch = Long.MAX_VALUE;
 
     Proposer(
             RingSettings settings,
@@ -87,8 +88,9 @@ final class Proposer {
         }
         AcceptedRing chosen = choice.chosen().filter(choice::isBacked).orElse(null);
         if (chosen == null || chosen.epoch() < epoch - 1) {
-            return Cause.PROMPT;
+            return waitsForOthers(epoch, members) ? Cause.NONE : Cause.PROMPT;
         }
+        leftOutSinceEpoch = Long.MAX_VALUE;
         if (chosen.epoch() < epoch) {
             return Cause.EPOCH;
         }
@@ -96,6 +98,21 @@ final class Proposer {
         int crowd = choice.crowd(chosen);
         boolean grown = crowd < RingSettings.MIN_TRUSTED_KEYS ? members > crowd : members * 4 >= crowd * 5;
         return grown ? Cause.GROWTH : Cause.NONE;
+    }
+
+    /**
+     * A node that a crowded ring leaves out waits for the next epoch's. If that leaves it out too, it may be meant to, and
+     * proposes its own; unless no ring has room for all.
+     */
+    private boolean waitsForOthers(long epoch, int members) {
+        leftOutSinceEpoch = Math.min(leftOutSinceEpoch, epoch);
+        boolean tooMany = members >= RingStatement.MAX_MEMBERS;
+        return (epoch < leftOutSinceEpoch + 2 || tooMany)
+                && accepted.all().stream()
+                        .anyMatch(ring -> ring.epoch() >= epoch - 1
+                                && ring.size() >= RingSettings.CROWDED_MEMBERS
+                                && choice.crowd(ring) > RingSettings.PROMPT_NODES
+                                && (tooMany || choice.isBacked(ring)));
     }
 
     private RingStatement statement(NodeId self, Eligible eligible, long nowMillis) {

@@ -53,6 +53,7 @@ public final class RingProtocol {
     private boolean stale = true;
     private long seenLevelChanges;
     private long seenEpoch;
+    private int unseenKeys;
 
     /**
      * Later rings were accepted while this node's clock ran ahead, or it runs behind now. They serve verifying; to prove
@@ -99,7 +100,7 @@ public final class RingProtocol {
     public void keyTold(NodeId node, ProofKey key, Clocks now, Effects<RingEffect> out) {
         switch (keys.learn(node, key)) {
             case NEW -> {
-                stale = true;
+                keysChanged();
                 intake.keyLearned(node, key, now, out);
             }
             case FALSE -> refused("proof-key-false", out);
@@ -115,8 +116,14 @@ public final class RingProtocol {
     public void keyGone(NodeId node) {
         if (!node.equals(self)) {
             keys.forget(node);
-            stale = true;
+            keysChanged();
         }
+    }
+
+    /** A look takes time for each member of each ring, so among many nodes it waits until a sixteenth has come or gone. */
+    private void keysChanged() {
+        unseenKeys++;
+        stale |= keys.size() < RingSettings.CROWDED_MEMBERS || 16 * unseenKeys >= keys.size();
     }
 
     /**
@@ -189,6 +196,7 @@ public final class RingProtocol {
             return;
         }
         stale = signing;
+        unseenKeys = 0;
         seenLevelChanges = views.levelChanges();
         seenEpoch = settings.epochAt(now.wallMillis());
         newestEpoch = settings.newestEpochAt(now.wallMillis());

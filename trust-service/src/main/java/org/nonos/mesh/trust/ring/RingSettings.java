@@ -31,6 +31,9 @@ public record RingSettings(long realm, ProofCycles cycles, int trustedThousandth
     /** What takes the place of {@link #PROMPT_MILLIS} then. */
     static final long PATIENT_MILLIS = 120_000;
 
+    /** With so many members a ring is too large to be sent to everybody for the sake of one newcomer. */
+    static final int CROWDED_MEMBERS = 128;
+
     /** Proposals that wait for keys of their members. */
     public static final int MAX_WAITING = 16;
 

@@ -298,4 +298,17 @@ class RingProtocolTest {
         assertThat(node.chosen()).usingRecursiveComparison().isEqualTo(before);
         assertThat(node.book.keysOf(before.root(), List.of(id(2)))).isEmpty();
     }
+
+    @Test
+    void whoeverACrowdedRingLeavesOutWaitsForOneEpochAndNoLonger() {
+        int[] crowd = Bench.upTo(RingSettings.CROWDED_MEMBERS);
+        Bench newcomer = new Bench(crowd.length + 1, 1).knowsUpTo(crowd.length + 1);
+        for (int epoch = 0; epoch < 2; epoch++) {
+            assertThat(newcomer.published).isEmpty();
+            newcomer.offer(Bench.ring(Bench.epoch() + epoch, crowd));
+            newcomer.run(Bench.EPOCH_MILLIS);
+        }
+
+        assertThat(newcomer.published).hasSize(1);
+    }
 }

@@ -72,6 +72,8 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
             case ForwardingEffect.CloseLink(NodeId peer, LinkEnd reason) ->
                 links.to(peer).ifPresent(link -> link.close(reason));
             case ForwardingEffect.LinkWanted wanted -> outside.toRouting(wanted);
+            case ForwardingEffect.RecordWanted wanted -> outside.toRouting(wanted);
+            case ForwardingEffect.OriginDialled dialled -> outside.toRouting(dialled);
             case ForwardingEffect.CreateIn create -> outside.toRouting(create);
             case ForwardingEffect.OriginCreated created -> outside.toRouting(created);
             case ForwardingEffect.OriginExtended extended -> outside.toRouting(extended);

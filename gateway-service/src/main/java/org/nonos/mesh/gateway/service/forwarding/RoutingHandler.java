@@ -18,6 +18,7 @@ import org.nonos.mesh.local.gateway.CircuitUp;
 import org.nonos.mesh.local.gateway.CircuitUse;
 import org.nonos.mesh.local.gateway.CreateIn;
 import org.nonos.mesh.local.gateway.OriginCreated;
+import org.nonos.mesh.local.gateway.OriginDialled;
 import org.nonos.mesh.local.gateway.OriginExtended;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -132,6 +133,13 @@ public final class RoutingHandler {
                         .build();
             case ForwardingEffect.LinkWanted(NodeId peer) ->
                 down.setLinkWanted(ByteString.copyFrom(peer.toArray())).build();
+            case ForwardingEffect.RecordWanted(NodeId peer) ->
+                down.setRecordWanted(ByteString.copyFrom(peer.toArray())).build();
+            case ForwardingEffect.OriginDialled(long handle, byte[] record) ->
+                down.setDialled(OriginDialled.newBuilder()
+                                .setHandle(handle)
+                                .setSignedRecord(UnsafeByteOperations.unsafeWrap(record)))
+                        .build();
             default -> null;
         };
     }
@@ -175,6 +183,14 @@ public final class RoutingHandler {
                         message.getRefuseRelay().getRequest(),
                         message.getRefuseRelay().getReason()));
             case REFUSE_LINK -> node(message.getRefuseLink()).map(ForwardingInput.RefuseLink::new);
+            case DIAL ->
+                node(message.getDial().getNextHop())
+                        .map(hop ->
+                                new ForwardingInput.DialOrigin(message.getDial().getHandle(), hop));
+            case PEER_RECORD ->
+                node(message.getPeerRecord().getPeer())
+                        .map(peer -> new ForwardingInput.PeerRecord(
+                                peer, message.getPeerRecord().getSignedRecord().toByteArray()));
             case MESSAGE_NOT_SET -> Optional.empty();
         };
     }

@@ -174,6 +174,22 @@ public sealed interface RelayMessage {
         }
     }
 
+    /** Asks the last hop to link with a node and tell its record, for an {@link Extend} to it. Only in {@link CellCommand#RELAY_EARLY}. */
+    record Dial(NodeId next) implements RelayMessage {
+        @Override
+        public int stream() {
+            return 0;
+        }
+    }
+
+    /** Answers {@link Dial} with the node's signed record; {@link ExtendFailed} says that there is none. */
+    record Dialled(byte[] record) implements RelayMessage {
+        @Override
+        public int stream() {
+            return 0;
+        }
+    }
+
     /** Traffic that means nothing; to be ignored. */
     record Drop() implements RelayMessage {
         @Override

@@ -35,6 +35,8 @@ public final class RelayPayload {
     private static final int CYCLED = 13;
     private static final int RENEW = 14;
     private static final int RENEWED = 15;
+    private static final int DIAL = 16;
+    private static final int DIALLED = 17;
 
     /** Number and 32 bytes. */
     private static final int CYCLE_BYTES = 8 + 32;
@@ -59,6 +61,8 @@ public final class RelayPayload {
                     case RelayMessage.Extend extend -> 32 + extend.handshake().length;
                     case RelayMessage.Extended extended -> extended.reply().length;
                     case RelayMessage.ExtendFailed ignored -> 1;
+                    case RelayMessage.Dial ignored -> 32;
+                    case RelayMessage.Dialled dialled -> dialled.record().length;
                     case RelayMessage.Drop ignored -> 0;
                 };
     }
@@ -145,6 +149,8 @@ public final class RelayPayload {
                 data.length == 1
                         ? Decoded.ok(new RelayMessage.ExtendFailed(DestroyReason.ofWireNumber(data[0] & 0xff)))
                         : wrongData(type);
+            case DIAL -> data.length == 32 ? Decoded.ok(new RelayMessage.Dial(NodeId.of(data))) : wrongData(type);
+            case DIALLED -> Decoded.ok(new RelayMessage.Dialled(data));
             case DROP -> Decoded.ok(new RelayMessage.Drop());
             default -> Decoded.refused("relay-type", "message type " + type + " is not known");
         };
@@ -199,6 +205,9 @@ public final class RelayPayload {
                 put(cell, at, EXTEND_FAILED, stream, new byte[] {
                     (byte) failed.reason().wireNumber()
                 });
+            case RelayMessage.Dial dial ->
+                put(cell, at, DIAL, stream, dial.next().toArray());
+            case RelayMessage.Dialled dialled -> put(cell, at, DIALLED, stream, dialled.record());
             case RelayMessage.Drop ignored -> put(cell, at, DROP, stream);
         };
     }

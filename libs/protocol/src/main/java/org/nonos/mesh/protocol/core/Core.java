@@ -6,7 +6,7 @@ import java.util.List;
  * A layer's protocol as a deterministic state machine.
  *
  * <p>The same inputs in the same order with the same times give the same effects. Time is a parameter, randomness is
- * given to the constructor, and nothing here blocks. One thread at a time calls a core.
+ * given to the constructor, and nothing here waits, except for a read of its own {@link Rows}. One thread at a time calls a core.
  *
  * <p>Effects are carried out in the order of the list: what is listed after a persist leaves only once that persist is
  * durable. That is the whole argument that nothing acknowledged is lost.

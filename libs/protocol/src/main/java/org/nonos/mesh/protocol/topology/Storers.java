@@ -1,6 +1,5 @@
 package org.nonos.mesh.protocol.topology;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -45,11 +45,6 @@ public final class Storers {
         all.forEach(storer -> byNode.put(storer.node(), storer));
     }
 
-    /** The bits of a hash by which places and keys are compared. */
-    public static long placeOf(Bytes32 hash) {
-        return ByteBuffer.wrap(hash.toArray()).getLong();
-    }
-
     public int radius() {
         return radius;
     }
@@ -58,8 +53,12 @@ public final class Storers {
         return Collections.unmodifiableCollection(byNode.values());
     }
 
+    public Optional<Storer> find(NodeId node) {
+        return Optional.ofNullable(byNode.get(node));
+    }
+
     public boolean keeps(NodeId node, Bytes32 key) {
-        return radius == 0 || isNear(node, placeOf(key));
+        return radius == 0 || isNear(node, key.start());
     }
 
     /** Whether the two keep the same, so that their roots can be compared. */
@@ -82,7 +81,7 @@ public final class Storers {
      * that share one bit more than the radius come first: they keep the key even if their radius has just risen.
      */
     public List<NodeId> draw(Bytes32 key, Set<NodeId> without, int most, RandomGenerator random) {
-        long place = placeOf(key);
+        long place = key.start();
         List<Storer> near = new ArrayList<>(byNode.values());
         near.removeIf(storer -> sharedBits(storer, place) < radius || without.contains(storer.node()));
         Collections.shuffle(near, random);

@@ -65,6 +65,11 @@ public final class Bytes32 implements Comparable<Bytes32> {
         return (int) (word(index / 8) >>> 56 - 8 * (index % 8)) & 0xff;
     }
 
+    /** The first eight bytes, big-endian: of a hash, enough to tell it from all others that a node meets. */
+    public long start() {
+        return first;
+    }
+
     private long word(int index) {
         return switch (index) {
             case 0 -> first;

@@ -30,6 +30,9 @@ final class Mending {
     /** A disk that damages a file more often is not one to go on with. */
     static final int MOST_SET_ASIDE = 5;
 
+    /** A larger file would hold up the start; its damage is mended when a call meets it. */
+    private static final long MOST_CHECKED_BYTES = 512L << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(Mending.class);
 
     /** When the file was found damaged, i64 → the name of the damaged one. */
@@ -70,7 +73,7 @@ final class Mending {
 
     private boolean isSound() throws SQLException {
         try (SqliteFile sqlite = SqliteFile.open(file)) {
-            return sqlite.isSound();
+            return file.toFile().length() > MOST_CHECKED_BYTES || sqlite.isSound();
         } catch (SQLException e) {
             if (StoreTrouble.of(e, file) == StoreTrouble.DAMAGED) {
                 return false;

@@ -8,8 +8,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -29,6 +31,7 @@ final class SqliteFile implements AutoCloseable {
 
     private final Connection connection;
     private final Set<String> tables = new HashSet<>();
+    private final Map<String, PreparedStatement> statements = new HashMap<>();
 
     private SqliteFile(Connection connection) {
         this.connection = connection;
@@ -119,12 +122,31 @@ final class SqliteFile implements AutoCloseable {
                 ? "DELETE FROM " + PREFIX + write.table() + " WHERE k = ?"
                 : "INSERT INTO " + PREFIX + write.table()
                         + " (k, v) VALUES (?, ?) ON CONFLICT (k) DO UPDATE SET v = excluded.v";
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        prepared(sql, statement -> {
             statement.setBytes(1, write.key());
             if (value != null) {
                 statement.setBytes(2, value);
             }
-            statement.executeUpdate();
+            return statement.executeUpdate();
+        });
+    }
+
+    private interface Use<T> {
+        T of(PreparedStatement statement) throws SQLException;
+    }
+
+    /** Preparing costs more than a row does, so statements are kept; the driver cannot use one again that has failed. */
+    private <T> T prepared(String sql, Use<T> use) throws SQLException {
+        PreparedStatement kept = statements.remove(sql);
+        PreparedStatement statement = kept == null ? connection.prepareStatement(sql) : kept;
+        try {
+            T result = use.of(statement);
+            statements.put(sql, statement);
+            return result;
+        } catch (SQLException e) {
+            try (statement) {
+                throw e;
+            }
         }
     }
 
@@ -140,13 +162,12 @@ final class SqliteFile implements AutoCloseable {
         if (!tables.contains(table)) {
             return Optional.empty();
         }
-        try (PreparedStatement query =
-                connection.prepareStatement("SELECT v FROM " + PREFIX + table + " WHERE k = ?")) {
+        return prepared("SELECT v FROM " + PREFIX + table + " WHERE k = ?", query -> {
             query.setBytes(1, key);
             try (ResultSet rows = query.executeQuery()) {
                 return rows.next() ? Optional.of(rows.getBytes(1)) : Optional.empty();
             }
-        }
+        });
     }
 
     List<Store.Entry> page(String table, byte[] afterKey, int limit) throws SQLException {
@@ -156,7 +177,7 @@ final class SqliteFile implements AutoCloseable {
         }
         // The empty key stands before all others, and could be one.
         String sql = "SELECT k, v FROM " + PREFIX + table + " WHERE k > ? ORDER BY k LIMIT ?";
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
+        return prepared(sql, query -> {
             query.setBytes(1, afterKey);
             query.setInt(2, limit);
             try (ResultSet rows = query.executeQuery()) {
@@ -164,8 +185,8 @@ final class SqliteFile implements AutoCloseable {
                     entries.add(new Store.Entry(rows.getBytes(1), rows.getBytes(2)));
                 }
             }
-        }
-        return entries;
+            return entries;
+        });
     }
 
     /** Takes rows until it wants no more. */

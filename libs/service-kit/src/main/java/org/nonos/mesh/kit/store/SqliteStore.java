@@ -41,7 +41,7 @@ public final class SqliteStore implements Store {
     }
 
     /**
-     * As {@link #open}, and looks at all of the file. Where it is damaged, now or later, what can be read of it goes
+     * As {@link #open}, and looks at all of a file of up to 512 MiB. Where it is damaged, now or later, what can be read of it goes
      * into a new one, and the damaged one stays beside it: see {@link #lastDamage}.
      *
      * @throws StoreException as {@link #open}, but for damage only when it comes again and again

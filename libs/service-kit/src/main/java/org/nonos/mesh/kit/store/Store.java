@@ -4,10 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 
 /** Durable tables of bytes. What {@link #commit} returned from is on the disk, whatever is killed afterwards. */
-public interface Store extends AutoCloseable {
+public interface Store extends Rows, AutoCloseable {
 
     /**
      * All of the writes, or none, in order.
@@ -16,6 +17,7 @@ public interface Store extends AutoCloseable {
      */
     void commit(List<Write> writes);
 
+    @Override
     Optional<byte[]> get(String table, byte[] key);
 
     /** Every entry in key order (unsigned bytes). */
@@ -23,6 +25,13 @@ public interface Store extends AutoCloseable {
 
     /** Entries whose key is after {@code afterKey} (unsigned bytes; empty: from the start), at most {@code limit}. */
     List<Entry> page(String table, byte[] afterKey, int limit);
+
+    @Override
+    default List<Write> after(String table, byte[] afterKey, int limit) {
+        return page(table, afterKey, limit).stream()
+                .map(row -> Write.put(table, row.key(), row.value()))
+                .toList();
+    }
 
     /**
      * The newest damage after which the file was mended. Entries of before that time may be missing, or be there although

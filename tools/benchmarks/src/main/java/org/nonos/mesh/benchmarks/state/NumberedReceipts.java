@@ -10,11 +10,12 @@ import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.ReceiptChecker;
 import org.nonos.mesh.state.ReceiptFacts;
 
-/** Receipts that are a number and the length of a real one, each about a capsule of its own; all of them verify, at no cost. */
+/** Receipts that are a number and the length of a real one, about 4,096 capsules; all of them verify, at no cost. */
 final class NumberedReceipts implements ReceiptChecker {
 
     private static final int ENCODED_BYTES = 420;
     private static final int SEEDED = 3;
+    private static final int CAPSULES = 4_096;
 
     private final long cycle;
 
@@ -32,7 +33,7 @@ final class NumberedReceipts implements ReceiptChecker {
                 "numbered",
                 SEEDED,
                 "seeded",
-                Hashes.sha256(id.toArray()),
+                Hashes.sha256(new ByteWriter(4).u32(number % CAPSULES).toArray()),
                 cycle,
                 cycle + 1_000,
                 Optional.empty(),

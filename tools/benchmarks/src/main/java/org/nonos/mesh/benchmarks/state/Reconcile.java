@@ -1,10 +1,12 @@
 package org.nonos.mesh.benchmarks.state;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.nonos.mesh.benchmarks.Report;
+import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.state.StateEffect;
 import org.nonos.mesh.state.StateInput;
@@ -33,7 +35,15 @@ public final class Reconcile {
     private record Cost(int requests, int roundTrips, long bytesOut, long bytesIn, double seconds) {}
 
     /** @param records how many both nodes have */
-    public static Report run(int records) {
+    public static Report run(int records) throws IOException {
+        try (StoreFolder folder = StoreFolder.create();
+                Store one = folder.open("full.db");
+                Store other = folder.open("lacking.db")) {
+            return run(records, new StateNode(1, one), new StateNode(2, other));
+        }
+    }
+
+    private static Report run(int records, StateNode full, StateNode lacking) {
         Report report = new Report(
                 "Finding what is missing among " + records + " receipts",
                 "missing",
@@ -43,14 +53,13 @@ public final class Reconcile {
                 "kB sent",
                 "kB received",
                 "both nodes, ms");
-        StateNode full = new StateNode(1);
-        StateNode lacking = new StateNode(2);
-        full.restore(IntStream.range(0, records));
-        lacking.restore(IntStream.range(0, records));
+
+        full.add(IntStream.range(0, records));
+        lacking.add(IntStream.range(0, records));
         int next = records;
         for (int missing : DIFFERENCES) {
             for (boolean sketches : new boolean[] {true, false}) {
-                full.restore(IntStream.range(next, next + missing));
+                full.add(IntStream.range(next, next + missing));
                 next += missing;
                 Cost cost = reconcile(full, lacking, sketches);
                 report.row(

@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
@@ -22,18 +24,23 @@ import org.nonos.mesh.state.Timing;
 final class StateNode {
 
     private static final ProofCycles CYCLES = ProofCycles.ofSeconds(60);
+    private static final int AT_ONCE = 50_000;
     private static final long START = CYCLES.startMillis(1_000);
 
     private final NodeId id;
+    private final Store store;
     private final StateCore core;
     private final NumberedReceipts receipts = new NumberedReceipts(1_000);
     private long millis;
 
-    StateNode(int number) {
+    /** Starts on what the store holds. */
+    StateNode(int number, Store store) {
+        this.store = store;
         byte[] seed = new byte[32];
         Arrays.fill(seed, (byte) number);
         id = new IdentityKey(seed).nodeId();
-        core = new StateCore(id, limits(), Timing.defaults(), CYCLES, receipts, new Random(number), START);
+        core = new StateCore(id, limits(), Timing.defaults(), CYCLES, receipts, store, new Random(number), START);
+        Tables.RESTORED.forEach(table -> store.scan(table, (key, value) -> restore(table, key, value)));
     }
 
     /** All that one reconciliation is to find, at whatever cost of verification. */
@@ -44,9 +51,8 @@ final class StateNode {
                 1_000_000);
     }
 
-    /** One entry of a store. */
-    void restore(byte[] key, byte[] value) {
-        String refused = core.restore(Tables.RECEIPT, key, value);
+    private void restore(String table, byte[] key, byte[] value) {
+        String refused = core.restore(table, key, value);
         if (!refused.isEmpty()) {
             throw new IllegalStateException(refused);
         }
@@ -56,17 +62,33 @@ final class StateNode {
         return id;
     }
 
-    /** As from its store. */
-    void restore(IntStream numbers) {
-        numbers.forEach(number -> {
-            ReceiptFacts receipt = receipts.receipt(number);
-            restore(receipt.id().toArray(), receipt.encoded());
-        });
+    /** Gives it these receipts, in the order of their ids, in which a store takes them fastest. */
+    void add(IntStream numbers) {
+        long[] order = numbers.mapToLong(number -> receipts.receipt(number).id().start() >>> 33 << 32 | number)
+                .sorted()
+                .toArray();
+        for (int i = 0; i < order.length; i++) {
+            ReceiptFacts receipt = receipts.receipt((int) order[i]);
+            restore(Tables.RECEIPT, receipt.id().toArray(), receipt.encoded());
+            if ((i + 1) % AT_ONCE == 0 || i + 1 == order.length) {
+                // One step commits them, the next lets the core forget them.
+                step(new StateInput.MoreVerifies());
+                step(new StateInput.MoreVerifies());
+            }
+            if ((i + 1) % 1_000_000 == 0) {
+                System.err.println((i + 1) + " of " + order.length + " receipts stored");
+            }
+        }
     }
 
     List<StateEffect> step(StateInput input) {
         List<StateEffect> effects = new ArrayList<>();
         core.step(input, new Clocks(START + millis, 1_000 * millis), effects::add);
+        for (StateEffect effect : effects) {
+            if (effect instanceof Durable durable) {
+                store.commit(durable.writes());
+            }
+        }
         return effects;
     }
 

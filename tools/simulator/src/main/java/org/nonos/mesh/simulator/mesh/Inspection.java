@@ -55,8 +55,8 @@ final class Inspection {
             }
             population
                     .all()
-                    .forEach(other -> result.trusted(
-                            other.isHonest(), node.program().scoreOf(other.id()).score()));
+                    .forEach(other ->
+                            result.trusted(other.isHonest(), node.program().scoreOf(other.id())));
         }
     }
 

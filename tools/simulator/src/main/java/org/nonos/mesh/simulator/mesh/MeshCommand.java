@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.discovery.DiscoveryLimits;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.time.ProofCycles;
@@ -78,6 +79,9 @@ public final class MeshCommand implements Callable<Integer> {
     @Option(names = "--split-at", description = "storers at which the radius rises (default: never, as in real nodes)")
     private @Nullable Integer splitAt;
 
+    @Option(names = "--max-records", description = "records of other nodes that each one keeps")
+    private int maxRecords = DiscoveryLimits.DEFAULTS.maxRecords();
+
     @Option(names = "--fault", description = "a fault to plant: ${COMPLETION-CANDIDATES}", defaultValue = "NONE")
     private PlantedFault fault = PlantedFault.NONE;
 
@@ -119,6 +123,9 @@ public final class MeshCommand implements Callable<Integer> {
         if (splitAt != null && splitAt < RadiusRule.LEAST_SPLIT) {
             throw wrong("--split-at takes " + RadiusRule.LEAST_SPLIT + " or more");
         }
+        if (maxRecords < 16 || maxRecords > 65_536) {
+            throw wrong("--max-records takes 16 to 65536");
+        }
         long millis = Math.round(days * DAY_MILLIS);
         // A capsule for each node and day; in a short run more, so that some two hundred are tried.
         long publishMillis = publishSeconds == null
@@ -130,7 +137,8 @@ public final class MeshCommand implements Callable<Integer> {
                 small ? GatewayLimits.PADDING_HIGH_MILLIS : 0,
                 fault,
                 Objects.requireNonNullElse(cryptography, small ? Cryptography.REAL : Cryptography.STAND_IN),
-                splitAt == null ? RadiusRule.ALWAYS_ZERO : new RadiusRule(splitAt));
+                splitAt == null ? RadiusRule.ALWAYS_ZERO : new RadiusRule(splitAt),
+                maxRecords);
         return new RunPlan(nodes, millis, seed, nat, loss, publishMillis, settings, scenario());
     }
 

@@ -16,7 +16,7 @@ final class MeshRun {
 
     private final RunPlan plan;
     private final VirtualTime time = new VirtualTime();
-    private final RunResult result = new RunResult();
+    private final RunResult result;
     private final SimulatedNetwork network;
     private final Population population;
     private final Churn churn;
@@ -28,6 +28,7 @@ final class MeshRun {
         SplittableRandom random = new SplittableRandom(plan.seed());
         this.plan = plan;
         this.network = new SimulatedNetwork(time, random.split(), plan.loss());
+        this.result = new RunResult(network.gossip());
         this.population = new Population(plan, time, network, random.split());
         this.churn = new Churn(population, time, random.split());
         this.operators = new Operators(population, time, random.split(), result);

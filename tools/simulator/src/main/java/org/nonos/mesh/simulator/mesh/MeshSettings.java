@@ -2,6 +2,7 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.nonos.mesh.discovery.DiscoveryLimits;
 import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
@@ -14,6 +15,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * @param cycles of the realm
  * @param paddingMillis for how long a link is idle before it is filled; 0: never
  * @param fault planted in some node
+ * @param maxRecords of other nodes that each one keeps
  * @param rings all that any node has made, by root: making one takes milliseconds
  * @param verdicts of all nodes, where they have {@link Cryptography#STAND_IN}
  */
@@ -24,6 +26,7 @@ record MeshSettings(
         PlantedFault fault,
         Cryptography cryptography,
         RadiusRule radiusRule,
+        int maxRecords,
         Map<Bytes32, Ring> rings,
         SharedVerdicts verdicts) {
 
@@ -32,9 +35,10 @@ record MeshSettings(
             int paddingMillis,
             PlantedFault fault,
             Cryptography cryptography,
-            RadiusRule radiusRule) {
+            RadiusRule radiusRule,
+            int maxRecords) {
 
-        this(cycles, paddingMillis, fault, cryptography, radiusRule, new HashMap<>(), new SharedVerdicts());
+        this(cycles, paddingMillis, fault, cryptography, radiusRule, maxRecords, new HashMap<>(), new SharedVerdicts());
     }
 
     /** From so many nodes on a mesh is not small any more, as routing sees it. */
@@ -44,4 +48,16 @@ record MeshSettings(
 
     /** When virtual time begins, since 1970. */
     static final long EPOCH_MILLIS = 1_800_000_000_000L;
+
+    DiscoveryLimits discoveryLimits() {
+        DiscoveryLimits usual = DiscoveryLimits.DEFAULTS;
+        return new DiscoveryLimits(
+                maxRecords,
+                Math.min(maxRecords, usual.maxRecordsPerIntroducer()),
+                usual.maxRememberedPeers(),
+                usual.maxSources(),
+                usual.datagramsPerSecondPerSource(),
+                usual.datagramsPerSecond(),
+                usual.recordsPerSecondPerPeer());
+    }
 }

@@ -10,7 +10,6 @@ import org.nonos.mesh.discovery.BeaconTiming;
 import org.nonos.mesh.discovery.DiscoveryCore;
 import org.nonos.mesh.discovery.DiscoveryEffect;
 import org.nonos.mesh.discovery.DiscoveryInput;
-import org.nonos.mesh.discovery.DiscoveryLimits;
 import org.nonos.mesh.discovery.DiscoveryMemory;
 import org.nonos.mesh.discovery.DiscoverySettings;
 import org.nonos.mesh.discovery.NodeView;
@@ -131,9 +130,9 @@ final class NodeProgram {
                 List.of(),
                 TARGET_LINKS,
                 BeaconTiming.DEFAULTS,
-                DiscoveryLimits.DEFAULTS);
+                settings.discoveryLimits());
         DiscoveryMemory memory = DiscoveryMemory.read(
-                        node.disk(Layer.DISCOVERY).read(DiscoveryMemory.SELF_TABLE, DiscoveryMemory.sequenceKey()),
+                        node.disk(Layer.DISCOVERY).get(DiscoveryMemory.SELF_TABLE, DiscoveryMemory.sequenceKey()),
                         node.disk(Layer.DISCOVERY).rows(List.of(DiscoveryMemory.PEERS_TABLE)).stream()
                                 .map(Write::value)
                                 .toList())
@@ -283,7 +282,9 @@ final class NodeProgram {
     }
 
     void publish(GossipKind kind, byte[] payload) {
-        gossip.tell(new GossipInput.Publish(new GossipItem(kind, payload), itemId -> true));
+        GossipItem item = new GossipItem(kind, payload);
+        node.network().gossip().made(node, item);
+        gossip.tell(new GossipInput.Publish(item, itemId -> true));
     }
 
     void observe(NodeId subject, EvidenceClass evidenceClass, int positive, int negative, String reason) {
@@ -358,6 +359,7 @@ final class NodeProgram {
                     routing.tell(new RoutingInput.OwnAnchor(anchor));
                 }
                 routing.tell(new RoutingInput.Reached(it.reachedAt(), true));
+                routing.tell(new RoutingInput.OwnRecord(it.record().encode()));
                 trust.tell(new TrustInput.KeyTold(node.id(), prover.proofKey()));
             }
             case DiscoveryEffect.Removed(NodeId gone) -> {
@@ -485,7 +487,10 @@ final class NodeProgram {
                                 it.batch(),
                                 verifiers.verifyAll(items, process.clocks().wallMillis()))));
             }
-            case GossipEffect.Deliver it -> deliver(it.item(), it.source());
+            case GossipEffect.Deliver it -> {
+                node.network().gossip().delivered(node, it.itemId());
+                deliver(it.item(), it.source());
+            }
             case GossipEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case GossipEffect.Observe it ->
                 observe(it.subject(), it.observed(), it.positive(), it.negative(), it.reason());

@@ -12,6 +12,7 @@ import org.nonos.mesh.simulation.VirtualTime;
 final class Population {
 
     private static final long JOIN_GAP_MILLIS = 5_000;
+    private static final long LONGEST_JOIN_MILLIS = 1_000_000;
     private static final long INVITE_AGAIN_MICROS = 30_000_000;
     private static final long CLOCK_SPREAD_MILLIS = 2_000;
 
@@ -52,10 +53,11 @@ final class Population {
 
     /** So many come, one after the other; answers how long that takes. */
     long join(int count, Conduct conduct) {
+        long gapMillis = Math.min(JOIN_GAP_MILLIS, LONGEST_JOIN_MILLIS / Math.max(1, count));
         for (int i = 0; i < count; i++) {
-            time.afterMillis(i * JOIN_GAP_MILLIS, () -> join(conduct));
+            time.afterMillis(i * gapMillis, () -> join(conduct));
         }
-        return count * JOIN_GAP_MILLIS;
+        return count * gapMillis;
     }
 
     /** Hostile nodes can always be dialled: they run on rented machines. */

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.trust.TrustLevel;
+import org.nonos.mesh.trust.TrustScore;
 
 /** What a run has shown, and which invariants broke. */
 final class RunResult {
@@ -31,6 +33,12 @@ final class RunResult {
     private double trust;
     private double hostileTrust;
     private boolean anyHostile;
+    private int attackEdges;
+    private final GossipLog gossip;
+
+    RunResult(GossipLog gossip) {
+        this.gossip = gossip;
+    }
 
     /** How often an invariant was looked at, and held. */
     private static final class Tally {
@@ -90,9 +98,10 @@ final class RunResult {
     }
 
     /** One honest node's score of another node. */
-    void trusted(boolean honest, double score) {
-        trust += score;
-        hostileTrust += honest ? 0 : score;
+    void trusted(boolean honest, TrustScore given) {
+        trust += given.score();
+        hostileTrust += honest ? 0 : given.score();
+        attackEdges += !honest && given.verdict() == TrustLevel.TRUSTED ? 1 : 0;
         anyHostile |= !honest;
     }
 
@@ -118,6 +127,7 @@ final class RunResult {
             rows.add(times("asked for by place", lookupMillis));
         }
         rows.add(times("fetched", fetchMillis));
+        rows.addAll(gossip.rows(nodeMillis));
         rows.add(row("links of a node: fewest, median, most", "%d, %d, %d", links.at(0), links.at(0.5), links.at(1)));
         rows.add(row("sent by a node: median, most", "%d, %d B/s", bytesPerSecond.at(0.5), bytesPerSecond.at(1)));
         for (Layer layer : Layer.values()) {
@@ -134,6 +144,7 @@ final class RunResult {
                         count.bytes() / count.frames())));
         if (anyHostile) {
             rows.add(row("hostile nodes' share of all trust", "%.1f %%", trust == 0 ? 0 : 100 * hostileTrust / trust));
+            rows.add(row("attack edges: an honest node trusts a hostile one", "%d", attackEdges));
         }
         refusals.forEach((sentence, times) -> rows.add(row("refused: " + sentence, "%d", times)));
         tallies.forEach((invariant, tally) -> rows.add(row(
@@ -146,7 +157,7 @@ final class RunResult {
         return rows;
     }
 
-    private static String times(String what, Distribution millis) {
+    static String times(String what, Distribution millis) {
         return row(
                 what + ": how often; median, 99th percentile, worst time",
                 "%d; %.1f s, %.1f s, %.1f s",

@@ -11,7 +11,7 @@ import org.nonos.mesh.simulation.VirtualTime;
 final class SimulatedLink {
 
     /** What a frame costs besides its payload: header, TLS record, TCP and IP. */
-    private static final int OVERHEAD_BYTES = 80;
+    static final int OVERHEAD_BYTES = 80;
 
     private final SimulatedWire wire;
     private final SimulatedNode from;

@@ -25,6 +25,7 @@ final class SimulatedNetwork {
     private final VirtualTime time;
     private final RandomGenerator random;
     private final double loss;
+    private final GossipLog gossip;
     private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
     private BiPredicate<SimulatedNode, SimulatedNode> reaches = (from, to) -> true;
 
@@ -33,6 +34,11 @@ final class SimulatedNetwork {
         this.time = time;
         this.random = random;
         this.loss = loss;
+        this.gossip = new GossipLog(time);
+    }
+
+    GossipLog gossip() {
+        return gossip;
     }
 
     void add(SimulatedNode node) {
@@ -61,6 +67,7 @@ final class SimulatedNetwork {
     }
 
     void heal() {
+        gossip.healed();
         reaches = (from, to) -> true;
     }
 

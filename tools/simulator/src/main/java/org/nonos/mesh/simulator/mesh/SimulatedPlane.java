@@ -105,6 +105,9 @@ final class SimulatedPlane {
     private void carryOut(ForwardingEffect effect) {
         switch (effect) {
             case ForwardingEffect.LinkWanted(NodeId peer) -> routing.accept(new RoutingInput.LinkWanted(peer));
+            case ForwardingEffect.RecordWanted(NodeId peer) -> routing.accept(new RoutingInput.RecordWanted(peer));
+            case ForwardingEffect.OriginDialled(long handle, byte[] record) ->
+                routing.accept(new RoutingInput.OriginDialled(handle, record));
             case ForwardingEffect.CreateIn it ->
                 routing.accept(new RoutingInput.CreateIn(
                         it.request(),
@@ -163,6 +166,10 @@ final class SimulatedPlane {
                         Optional.of(new ForwardingInput.CreateOrigin(it.handle(), it.firstHop(), it.handshake()));
                     case RoutingEffect.ExtendOrigin it ->
                         Optional.of(new ForwardingInput.ExtendOrigin(it.handle(), it.nextHop(), it.handshake()));
+                    case RoutingEffect.DialOrigin it ->
+                        Optional.of(new ForwardingInput.DialOrigin(it.handle(), it.nextHop()));
+                    case RoutingEffect.PeerRecord it ->
+                        Optional.of(new ForwardingInput.PeerRecord(it.peer(), it.record()));
                     case RoutingEffect.InstallHop it ->
                         Optional.of(new ForwardingInput.InstallHop(it.handle(), it.keyMaterial()));
                     case RoutingEffect.OriginReady it -> {

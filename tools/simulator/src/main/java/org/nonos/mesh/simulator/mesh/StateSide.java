@@ -84,6 +84,7 @@ final class StateSide {
                 Timing.defaults(),
                 settings.cycles(),
                 prover.checker(),
+                node.disk(Layer.STATE),
                 node.random(),
                 process.clocks().wallMillis());
         SimulatedDisk disk = node.disk(Layer.STATE);

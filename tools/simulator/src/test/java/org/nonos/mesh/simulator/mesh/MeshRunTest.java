@@ -25,7 +25,7 @@ class MeshRunTest {
     }
 
     private static MeshSettings settings(Cryptography cryptography, PlantedFault fault, RadiusRule rule) {
-        return new MeshSettings(ProofCycles.ofSeconds(60), 60_000, fault, cryptography, rule);
+        return new MeshSettings(ProofCycles.ofSeconds(60), 60_000, fault, cryptography, rule, 4_096);
     }
 
     private static RunResult run(MeshSettings settings, int nodes, String... scenario) {
@@ -72,6 +72,25 @@ class MeshRunTest {
     void aLargeMeshFetchesOverTheRollAndThroughDoors() {
         RunResult found = run(Cryptography.STAND_IN, 30, PlantedFault.NONE, "19m fetch 20");
         assertThat(found.broken()).as(String.join("\n", found.table())).isEmpty();
+        assertThat(found.count(Invariant.FETCHED)).isGreaterThan(30);
+    }
+
+    @Test
+    void nodesThatKeepHalfOfAllRecordsAskTheirHopsForTheOthers() {
+        RunResult found = run(
+                new MeshSettings(
+                        ProofCycles.ofSeconds(60),
+                        0,
+                        PlantedFault.NONE,
+                        Cryptography.STAND_IN,
+                        RadiusRule.ALWAYS_ZERO,
+                        32),
+                64,
+                "19m fetch 20");
+
+        String table = String.join("\n", found.table());
+        assertThat(found.broken()).as(table).isEmpty();
+        assertThat(table).as("records that relays have asked for").contains("routing 5");
         assertThat(found.count(Invariant.FETCHED)).isGreaterThan(30);
     }
 
