@@ -35,6 +35,7 @@ LABEL org.opencontainers.image.title="Sovereign Mesh ${SERVICE} service" \
 ENV NODE_SERVICE=${SERVICE} \
     JDK_JAVA_OPTIONS="-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError" \
     MALLOC_ARENA_MAX=2 \
+    MESH_GATEWAY_PORTMAPPING=false \
     MESH_DATADIR=/var/lib/nonos-mesh \
     MESH_LOCAL_TOKENFILE=/run/nonos-mesh/local-token
 

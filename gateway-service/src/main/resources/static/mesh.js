@@ -242,14 +242,23 @@ receipts.onMore(() => refresh().catch(() => live(false)));
 
 const pages = path => (limit, cursor) => api(`${path}?${new URLSearchParams({ limit, cursor })}`);
 
+function showChecks(checks) {
+  byId('checks').replaceChildren(...checks.map(check => {
+    const row = made('li');
+    row.append(made('b', check.topic), ` ${check.sentence} `, made('small', check.remedy));
+    return row;
+  }));
+}
+
 async function refresh() {
-  const [status, topology, capsulesNow, receiptsNow, ceremonies, servicesNow, eventsNow] = await Promise.all([
+  const [status, topology, capsulesNow, receiptsNow, ceremonies, servicesNow, eventsNow, diagnosis] = await Promise.all([
     api('status'), api('topology'), capsules.load(pages('capsules')), receipts.load(pages('receipts')), api('ceremony'),
-    api('services'), operatorEvents.load(pages('operator-events'))]);
+    api('services'), operatorEvents.load(pages('operator-events')), api('doctor')]);
   transfers.clear();
   // The newest come first.
   for (const transfer of topology.transfers.toReversed()) transfers.set(transfer.capsuleId, transfer);
   showStatus(status);
+  showChecks(diagnosis.checks);
   draw(topology);
   showUndrawn(status.peers + 1, topology.nodes.length);
   capsules.show(capsulesNow, topology.transfers);

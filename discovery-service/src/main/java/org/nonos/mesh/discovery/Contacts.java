@@ -33,6 +33,7 @@ final class Contacts {
     private final Dialler dialler;
     private final Alarms alarms;
     private final NewsBudget news;
+    private final Outage outage = new Outage();
     private final TokenBucket events = new TokenBucket(5, 50, 0);
     private final Periodic expiry = new Periodic(EXPIRY_CHECK_MILLIS, LARGE_MESH_EXPIRY_CHECK_MILLIS);
 
@@ -84,6 +85,17 @@ final class Contacts {
     /** A newer record of it has come. */
     void heard(NodeId id) {
         dials.heard(id);
+    }
+
+    /** It is somewhere else now, or this node is. */
+    void retry(NodeId id, Clocks now) {
+        dials.retry(id, now.steadyMillis());
+        dialler.replan();
+    }
+
+    /** Whether a dial of discovery's own is under way. */
+    boolean isDialled(NodeId id) {
+        return dials.isPending(id);
     }
 
     Set<NodeId> linked() {
@@ -155,6 +167,7 @@ final class Contacts {
     /** The operator wants a link to it, and to try again in the next run if none comes about. */
     void wanted(KnownNode node, NodeRecord record, Clocks now, Effects<DiscoveryEffect> out) {
         remembered.keep(new RememberedPeer(node.id, node.dialEndpoints(), record.encode(), 0), out);
+        dialler.named(record.facts().endpoints());
         if (!isLinked(node.id)) {
             dials.wanted(node.id, now.steadyMillis());
             dialler.replan();
@@ -176,6 +189,7 @@ final class Contacts {
         String bucket = node == null ? "link" : node.bucket;
         dials.up(it.peer(), new DialPlanner.Link(now.steadyMillis(), host, it.inbound(), endpoints, bucket));
         alarms.linked();
+        outage.linked(now.steadyMillis());
         dialler.replan();
         if (node != null) {
             List<String> before = node.dialEndpoints();
@@ -219,6 +233,7 @@ final class Contacts {
 
     void linkDown(NodeId peer, Clocks now) {
         dials.down(peer, now.steadyMillis());
+        outage.lost(peer, dials.linkCount() == 0, now.steadyMillis());
         KnownNode node = table.get(peer);
         if (node != null) {
             node.linked(false);
@@ -251,10 +266,13 @@ final class Contacts {
         if (expiry.due(now.steadyMillis(), isLargeMesh())) {
             table.removeExpired(now.wallMillis()).forEach(node -> forget(node, out));
         }
+        outage.due(now.steadyMillis()).forEach(peer -> retry(peer, now));
         dialler.work(now.steadyMillis(), out);
     }
 
     long nextMillis(Clocks now) {
-        return Math.min(expiry.nextMillis(now.steadyMillis()), dialler.nextMillis(now.steadyMillis()));
+        return Math.min(
+                Math.min(outage.nextMillis(), expiry.nextMillis(now.steadyMillis())),
+                dialler.nextMillis(now.steadyMillis()));
     }
 }

@@ -121,6 +121,23 @@ final class DialPlanner {
         invited.add(node);
     }
 
+    /** What has failed with it so far no longer counts. */
+    void retry(NodeId node, long nowMillis) {
+        DialHistory history = histories.get(node);
+        if (history != null) {
+            history.forgive();
+            history.allowAt(nowMillis);
+        }
+    }
+
+    void retryAll(long nowMillis) {
+        histories.keySet().forEach(node -> retry(node, nowMillis));
+    }
+
+    boolean isPending(NodeId node) {
+        return pending.containsKey(node);
+    }
+
     void forget(NodeId node) {
         histories.remove(node);
         invited.remove(node);

@@ -1,12 +1,17 @@
 package org.nonos.mesh.discovery;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.nonos.mesh.discovery.DiscoveryEffect.Count;
 import org.nonos.mesh.discovery.DiscoveryEffect.Dial;
 import org.nonos.mesh.discovery.DiscoveryEffect.Tally;
+import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.RollLine;
 
 /** Has the gateway dial whom the {@link DialPlanner} chooses, out of those that are known or remembered. */
 final class Dialler {
@@ -14,9 +19,12 @@ final class Dialler {
     /** Planning may look at the whole table, so a flood of news must not make it happen for each of them. */
     static final long PLAN_EVERY_MILLIS = 50;
 
+    private static final int MOST_NAMES = 256;
+
     private final DialPlanner dials;
     private final RecordTable table;
     private final RememberedPeers remembered;
+    private final Set<String> named = Collections.newSetFromMap(new NewestMap<>(MOST_NAMES));
     private boolean replan;
     private long lastPlanMillis = Long.MIN_VALUE / 2;
 
@@ -24,6 +32,11 @@ final class Dialler {
         this.dials = dials;
         this.table = table;
         this.remembered = remembered;
+    }
+
+    /** The operator has given these, so their host names may be looked up. */
+    void named(List<Endpoint> endpoints) {
+        endpoints.stream().filter(it -> !RollLine.isAddress(it)).forEach(it -> named.add(it.text()));
     }
 
     /** Something has changed about whom to dial. */
@@ -48,7 +61,10 @@ final class Dialler {
                 dials.failed(peer, nowMillis);
             } else {
                 out.add(new Count(Tally.DIAL));
-                out.add(new Dial(peer, endpoints));
+                out.add(new Dial(
+                        peer,
+                        endpoints,
+                        endpoints.stream().filter(named::contains).toList()));
             }
         }
     }

@@ -28,6 +28,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
     private final Alarms alarms = new Alarms();
     private final ClockComparison clocks = new ClockComparison(alarms);
     private final OwnEcho echo;
+    private final HolePunching punching;
     private final RecordRenewal ownRecord;
     private final List<DiscoveryChannel> channels;
     private final WakeUp wake = new WakeUp();
@@ -42,6 +43,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
         this.dials = new DialPlanner(settings.targetLinks(), random);
         this.dialler = new Dialler(dials, table, remembered);
         this.contacts = new Contacts(self, table, remembered, dials, dialler, alarms, limits);
+        this.punching = new HolePunching(contacts, settings.targetLinks(), random);
         this.echo = new OwnEcho(self, timer, table, alarms);
         BeaconIntake intake = new BeaconIntake(table, self.realmTag(), limits);
         RecordExchange exchange = new RecordExchange(table, random);
@@ -59,6 +61,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
                         new Audience(table, random),
                         new SummaryTimer(table),
                         votes,
+                        punching,
                         echo,
                         alarms),
                 new BeaconChannel(settings, self, contacts, timer, intake, echo, alarms));
@@ -67,6 +70,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
     @Override
     public void step(DiscoveryInput input, Clocks now, Effects<DiscoveryEffect> out) {
         if (attached || !(input instanceof FromAfar)) {
+            punching.take(input, now.steadyMillis(), out);
             take(input, now, out);
             channels.forEach(channel -> channel.take(input, now, out));
         }
@@ -82,6 +86,12 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
         switch (input) {
             case DiscoveryInput.Tick tick -> wake.arrived(tick.wakeId());
             case DiscoveryInput.Attached it -> attached(it, now, out);
+            case DiscoveryInput.Moved it -> {
+                self.attached(it.self(), it.endpoints());
+                timer.ownNews(now.steadyMillis(), table.heardByBeacon());
+                dials.retryAll(now.steadyMillis());
+                dialler.replan();
+            }
             case DiscoveryInput.Detached it -> {
                 contacts.dropLinks(now);
                 attached = false;
@@ -151,6 +161,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
                 alarms.clockSuspect(steadyMillis, table.isLargeMesh()),
                 alarms.clockAheadMillis(steadyMillis, table.isLargeMesh()),
                 alarms.isIdentityElsewhere(steadyMillis),
-                alarms.hasForgotten(steadyMillis));
+                alarms.hasForgotten(steadyMillis),
+                punching.portsVary());
     }
 }

@@ -31,7 +31,11 @@ public sealed interface DiscoveryEffect {
 
     record SendFrame(List<NodeId> peers, ExchangeMessage message) implements DiscoveryEffect {}
 
-    record Dial(NodeId peer, List<String> endpoints) implements DiscoveryEffect {}
+    /** @param named those of the endpoints whose host names the operator gave */
+    record Dial(NodeId peer, List<String> endpoints, List<String> named) implements DiscoveryEffect {}
+
+    /** A dial at the same moment as the peer's, and again at this pace while it is refused. */
+    record Punch(NodeId peer, String endpoint, int waitMillis, int retryMillis) implements DiscoveryEffect {}
 
     record Penalise(NodeId peer, String reason, int weight) implements DiscoveryEffect {}
 

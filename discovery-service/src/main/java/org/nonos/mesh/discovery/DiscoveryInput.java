@@ -46,6 +46,11 @@ public sealed interface DiscoveryInput {
     record LinkUp(NodeId peer, String remoteAddress, boolean inbound, List<String> endpoints)
             implements DiscoveryInput {}
 
+    record LinkRtt(NodeId peer, long micros) implements OfChannel, FromAfar {}
+
+    /** This machine is in another network, or accepts links elsewhere. */
+    record Moved(NodeId self, List<String> endpoints) implements DiscoveryInput {}
+
     record LinkDown(NodeId peer, LinkEnd reason) implements DiscoveryInput {}
 
     record DialFailed(NodeId peer, LinkEnd reason) implements DiscoveryInput {}

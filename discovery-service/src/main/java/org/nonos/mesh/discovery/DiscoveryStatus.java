@@ -30,4 +30,5 @@ public record DiscoveryStatus(
         boolean clockSuspect,
         long clockAheadMillis,
         boolean identityElsewhere,
-        boolean hasForgotten) {}
+        boolean hasForgotten,
+        boolean portsVary) {}

@@ -35,6 +35,7 @@ final class ExchangeChannel implements DiscoveryChannel {
     private final BeaconIntake intake;
     private final RecordExchange exchange;
     private final ReachabilityVotes votes;
+    private final HolePunching punching;
     private final OwnEcho echo;
     private final ClockComparison clocks;
     private final TokenBuckets<NodeId> answersPerPeer;
@@ -55,8 +56,10 @@ final class ExchangeChannel implements DiscoveryChannel {
             Audience audience,
             SummaryTimer summaries,
             ReachabilityVotes votes,
+            HolePunching punching,
             OwnEcho echo,
             Alarms alarms) {
+        this.punching = punching;
         this.self = self;
         this.contacts = contacts;
         this.intake = intake;
@@ -194,6 +197,7 @@ final class ExchangeChannel implements DiscoveryChannel {
                 }
             }
             case ExchangeMessage.Observed observed -> observed(peer, observed.host(), out);
+            case PunchMessage punch -> punching.said(peer, punch, now.steadyMillis(), out);
             case ExchangeMessage.Unknown unknown -> out.add(new Refused("unknown-message"));
         }
     }
@@ -267,6 +271,9 @@ final class ExchangeChannel implements DiscoveryChannel {
                 ? new KnownNode(subject, NAME, introducer, "by " + peer.key().hex())
                 : known;
         boolean news = known == null ? !contacts.isFull() : known.isNews(record);
+        if (known != null && !known.facts().endpoints().equals(record.facts().endpoints())) {
+            contacts.retry(subject, now);
+        }
         node.accept(record, now.wallMillis());
         node.reportedAt(item.observed());
         if (known != null) {

@@ -9,7 +9,13 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** What linked peers say to each other about nodes: frames of layer 1. Message numbers are the constants here. */
-public sealed interface ExchangeMessage {
+public sealed interface ExchangeMessage
+        permits ExchangeMessage.Records,
+                ExchangeMessage.RecordRequest,
+                ExchangeMessage.Summary,
+                ExchangeMessage.Observed,
+                ExchangeMessage.Unknown,
+                PunchMessage {
 
     int RECORDS = 1;
     int RECORD_REQUEST = 2;
@@ -116,8 +122,23 @@ public sealed interface ExchangeMessage {
                 String host = in.text(MAX_ENDPOINT_CHARS);
                 yield in.finish(() -> new Observed(host));
             }
+            case PunchMessage.SEEN_PORT -> whole(in, new PunchMessage.SeenPort(in.u16()));
+            case PunchMessage.REQUEST, PunchMessage.ASK, PunchMessage.CONSENT ->
+                whole(in, new PunchMessage.Step(number, in.i64(), new NodeId(in.bytes32())));
+            case PunchMessage.GO ->
+                whole(
+                        in,
+                        new PunchMessage.Go(
+                                in.i64(),
+                                new NodeId(in.bytes32()),
+                                atMost(in, in.u16(), PunchMessage.MOST_WAIT_MILLIS),
+                                in.text(MAX_ENDPOINT_CHARS)));
             default -> Decoded.ok(new Unknown(number));
         };
+    }
+
+    private static Decoded<ExchangeMessage> whole(ByteReader in, ExchangeMessage read) {
+        return in.finish(() -> read);
     }
 
     private static Decoded<ExchangeMessage> records(ByteReader in) {

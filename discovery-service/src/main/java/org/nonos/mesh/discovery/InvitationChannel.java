@@ -60,7 +60,7 @@ final class InvitationChannel implements DiscoveryChannel {
     }
 
     private void invite(Ask<Decoded<String>> ask, Clocks now, Effects<DiscoveryEffect> out) {
-        NodeFacts reachable = attached ? self.reachableFromAfar(votes.hosts()) : null;
+        NodeFacts reachable = attached ? self.reachableFromAfar(votes.hosts(), votes.dialledHosts()) : null;
         if (reachable == null) {
             out.add(new Invited(ask, gatewayAway()));
         } else if (reachable.endpoints().isEmpty()) {

@@ -274,7 +274,7 @@ final class SelfStatement {
      * Facts for those who never heard us: open addresses are filled in with where others see us. No endpoint is among them
      * when none is known.
      */
-    NodeFacts reachableFromAfar(List<String> observedHosts) {
+    NodeFacts reachableFromAfar(List<String> observedHosts, List<String> dialledHosts) {
         Set<Endpoint> reachable = new LinkedHashSet<>();
         for (Endpoint endpoint : endpoints) {
             if (!endpoint.fromSource()) {
@@ -288,6 +288,10 @@ final class SelfStatement {
                         .ifPresent(reachable::add);
             }
         }
+        // A port that was passed on by hand shows only in that somebody came through it.
+        reachedAt(dialledHosts).stream()
+                .filter(it -> Endpoint.isPublic(it.text()))
+                .forEach(reachable::add);
         NodeFacts f = facts();
         return new NodeFacts(
                 f.nodeId(),

@@ -35,6 +35,7 @@ final class CreateResponder {
     private final ProofCycles cycles;
     private List<byte[]> verifications;
     private long beganAtMillis;
+    private boolean hasAnswered;
     private @Nullable CycleAnchor anchor;
     private @Nullable ReplayFilter replays;
     private @Nullable OnionKeys keys;
@@ -59,10 +60,14 @@ final class CreateResponder {
     void keys(OnionKeys ready, long nowMillis) {
         keys = ready;
         if (replays == null) {
-            replays = new ReplayFilter(limits.replayCapacity(), random, nowMillis);
-            beganAtMillis = nowMillis;
-            accept();
+            begin(nowMillis);
         }
+    }
+
+    private void begin(long nowMillis) {
+        replays = new ReplayFilter(limits.replayCapacity(), random, nowMillis);
+        beganAtMillis = nowMillis;
+        accept();
     }
 
     boolean ready() {
@@ -94,8 +99,10 @@ final class CreateResponder {
 
     void answer(RoutingInput.CreateIn create, long nowMillis, Effects<RoutingEffect> out) {
         switch (judged(create, nowMillis)) {
-            case Decoded.Ok<CircuitHandshake.Answer>(CircuitHandshake.Answer answer) ->
+            case Decoded.Ok<CircuitHandshake.Answer>(CircuitHandshake.Answer answer) -> {
+                hasAnswered = true;
                 out.add(new RoutingEffect.InstallRelay(create.request(), answer.keyMaterial(), answer.reply()));
+            }
             case Decoded.Refused<CircuitHandshake.Answer>(String code, String ignored) -> {
                 out.add(new RoutingEffect.RefuseRelay(create.request(), code));
                 out.add(new RoutingEffect.Refused(code));
@@ -104,6 +111,10 @@ final class CreateResponder {
     }
 
     private Decoded<CircuitHandshake.Answer> judged(RoutingInput.CreateIn create, long nowMillis) {
+        if (replays != null && !hasAnswered && nowMillis < beganAtMillis) {
+            // The clock was wrong at the start, and there is nothing to remember yet.
+            begin(nowMillis);
+        }
         OnionKeys own = keys;
         ReplayFilter filter = replays;
         if (own == null || filter == null) {

@@ -178,4 +178,14 @@ class LargeMeshTest {
         assertThat(node.pathTo(50)).hasSize(3);
         assertThat(node.pathTo(51)).hasSize(4).endsWith(id(50), id(51));
     }
+
+    @Test
+    void privateAddressesOfRecordsAreOneNetworkOnlyWhileTheMeshIs() {
+        Nodes nodes = new Nodes(id(0), 8);
+        nodes.record(id(1), new byte[32], List.of("192.168.1.5:1"));
+        assertThat(nodes.find(id(1)).orElseThrow().subnet()).isPresent();
+
+        nodes.linkUp(id(2), RollNode.address(2));
+        assertThat(nodes.find(id(1)).orElseThrow().subnet()).isEmpty();
+    }
 }

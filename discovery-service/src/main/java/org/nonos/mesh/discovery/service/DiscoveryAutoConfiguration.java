@@ -61,7 +61,7 @@ public class DiscoveryAutoConfiguration {
                         signer,
                         new DiscoveryMetrics(registry),
                         new Refusals(registry, Layer.DISCOVERY.id()),
-                        System::currentTimeMillis,
+                        channels.clock(),
                         new SecureRandom())
                 .start();
     }

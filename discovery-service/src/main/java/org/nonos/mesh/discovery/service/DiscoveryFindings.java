@@ -47,6 +47,11 @@ final class DiscoveryFindings {
             "Datagrams or frames came faster than discovery could take them, and some were dropped.",
             "If it lasts, find out who floods the network; mesh.discovery.refused tells why things are refused.");
 
+    static final Finding PORTS_VARY = Finding.info(
+            "DISCOVERY-PORTS-VARY",
+            "Each peer sees this node at another port, so it cannot link with nodes that are behind a router too.",
+            "Nothing: circuits through others reach them. For direct links, have the router pass the link port on.");
+
     static final long LONELY_MILLIS = 15_000;
 
     private DiscoveryFindings() {}
@@ -69,6 +74,9 @@ final class DiscoveryFindings {
         }
         if (status.hasForgotten()) {
             findings.add(FORGOTTEN);
+        }
+        if (status.portsVary()) {
+            findings.add(PORTS_VARY);
         }
         return findings;
     }

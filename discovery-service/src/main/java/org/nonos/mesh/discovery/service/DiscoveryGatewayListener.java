@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import org.nonos.mesh.discovery.DiscoveryInput;
 import org.nonos.mesh.kit.gateway.GatewayListener;
 import org.nonos.mesh.local.gateway.IdentityResponse;
+import org.nonos.mesh.local.gateway.LinkQuality;
 import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -52,5 +53,16 @@ final class DiscoveryGatewayListener implements GatewayListener {
     @Override
     public void onDialFailed(NodeId peer, LinkEnd reason) {
         core.accept(new DiscoveryInput.DialFailed(peer, reason));
+    }
+
+    @Override
+    public void onMoved(IdentityResponse identity) {
+        core.accept(
+                new DiscoveryInput.Moved(NodeId.of(identity.getNodeId().toByteArray()), identity.getEndpointsList()));
+    }
+
+    @Override
+    public void onQuality(NodeId peer, LinkQuality quality) {
+        core.accept(new DiscoveryInput.LinkRtt(peer, quality.getRttMicros()));
     }
 }

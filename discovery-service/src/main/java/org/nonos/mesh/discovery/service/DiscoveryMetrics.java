@@ -14,7 +14,7 @@ import org.nonos.mesh.discovery.DiscoveryStatus;
 final class DiscoveryMetrics {
 
     private static final DiscoveryStatus NOTHING =
-            new DiscoveryStatus(false, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, false, false);
+            new DiscoveryStatus(false, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, false, false, false);
 
     private final Map<Tally, Counter> counters = new EnumMap<>(Tally.class);
     private volatile DiscoveryStatus status = NOTHING;

@@ -83,7 +83,8 @@ final class DiscoveryRuntime implements EffectHandler<DiscoveryEffect>, AutoClos
             case DiscoveryEffect.SendDatagram it -> gateway.datagram(it.target(), it.payload());
             case DiscoveryEffect.SendFrame it ->
                 gateway.send(it.peers(), it.message().number(), it.message().encode());
-            case DiscoveryEffect.Dial it -> gateway.dial(it.peer(), it.endpoints());
+            case DiscoveryEffect.Dial it -> gateway.dial(it.peer(), it.endpoints(), it.named());
+            case DiscoveryEffect.Punch it -> gateway.punch(it.peer(), it.endpoint(), it.waitMillis(), it.retryMillis());
             case DiscoveryEffect.Penalise it -> gateway.penalise(it.peer(), it.reason(), it.weight());
             case DiscoveryEffect.Persist it -> {
                 // durable already: the loop committed it

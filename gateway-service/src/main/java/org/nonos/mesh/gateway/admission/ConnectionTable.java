@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.protocol.bound.TokenBucket;
 
@@ -12,6 +13,9 @@ import org.nonos.mesh.protocol.bound.TokenBucket;
  * the connections that stand. One thread at a time.
  */
 public final class ConnectionTable {
+
+    /** The last eighth of each limit is for this node's own dials, so that nobody keeps it from its guards by dialling it. */
+    private static final int RESERVED_PART = 8;
 
     private final GatewayLimits limits;
     private final TokenBucket handshakes;
@@ -26,7 +30,7 @@ public final class ConnectionTable {
 
     /** Empty when admitted, and then {@link #release} must follow; otherwise the reason. */
     public String admitInbound(byte[] address, long nowMillis) {
-        String refusal = room(address);
+        String refusal = room(address, limit -> limit - limit / RESERVED_PART);
         if (refusal.isEmpty() && !handshakes.take(1, nowMillis)) {
             refusal = "handshake-rate";
         }
@@ -38,7 +42,7 @@ public final class ConnectionTable {
 
     /** As for inbound ones, but the handshake rate does not count: we dial by our own will. */
     public String admitOutbound(byte[] address) {
-        String refusal = room(address);
+        String refusal = room(address, limit -> limit);
         if (refusal.isEmpty()) {
             add(address);
         }
@@ -55,14 +59,15 @@ public final class ConnectionTable {
         return total;
     }
 
-    private String room(byte[] address) {
-        if (total >= limits.maxLinks()) {
+    private String room(byte[] address, IntUnaryOperator open) {
+        if (total >= open.applyAsInt(limits.maxLinks())) {
             return "too-many-links";
         }
-        if (perAddress.getOrDefault(HexFormat.of().formatHex(address), 0) >= limits.maxLinksPerAddress()) {
+        if (perAddress.getOrDefault(HexFormat.of().formatHex(address), 0)
+                >= open.applyAsInt(limits.maxLinksPerAddress())) {
             return "too-many-links-from-address";
         }
-        return perSubnet.getOrDefault(subnet(address), 0) >= limits.maxLinksPerSubnet()
+        return perSubnet.getOrDefault(subnet(address), 0) >= open.applyAsInt(limits.maxLinksPerSubnet())
                 ? "too-many-links-from-subnet"
                 : "";
     }

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
@@ -19,6 +20,9 @@ import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.network.ClockService;
+import org.nonos.mesh.gateway.service.network.MappingService;
+import org.nonos.mesh.gateway.service.network.NetworkWatch;
 import org.nonos.mesh.gateway.service.web.AdminServer;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Findings;
@@ -118,7 +122,8 @@ public class GatewayAutoConfiguration {
             SecureRandom gatewayRandom,
             Links gatewayLinks,
             Refusals gatewayRefusals,
-            GatewayOutside gatewayOutside) {
+            GatewayOutside gatewayOutside,
+            LocalChannels channels) {
         if (!RelayCryptography.isAccelerated()) {
             LOG.warn("This Java gives no access to its GHASH, so every cell that is forwarded costs many times as much."
                     + " Start it with --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED, or with java -jar.");
@@ -132,7 +137,7 @@ public class GatewayAutoConfiguration {
                 gatewayLinks.arena(),
                 gatewayRandom);
         ForwardingLoop loop = new ForwardingLoop(
-                core, gatewayLinks.executor(), System::currentTimeMillis, gatewayRefusals::count, gatewayOutside);
+                core, gatewayLinks.executor(), channels.clock(), gatewayRefusals::count, gatewayOutside);
         gatewayOutside.connect(loop);
         return loop;
     }
@@ -218,6 +223,22 @@ public class GatewayAutoConfiguration {
                 Set.of(GatewayGrpc.getCircuitsMethod()));
     }
 
+    @Bean(destroyMethod = "")
+    MappingService gatewayMappings(GatewayProperties properties, IdentityCustody gatewayIdentity) {
+        return new MappingService(properties::routerToAsk, gatewayIdentity.key().deriveSecret("port-mapping"));
+    }
+
+    @Bean
+    ClockService gatewayClock(
+            GatewayProperties properties,
+            Links gatewayLinks,
+            Attachments gatewayAttachments,
+            LocalChannels channels,
+            Findings gatewayFindings) {
+        return new ClockService(
+                gatewayLinks, gatewayAttachments, channels.clock(), gatewayFindings, properties.correctClock());
+    }
+
     @Bean
     GatewayLifecycle gatewayLifecycle(
             GatewayProperties properties,
@@ -229,6 +250,8 @@ public class GatewayAutoConfiguration {
             Attachments gatewayAttachments,
             GatewaySockets gatewaySockets,
             EventBus gatewayEvents,
+            MappingService gatewayMappings,
+            ClockService gatewayClock,
             MeterRegistry registry) {
         GatewayMetrics.register(registry, gatewayLinks, gatewayForwarding);
         boolean adminHere = adminServer.getIfAvailable() != null;
@@ -239,6 +262,13 @@ public class GatewayAutoConfiguration {
                 gatewayForwarding,
                 gatewayAttachments,
                 gatewaySockets.beacons(),
+                new NetworkWatch(
+                        gatewayLinks,
+                        gatewayAttachments,
+                        Optional.ofNullable(gatewaySockets.beacons()),
+                        gatewayMappings,
+                        gatewayClock,
+                        properties.loopback()),
                 gatewayEvents,
                 System::currentTimeMillis);
     }

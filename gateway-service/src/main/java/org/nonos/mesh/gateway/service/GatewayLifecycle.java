@@ -14,6 +14,7 @@ import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.network.NetworkWatch;
 import org.nonos.mesh.kit.local.LocalServer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ final class GatewayLifecycle implements SmartLifecycle {
     private final ForwardingLoop loop;
     private final Attachments attachments;
     private final @Nullable BeaconSockets beacons;
+    private final NetworkWatch network;
     private final EventBus events;
     private final LongSupplier clock;
     private @Nullable ScheduledExecutorService timer;
@@ -44,8 +46,10 @@ final class GatewayLifecycle implements SmartLifecycle {
             ForwardingLoop loop,
             Attachments attachments,
             @Nullable BeaconSockets beacons,
+            NetworkWatch network,
             EventBus events,
             LongSupplier clock) {
+        this.network = network;
         this.ports = ports;
         this.links = links;
         this.fanout = fanout;
@@ -70,6 +74,8 @@ final class GatewayLifecycle implements SmartLifecycle {
         ScheduledExecutorService every = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("mesh-gateway-quality").daemon(true).factory());
         every.scheduleAtFixedRate(() -> attachments.quality(links), QUALITY_SECONDS, QUALITY_SECONDS, TimeUnit.SECONDS);
+        network.start();
+        every.scheduleWithFixedDelay(network::look, 0, NetworkWatch.LOOK_MILLIS, TimeUnit.MILLISECONDS);
         timer = every;
         running = true;
         LOG.info("node {} listens on {}", links.self().onionAddress().text(), String.join(", ", links.endpoints()));
@@ -108,6 +114,7 @@ final class GatewayLifecycle implements SmartLifecycle {
         if (beacons != null) {
             beacons.close();
         }
+        network.close();
         links.close();
         loop.close();
     }

@@ -4,10 +4,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.ServiceLimits;
 import org.nonos.mesh.gateway.service.beacon.BeaconSettings;
+import org.nonos.mesh.gateway.service.link.Interfaces;
 import org.nonos.mesh.gateway.service.link.LinkSettings;
 import org.nonos.mesh.gateway.stream.StreamLimits;
 import org.nonos.mesh.protocol.discovery.Endpoint;
@@ -28,6 +30,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param loopback a mesh of nodes on this machine only: links and beacons stay on the loopback interface
  * @param requirePostQuantum false also allows links whose key exchange a quantum computer could open
  * @param dialHostNames whether endpoints that peers advertise may be names, which asks name servers
+ * @param portMapping whether the router is asked to pass the link port on, where no endpoints are advertised
+ * @param router its IPv4 address; empty: that of the default route
+ * @param correctClock whether the node goes by its peers' time where this machine's clock is wrong
  * @param linkPadding whether idle links are padded, in both directions
  * @param beaconEnabled whether UDP beacons are sent and heard
  * @param beaconPort UDP, the same for all nodes of a LAN
@@ -52,6 +57,9 @@ public record GatewayProperties(
         @DefaultValue("false") boolean loopback,
         @DefaultValue("true") boolean requirePostQuantum,
         @DefaultValue("false") boolean dialHostNames,
+        @DefaultValue("true") boolean portMapping,
+        @DefaultValue("") String router,
+        @DefaultValue("true") boolean correctClock,
         @DefaultValue("true") boolean linkPadding,
         @DefaultValue("true") boolean beaconEnabled,
         @DefaultValue("40512") int beaconPort,
@@ -78,6 +86,9 @@ public record GatewayProperties(
         if (!linkAddress.isEmpty()) {
             address("link-address", linkAddress);
         }
+        if (!router.isEmpty()) {
+            address("router", router);
+        }
         address("admin-address", adminAddress);
         advertisedEndpoints = endpoints(advertisedEndpoints, linkPort);
     }
@@ -88,6 +99,16 @@ public record GatewayProperties(
                 ? new InetSocketAddress(linkPort)
                 : new InetSocketAddress(address("link-address", host), linkPort);
         return new LinkSettings(bind, advertisedEndpoints, loopback, requirePostQuantum, dialHostNames);
+    }
+
+    /** Whom to ask for a port now. A node that was told where to listen or what to advertise asks nobody. */
+    Optional<InetAddress> routerToAsk() {
+        if (!portMapping
+                || !advertisedEndpoints.isEmpty()
+                || !linkSettings().bind().getAddress().isAnyLocalAddress()) {
+            return Optional.empty();
+        }
+        return router.isEmpty() ? Interfaces.router() : Optional.of(address("router", router));
     }
 
     BeaconSettings beaconSettings() {

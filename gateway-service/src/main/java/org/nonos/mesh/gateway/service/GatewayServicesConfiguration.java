@@ -46,7 +46,7 @@ class GatewayServicesConfiguration {
                 channels,
                 properties.serviceLimits(),
                 properties.limits().maxStreamsPerCircuit(),
-                System::currentTimeMillis);
+                channels.clock());
     }
 
     @Bean
@@ -80,7 +80,7 @@ class GatewayServicesConfiguration {
                 gatewayForwarding.eventLoop(),
                 channels,
                 properties.serviceLimits(),
-                new CoreRunner(gatewayRefusals, gatewayFindings, System::currentTimeMillis),
+                new CoreRunner(gatewayRefusals, gatewayFindings, channels.clock()),
                 gatewayRandom);
     }
 

@@ -93,20 +93,20 @@ class GatewayWebConfiguration {
     }
 
     @Bean
-    ThisNode gatewayThisNode(MeshProperties mesh, IdentityCustody gatewayIdentity) {
+    ThisNode gatewayThisNode(MeshProperties mesh, IdentityCustody gatewayIdentity, LocalChannels channels) {
         String version = GatewayWebConfiguration.class.getPackage().getImplementationVersion();
         return new ThisNode(
                 gatewayIdentity.key().nodeId(),
                 version == null ? UNPACKAGED : version,
                 mesh.realm(),
                 mesh.cycles(),
-                System::currentTimeMillis,
-                System.currentTimeMillis());
+                channels.clock(),
+                System.nanoTime());
     }
 
     @Bean
-    OperatorEventService gatewayOperatorEvents(IdentityCustody gatewayIdentity) {
-        return new OperatorEventService(gatewayIdentity.key(), System::currentTimeMillis);
+    OperatorEventService gatewayOperatorEvents(IdentityCustody gatewayIdentity, LocalChannels channels) {
+        return new OperatorEventService(gatewayIdentity.key(), channels.clock());
     }
 
     @Bean

@@ -7,7 +7,8 @@ package org.nonos.mesh.gateway.stream;
  * @param windowBytes that one end holds of what it sent and the other has not acknowledged, and as many of what arrived and
  *     the local program has not taken; at least 128 KiB
  * @param memoryBytes of all windows of this node; when little of it is left, new streams have smaller windows
- * @param reviveMillis how long a stream without any leg waits for one before it is broken off
+ * @param reviveMillis how long a stream without any leg waits for one before it is broken off; five minutes without a
+ *     network, and one to link again
  * @param legSilenceMillis from a question to the other end of a leg without a word from it until the leg counts as dead
  *     at the latest; it does sooner when its round trips are short
  */
@@ -25,7 +26,7 @@ public record StreamLimits(int legs, int windowBytes, int memoryBytes, int reviv
         legs = Math.min(orDefault(legs, 1), 4);
         windowBytes = Math.max(orDefault(windowBytes, 4 << 20), LEAST_WINDOW_BYTES);
         memoryBytes = orDefault(memoryBytes, 256 << 20);
-        reviveMillis = orDefault(reviveMillis, 20_000);
+        reviveMillis = orDefault(reviveMillis, 360_000);
         legSilenceMillis = orDefault(legSilenceMillis, 15_000);
     }
 

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.link.LinkClaim;
@@ -70,5 +71,14 @@ class AdmissionBooksTest {
         assertThat(byLower.replaces(byLower)).isFalse();
         // A restarted peer's new link takes the place of whatever stood.
         assertThat(new LinkClaim(false, 8, 0).replaces(byLower)).isTrue();
+    }
+
+    @Test
+    void peersThatDialInLeaveAnEighthOfThePlaces() {
+        ConnectionTable table = new ConnectionTable(GatewayLimits.defaults(), 0);
+        IntStream.range(0, 256).forEach(net -> table.admitInbound(new byte[] {10, 0, (byte) net, 1}, 1_000L * net));
+
+        assertThat(table.total()).isEqualTo(224);
+        assertThat(table.admitOutbound(new byte[] {10, 1, 0, 1})).isEmpty();
     }
 }

@@ -84,7 +84,7 @@ public class GossipAutoConfiguration {
                         new GossipMetrics(registry),
                         new VerificationMetrics(registry),
                         new Refusals(registry, Layer.GOSSIP.id()),
-                        System::currentTimeMillis,
+                        channels.clock(),
                         new SecureRandom().nextLong())
                 .start();
     }

@@ -39,7 +39,7 @@ public class RoutingAutoConfiguration {
                 channels,
                 signer,
                 new RoutingMetrics(registry),
-                System::currentTimeMillis);
+                channels.clock());
     }
 
     @Bean

@@ -55,7 +55,7 @@ public final class Nodes {
 
     /** A node to which circuits can lead: its record, its line or its doors are known. */
     public Optional<Relay> hop(NodeId id) {
-        return find(id).filter(Relay::isHop).or(() -> doors.find(id).map(_ -> find(id).orElseGet(() -> new Relay(id))));
+        return find(id).filter(Relay::isHop).or(() -> doors.find(id).map(_ -> find(id).orElseGet(() -> blank(id))));
     }
 
     /** Ascending by id, so that what is drawn from it depends on the random source alone. */
@@ -159,7 +159,9 @@ public final class Nodes {
         }
         if (!node.endpoints.equals(endpoints)) {
             node.endpoints = endpoints.stream().limit(MAX_ENDPOINTS).toList();
+            node.recordIsLocal = endpoints.stream().noneMatch(Endpoint::isPublic);
             node.recordSubnet = endpoints.stream()
+                    .filter(endpoint -> node.recordIsLocal || Endpoint.isPublic(endpoint))
                     .map(Subnet::ofEndpoint)
                     .flatMap(Optional::stream)
                     .findFirst()
@@ -264,7 +266,11 @@ public final class Nodes {
         if (id.equals(self) || (!always && byId.size() >= limit && !byId.containsKey(id))) {
             return null;
         }
-        return byId.computeIfAbsent(id, fresh -> ascending.computeIfAbsent(fresh, Relay::new));
+        return byId.computeIfAbsent(id, fresh -> ascending.computeIfAbsent(fresh, this::blank));
+    }
+
+    private Relay blank(NodeId id) {
+        return new Relay(id, () -> linked.size() > localLinks);
     }
 
     private void forgetIfIdle(Relay node) {

@@ -2,6 +2,7 @@ package org.nonos.mesh.routing.topology;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -12,6 +13,7 @@ import org.nonos.mesh.protocol.trust.TrustLevel;
 public final class Relay {
 
     private final NodeId id;
+    private final BooleanSupplier beyondOneNetwork;
     byte @Nullable [] onionKey;
 
     @Nullable
@@ -35,6 +37,7 @@ public final class Relay {
     AddressScope lineScope = AddressScope.IPV4;
     boolean dials;
     boolean linkIsLocal;
+    boolean recordIsLocal;
 
     List<String> endpoints = List.of();
     boolean linked;
@@ -44,8 +47,9 @@ public final class Relay {
     long rttMicros;
     long bytesPerSecond;
 
-    Relay(NodeId id) {
+    Relay(NodeId id, BooleanSupplier beyondOneNetwork) {
         this.id = id;
+        this.beyondOneNetwork = beyondOneNetwork;
     }
 
     public NodeId id() {
@@ -100,9 +104,11 @@ public final class Relay {
         return dials() && other.isListed() && (other.scope() == AddressScope.IPV4 || other.scope() == scope());
     }
 
-    /** By the address that we see, or else by the one at which others dial it, or else by its record's. */
+    /** By the address that we see, or else by the one at which others dial it, or else by its record's. A private address in a record says nothing
+     * once the mesh reaches beyond one network: most homes have the same. */
     public Optional<Subnet> subnet() {
-        return Optional.ofNullable(linkSubnet != null ? linkSubnet : line != null ? lineSubnet : recordSubnet);
+        Subnet said = recordIsLocal && beyondOneNetwork.getAsBoolean() ? null : recordSubnet;
+        return Optional.ofNullable(linkSubnet != null ? linkSubnet : line != null ? lineSubnet : said);
     }
 
     /** Who told us of it; empty when it spoke for itself. */

@@ -148,7 +148,7 @@ final class StateRuntime implements GatewayListener, AutoCloseable {
                 metrics,
                 refusals,
                 findings,
-                System::currentTimeMillis));
+                channels.clock()));
         synchronized (this) {
             if (closed) {
                 fresh.close();

@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import org.nonos.mesh.gateway.identity.SealedSeed;
+import org.nonos.mesh.gateway.portmap.Mapping;
+import org.nonos.mesh.gateway.portmap.PortControl;
 import org.nonos.mesh.gateway.service.link.FrameDecoder;
 import org.nonos.mesh.gateway.service.socks.SocksRequest;
 import org.nonos.mesh.gateway.stream.BondMessage;
@@ -35,7 +38,25 @@ final class GatewayTargets {
     private GatewayTargets() {}
 
     static List<Target<?>> all() {
-        return List.of(introduction(), request(), seed(), record(), frames(), socks(), stream());
+        return List.of(introduction(), request(), seed(), record(), frames(), socks(), stream(), router());
+    }
+
+    /** As an answer of PCP, and as the two of NAT-PMP. */
+    private static Target<List<Mapping>> router() {
+        return Target.<List<Mapping>>of(
+                        "router-answer",
+                        1_500,
+                        input -> Decoded.ok(List.of(
+                                PortControl.readPcp(input, new byte[PortControl.NONCE_BYTES]),
+                                PortControl.readNatPmp(
+                                        input, Arrays.copyOfRange(input, Math.min(12, input.length), input.length)))),
+                        "PortControl.readPcp",
+                        "PortControl.readNatPmp")
+                .seededWith(
+                        HexFormat.of()
+                                .parseHex("0281000000001c20" + "00".repeat(28) + "060000009e3f9e3f" + "00".repeat(10)
+                                        + "ffffcb007101"),
+                        HexFormat.of().parseHex("0080000000000001cb007101" + "00820000000000019e3f9e3f00001c20"));
     }
 
     private static Target<Introduction> introduction() {

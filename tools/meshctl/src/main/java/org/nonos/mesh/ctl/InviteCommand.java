@@ -18,10 +18,12 @@ final class InviteCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (NodeClient client = node.connect()) {
-            node.show(
-                    System.out,
-                    client.postRepeatable("invitations", "{}"),
-                    answer -> System.out.println(answer.path("uri").asString("")));
+            node.show(System.out, client.postRepeatable("invitations", "{}"), answer -> {
+                System.out.println(answer.path("uri").asString(""));
+                if (answer.hasNonNull("warning")) {
+                    System.err.println("note: " + answer.path("warning").asString(""));
+                }
+            });
         }
         return ExitCode.OK;
     }

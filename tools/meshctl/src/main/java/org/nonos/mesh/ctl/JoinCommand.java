@@ -15,14 +15,16 @@ import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Takes an invitation. */
 @Command(
         name = "join",
         mixinStandardHelpOptions = true,
-        description = "Takes an invitation that another node's operator gave you.")
+        description = "Takes an invitation that another node's operator gave you, and waits for the link.")
 final class JoinCommand implements Callable<Integer> {
 
     /** As many characters as are read, in UTF-16. */
@@ -40,14 +42,18 @@ final class JoinCommand implements Callable<Integer> {
                     "what mesh invite printed on the other machine, a file that holds it, or - for standard input")
     List<String> invitation = List.of();
 
+    @Option(names = "--no-wait", description = "end once the invitation is taken, without waiting for the link")
+    boolean noWait;
+
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         String uri = uri(String.join(" ", invitation));
         try (NodeClient client = node.connect()) {
+            JsonNode invited = client.postRepeatable(
+                    "invitations/accept", new ObjectMapper().writeValueAsString(Map.of("uri", uri)));
             node.show(
                     System.out,
-                    client.postRepeatable(
-                            "invitations/accept", new ObjectMapper().writeValueAsString(Map.of("uri", uri))),
+                    invited,
                     answer -> System.out.println("invited by "
                             + answer.path("onionAddress").asString("") + "; dialling "
                             + String.join(
@@ -56,6 +62,9 @@ final class JoinCommand implements Callable<Integer> {
                                             .valueStream()
                                             .map(e -> e.asString(""))
                                             .toList())));
+            if (!noWait) {
+                JoinOutcome.await(client, invited);
+            }
         }
         return ExitCode.OK;
     }

@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
             UpCommand.class,
             InitCommand.class,
             StatusCommand.class,
+            DoctorCommand.class,
             PeersCommand.class,
             CapsuleCommand.class,
             ReceiptsCommand.class,

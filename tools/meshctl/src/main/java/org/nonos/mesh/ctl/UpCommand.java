@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.text.Spelling;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Runs one node in the foreground, until Ctrl-C. */
@@ -112,15 +113,16 @@ final class UpCommand implements Callable<Integer> {
                                 ExitCode.USAGE, "--heap takes a size like 384m or 1g, not \"" + heap + "\""));
     }
 
-    private void greet() {
+    private void greet() throws InterruptedException {
         try (NodeClient client = NodeClient.ofDataFolder(data, "")) {
             System.out.println(
                     "node  " + client.get("status").path("onionAddress").asString(""));
             System.out.println("page  " + client.loginUrl());
             if (invitation != null) {
-                client.postRepeatable(
+                JsonNode invited = client.postRepeatable(
                         "invitations/accept", new ObjectMapper().writeValueAsString(Map.of("uri", invitation)));
                 System.out.println("took the invitation");
+                JoinOutcome.await(client, invited);
             }
         } catch (CtlFailure e) {
             System.err.println("error: " + e.getMessage());

@@ -69,7 +69,7 @@ public class TrustAutoConfiguration {
                         signer,
                         new TrustMetrics(registry),
                         new Refusals(registry, Layer.TRUST.id()),
-                        System::currentTimeMillis,
+                        channels.clock(),
                         new SecureRandom())
                 .start();
     }

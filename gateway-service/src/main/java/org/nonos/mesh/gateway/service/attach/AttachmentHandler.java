@@ -14,6 +14,7 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.local.gateway.LayerDown;
 import org.nonos.mesh.local.gateway.LayerUp;
 import org.nonos.mesh.local.gateway.OperatorEvent;
+import org.nonos.mesh.local.gateway.PunchPeer;
 import org.nonos.mesh.local.gateway.SendFrame;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
@@ -75,7 +76,7 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
         LayerSubscription<LayerDown> line = new LayerSubscription<>(down, parts.queueFrames());
         layer = named.get();
         attachment = line;
-        parts.attachments().attach(named.get(), line, parts.identity().response(), parts.links());
+        parts.attachments().attach(named.get(), line, parts.identity(), parts.links());
     }
 
     private void take(Layer from, LayerUp message) {
@@ -91,8 +92,17 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
             }
             case DIAL ->
                 node(message.getDial().getNodeId())
-                        .ifPresent(peer ->
-                                parts.links().dial(peer, message.getDial().getEndpointsList()));
+                        .ifPresent(peer -> parts.links()
+                                .dial(
+                                        peer,
+                                        message.getDial().getEndpointsList(),
+                                        message.getDial().getNamedList()));
+            case PUNCH -> {
+                PunchPeer punch = message.getPunch();
+                node(punch.getNodeId())
+                        .ifPresent(peer -> parts.links()
+                                .punch(peer, punch.getEndpoint(), punch.getWaitMillis(), punch.getRetryMillis()));
+            }
             case CLOSE ->
                 node(message.getClose().getNodeId())
                         .flatMap(parts.links()::find)

@@ -13,7 +13,6 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.local.gateway.DatagramIn;
 import org.nonos.mesh.local.gateway.DialFailed;
 import org.nonos.mesh.local.gateway.FrameIn;
-import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LayerDown;
 import org.nonos.mesh.local.gateway.LinkDown;
 import org.nonos.mesh.local.gateway.Welcome;
@@ -27,16 +26,19 @@ public final class Attachments implements LinkListener {
 
     private final Map<Layer, LayerSubscription<LayerDown>> attached = new ConcurrentHashMap<>();
     private final Consumer<String> refusals;
+    private volatile long clockOffsetMillis;
 
     public Attachments(Consumer<String> refusals) {
         this.refusals = refusals;
     }
 
     /** The welcome and the standing links come first; no change of a link falls between them and what follows. */
-    void attach(Layer layer, LayerSubscription<LayerDown> attachment, IdentityResponse identity, Links links) {
+    void attach(Layer layer, LayerSubscription<LayerDown> attachment, IdentityView identity, Links links) {
         links.snapshot(standing -> {
             attachment.must(LayerDown.newBuilder()
-                    .setWelcome(Welcome.newBuilder().setIdentity(identity))
+                    .setWelcome(Welcome.newBuilder()
+                            .setIdentity(identity.response())
+                            .setClockOffsetMillis(clockOffsetMillis))
                     .build());
             standing.forEach(link -> attachment.must(up(link)));
             LayerSubscription<LayerDown> old = attached.put(layer, attachment);
@@ -106,6 +108,21 @@ public final class Attachments implements LinkListener {
                 .build();
         offer(Layer.DISCOVERY, failed);
         offer(Layer.ROUTING, failed);
+    }
+
+    /** The endpoints may be others. No layer attaches meanwhile, so each hears of it one way or the other. */
+    public void moved(Links links) {
+        links.snapshot(_ -> toAll(LayerDown.newBuilder()
+                .setMoved(new IdentityView(links.self(), links).response())
+                .build()));
+    }
+
+    /** Likewise. */
+    public void clockCorrected(long offsetMillis, Links links) {
+        links.snapshot(_ -> {
+            clockOffsetMillis = offsetMillis;
+            toAll(LayerDown.newBuilder().setClockOffsetMillis(offsetMillis).build());
+        });
     }
 
     /** Tells every layer how its links do. */

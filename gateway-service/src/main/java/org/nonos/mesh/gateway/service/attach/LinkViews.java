@@ -20,7 +20,7 @@ final class LinkViews {
         return LinkUp.newBuilder()
                 .setNodeId(bytes(link.peer()))
                 .setRemoteAddress(link.remoteAddress())
-                .setInbound(link.inbound())
+                .setInbound(link.inbound() && !link.punched())
                 .setPostQuantum(link.postQuantum())
                 .setEstablishedAtMillis(link.establishedAtMillis())
                 .setRttMicros(link.figures().rttMicros())

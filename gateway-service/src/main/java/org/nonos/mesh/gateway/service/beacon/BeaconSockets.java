@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.service.link.Endpoints;
+import org.nonos.mesh.gateway.service.link.Interfaces;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.slf4j.Logger;
@@ -39,8 +41,8 @@ public final class BeaconSockets implements AutoCloseable {
     private final Consumer<String> refusals;
     private final Receiver receiver;
     private final TokenBuckets<InetSocketAddress> rates;
-    private @Nullable BeaconSocket ipv4;
-    private @Nullable BeaconSocket ipv6;
+    private volatile @Nullable BeaconSocket ipv4;
+    private volatile @Nullable BeaconSocket ipv6;
 
     /** Takes datagrams that are short enough and not too many. */
     public interface Receiver {
@@ -82,6 +84,13 @@ public final class BeaconSockets implements AutoCloseable {
         for (BeaconSocket socket : sockets()) {
             socket.startReading(this::received);
         }
+    }
+
+    /** For the interfaces that there are now; throws as {@link #start} does. */
+    public void restart() {
+        close();
+        ipv6 = null;
+        start();
     }
 
     /** What to say of a port that cannot be had. It is never what to change: nodes find each other by it. */
@@ -147,19 +156,12 @@ public final class BeaconSockets implements AutoCloseable {
     }
 
     private List<BeaconSocket> sockets() {
-        List<BeaconSocket> open = new ArrayList<>(2);
-        if (ipv4 != null) {
-            open.add(ipv4);
-        }
-        if (ipv6 != null) {
-            open.add(ipv6);
-        }
-        return open;
+        return Stream.concat(Stream.ofNullable(ipv4), Stream.ofNullable(ipv6)).toList();
     }
 
     private List<NetworkInterface> interfaces(Class<? extends InetAddress> version) throws SocketException {
         List<NetworkInterface> chosen = new ArrayList<>();
-        for (NetworkInterface net : NetworkInterface.networkInterfaces().toList()) {
+        for (NetworkInterface net : Interfaces.all().toList()) {
             if (net.isUp() && isWanted(net) && net.inetAddresses().anyMatch(version::isInstance)) {
                 chosen.add(net);
             }

@@ -18,6 +18,7 @@ final class LocalTarget {
 
     private static final int CONNECT_MILLIS = 5_000;
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+    private static final InetAddress LOOPBACK_IPV6 = InetAddress.ofLiteral("::1");
 
     private final Semaphore free;
     private final int most;
@@ -39,13 +40,22 @@ final class LocalTarget {
             stream.fail(EndReason.RESOURCE_LIMIT);
             return;
         }
-        InetSocketAddress target = new InetSocketAddress(LOOPBACK, targetPort);
-        try (LocalConnection connection = LocalConnection.open(target, CONNECT_MILLIS, loop)) {
+
+        try (LocalConnection connection = connect(targetPort)) {
             TcpBridge.run(connection, streams.serve(scope, stream), new byte[0]);
         } catch (IOException e) {
             refuse(stream);
         } finally {
             free.release();
+        }
+    }
+
+    /** Programs that are told to listen on "localhost" often take the IPv6 address alone. */
+    private LocalConnection connect(int port) throws IOException {
+        try {
+            return LocalConnection.open(new InetSocketAddress(LOOPBACK, port), CONNECT_MILLIS, loop);
+        } catch (IOException refused) {
+            return LocalConnection.open(new InetSocketAddress(LOOPBACK_IPV6, port), CONNECT_MILLIS, loop);
         }
     }
 

@@ -3,12 +3,12 @@ package org.nonos.mesh.gateway.service.link;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.link.Hello;
 
 /** "host:port" texts, with brackets around IPv6 addresses. */
@@ -66,23 +66,39 @@ public final class Endpoints {
         return port >= 1 && port <= 65_535 ? Optional.of(port) : Optional.empty();
     }
 
-    /** Where a node that listens on all interfaces can be reached: IPv4 first, at most {@link Hello#MAX_ENDPOINTS}. */
+    /** The first two groups of a public address: a /16 or a /32. Empty for a local one. */
+    static String publicNetwork(String endpoint) {
+        return Endpoint.isPublic(endpoint)
+                ? String.join(".", List.of(endpoint.split("[.:]", 3)).subList(0, 2))
+                : "";
+    }
+
+    /**
+     * Where a node that listens on all interfaces can be reached: IPv4 first, and link-local addresses only where it has no
+     * others.
+     */
     static List<String> ofInterfaces(int port) {
-        List<String> ipv4 = new ArrayList<>();
-        List<String> ipv6 = new ArrayList<>();
-        try {
-            for (NetworkInterface net : NetworkInterface.networkInterfaces().toList()) {
-                if (net.isUp() && !net.isLoopback()) {
-                    net.inetAddresses()
-                            .filter(a -> !a.isLinkLocalAddress() && !a.isMulticastAddress())
-                            .forEach(a -> (a instanceof Inet6Address ? ipv6 : ipv4)
-                                    .add(format(new InetSocketAddress(a, port))));
-                }
-            }
-        } catch (SocketException e) {
-            return List.of();
+        List<InetAddress> all = Interfaces.running();
+        boolean onlyLinkLocal = all.stream().allMatch(InetAddress::isLinkLocalAddress);
+        return all.stream()
+                .filter(address -> onlyLinkLocal || !address.isLinkLocalAddress())
+                .sorted(Comparator.comparing(Inet6Address.class::isInstance))
+                .map(address -> format(new InetSocketAddress(address, port)))
+                .toList();
+    }
+
+    /** A link-local IPv6 address comes without its interface, so it stands for one on each. */
+    static Stream<InetSocketAddress> onEachInterface(InetSocketAddress target) {
+        if (!(target.getAddress() instanceof Inet6Address far && far.isLinkLocalAddress() && far.getScopeId() == 0)) {
+            return Stream.of(target);
         }
-        ipv4.addAll(ipv6);
-        return List.copyOf(ipv4.subList(0, Math.min(Hello.MAX_ENDPOINTS, ipv4.size())));
+        return Interfaces.running().stream()
+                .flatMap(own -> own instanceof Inet6Address six && six.isLinkLocalAddress()
+                        ? Stream.of(six.getScopeId())
+                        : Stream.empty())
+                .distinct()
+                .limit(Hello.MAX_ENDPOINTS)
+                .map(zone -> new InetSocketAddress(
+                        InetAddress.ofLiteral(far.getHostAddress() + "%" + zone), target.getPort()));
     }
 }

@@ -15,6 +15,9 @@ public interface Link {
 
     boolean inbound();
 
+    /** Both ends dialled at once, through their routers. */
+    boolean punched();
+
     boolean postQuantum();
 
     long establishedAtMillis();

@@ -5,8 +5,11 @@ import io.netty.channel.socket.SocketChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.protocol.link.Hello;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Listens for the connections of peers, and knows where it can be reached. */
@@ -35,7 +38,15 @@ final class LinkAcceptor {
                             + "); end what holds the port, or set mesh.gateway.link-port to a free one",
                     e);
         }
-        node.hello().listensAt(ownEndpoints());
+        refresh(Optional.empty());
+    }
+
+    /** @param mapped where the router takes links for this node */
+    void refresh(Optional<String> mapped) {
+        node.hello()
+                .listensAt(Stream.concat(mapped.stream(), ownEndpoints().stream())
+                        .limit(Hello.MAX_ENDPOINTS)
+                        .toList());
     }
 
     /** The port that the listener has. */
@@ -71,7 +82,7 @@ final class LinkAcceptor {
         }
 
         channel.pipeline().addLast(new HttpVisitor());
-        sockets.assemble(channel, address, new LinkHandler(node, table, dialer, null, 0));
+        sockets.assemble(channel, address, new LinkHandler(node, table, dialer, dialer.openingFrom(address)));
     }
 
     void close() {

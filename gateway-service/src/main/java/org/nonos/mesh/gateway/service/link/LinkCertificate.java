@@ -19,6 +19,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.link.CertificateBinding;
 
@@ -33,7 +34,7 @@ record LinkCertificate(PrivateKey key, X509Certificate certificate, Instant expi
     static final Duration LIFETIME = Duration.ofHours(24);
 
     /** Clocks of two nodes may differ by this much. */
-    static final Duration CLOCK_SKEW = Duration.ofHours(1);
+    static final Duration CLOCK_SKEW = Duration.ofMillis(ClockVote.MOST_MILLIS);
 
     private static final X500Name NAME = new X500Name("CN=link");
 
@@ -45,7 +46,8 @@ record LinkCertificate(PrivateKey key, X509Certificate certificate, Instant expi
             Instant expires = Instant.ofEpochSecond(now.plus(LIFETIME).getEpochSecond());
             CertificateBinding binding = CertificateBinding.sign(
                     signer, expires.getEpochSecond(), pair.getPublic().getEncoded());
-            X509Certificate certificate = selfSigned(pair, now.minus(CLOCK_SKEW), expires, random, binding.encode());
+            X509Certificate certificate =
+                    selfSigned(pair, now.minus(Duration.ofHours(1)), expires, random, binding.encode());
             return new LinkCertificate(pair.getPrivate(), certificate, expires);
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new IllegalStateException("this Java cannot make a P-256 certificate", e);

@@ -1,107 +1,147 @@
 package org.nonos.mesh.gateway.service.link;
 
+import io.netty.channel.ChannelFuture;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.Hello;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
-/** The dials under way, one for each peer at most. */
+/** The dials and punches under way, one for each peer at most, and how the last ones failed. */
 final class LinkDialer {
+
     private final LinkNode node;
     private final LinkSockets sockets;
     private final LinkTable table;
-    private final Map<NodeId, Dial> dials = new ConcurrentHashMap<>();
+    private final Map<NodeId, Attempt> attempts = new ConcurrentHashMap<>();
+    private final Map<NodeId, LinkEnd> failures;
     private final AtomicLong sequence;
+
+    /** One way of coming to a link. */
+    sealed interface Attempt permits Dial, Punch {
+        /** Gives up the connections that are not made yet. */
+        void cancel();
+    }
 
     LinkDialer(LinkNode node, LinkSockets sockets, LinkTable table) {
         this.node = node;
         this.sockets = sockets;
         this.table = table;
-        this.sequence = new AtomicLong(Math.max(0, node.now()));
+        this.failures =
+                Collections.synchronizedMap(new BoundedMap<>(node.limits().maxRemembered()));
+        this.sequence = new AtomicLong(Math.max(0, node.wallMillis()));
     }
 
-    void dial(NodeId peer, Collection<String> targets) {
+    /** @param named targets whose host names may be looked up in any case */
+    void dial(NodeId peer, Collection<String> targets, Collection<String> named) {
+        Dial dial = new Dial(peer, this, sockets.executor());
+        if (!mayBegin(peer) || attempts.putIfAbsent(peer, dial) != null) {
+            return;
+        }
+        Runnable begin = () -> dial.begin(targets.stream()
+                .limit(Hello.MAX_ENDPOINTS)
+                .flatMap(target ->
+                        Endpoints.parseAll(target, node.settings().lookUpNames() || named.contains(target)).stream()
+                                .limit(Hello.MAX_ENDPOINTS))
+                .flatMap(Endpoints::onEachInterface)
+                .limit(2L * Hello.MAX_ENDPOINTS)
+                .toList());
+        if (named.isEmpty() && !node.settings().lookUpNames()) {
+            begin.run();
+        } else {
+            // A name server may take many seconds.
+            Thread.ofPlatform().name("mesh-gateway-lookup").daemon(true).start(begin);
+        }
+    }
+
+    /** Takes the place of a dial, which may hold the very ports that it needs. */
+    void punch(NodeId peer, InetSocketAddress address, int waitMillis, int retryMillis) {
+        if (mayBegin(peer)) {
+            Punch punch = new Punch(peer, address, node.self().compareTo(peer) > 0, this, sockets.executor());
+            Optional.ofNullable(attempts.put(peer, punch)).ifPresent(Attempt::cancel);
+            punch.begin(waitMillis, retryMillis);
+        }
+    }
+
+    private boolean mayBegin(NodeId peer) {
         if (table.isClosed() || peer.equals(node.self()) || table.has(peer)) {
-            return;
+            return false;
         }
-        if (node.admission().isBanned(peer)) {
-            node.listener().dialFailed(peer, LinkEnd.BANNED);
-            return;
+        boolean banned = node.admission().isBanned(peer);
+        if (banned || attempts.size() >= node.limits().maxDials()) {
+            report(peer, banned ? LinkEnd.BANNED : LinkEnd.TOO_MANY_DIALS);
+            return false;
         }
-        if (dials.size() >= node.limits().maxDials()) {
-            node.listener().dialFailed(peer, LinkEnd.TOO_MANY_DIALS);
-            return;
+        return true;
+    }
+
+    /** The other half of a punch may arrive at the listener, and must find this end in the same role. */
+    Opening openingFrom(InetAddress address) {
+        for (Attempt attempt : attempts.values()) {
+            if (attempt instanceof Punch punch && punch.isWith(address)) {
+                return punch.opening();
+            }
         }
-        List<InetSocketAddress> addresses = new ArrayList<>();
-        for (String target : targets.stream().limit(8).toList()) {
-            Endpoints.parse(target, node.settings().lookUpNames()).ifPresent(addresses::add);
+        return Opening.ACCEPTED;
+    }
+
+    long nextSequence() {
+        return sequence.incrementAndGet();
+    }
+
+    /** Empty where there is no room for it, and then the opening has heard why. */
+    Optional<ChannelFuture> connect(InetSocketAddress address, boolean fromListener, Opening opening) {
+        String refusal = table.isClosed()
+                ? LinkEnd.SHUTTING_DOWN.code()
+                : node.admission().admitOutbound(address.getAddress());
+        if (!refusal.isEmpty()) {
+            opening.failed().accept(LinkEnd.ofCode(refusal));
+            return Optional.empty();
         }
-        Dial dial = new Dial(peer, addresses);
-        if (dials.putIfAbsent(peer, dial) == null) {
-            sockets.executor().execute(dial::tryNext);
+        return Optional.of(sockets.connect(
+                address,
+                fromListener,
+                channel ->
+                        sockets.assemble(channel, address.getAddress(), new LinkHandler(node, table, this, opening))));
+    }
+
+    void failed(NodeId peer, Attempt attempt, LinkEnd reason) {
+        if (attempts.remove(peer, attempt) && !table.has(peer)) {
+            report(peer, reason);
         }
     }
 
-    /** A connection that was meant for the peer ended before its HELLO: the next endpoint is tried. */
-    void attemptFailed(NodeId peer, LinkEnd reason) {
-        Dial dial = dials.get(peer);
-        if (dial != null) {
-            dial.failed(reason);
-        }
+    private void report(NodeId peer, LinkEnd reason) {
+        failures.put(peer, reason);
+        node.listener().dialFailed(peer, reason);
     }
 
     /** The peer has said HELLO, whoever dialled. */
     void reached(NodeId peer) {
-        dials.remove(peer);
+        failures.remove(peer);
+        Optional.ofNullable(attempts.remove(peer)).ifPresent(Attempt::cancel);
     }
 
-    /** One attempt after the other at the peer's endpoints. */
-    private final class Dial {
+    /** What was begun in the network before leads nowhere. */
+    void cancelAll() {
+        attempts.forEach((peer, attempt) -> {
+            attempt.cancel();
+            failed(peer, attempt, LinkEnd.ADDRESS_LOST);
+        });
+    }
 
-        private final NodeId peer;
-        private final List<InetSocketAddress> addresses;
-        private int next;
-        private LinkEnd lastReason = LinkEnd.NO_USABLE_ENDPOINT;
+    boolean isDialling(NodeId peer) {
+        return attempts.containsKey(peer);
+    }
 
-        Dial(NodeId peer, List<InetSocketAddress> addresses) {
-            this.peer = peer;
-            this.addresses = addresses;
-        }
-
-        void tryNext() {
-            if (table.isClosed() || next >= addresses.size()) {
-                dials.remove(peer);
-                if (!table.has(peer)) {
-                    node.listener().dialFailed(peer, lastReason);
-                }
-                return;
-            }
-            InetSocketAddress address = addresses.get(next++);
-            String refusal = node.admission().admitOutbound(address.getAddress());
-            if (!refusal.isEmpty()) {
-                failed(LinkEnd.ofCode(refusal));
-                return;
-            }
-            sockets.connect(address, channel -> sockets.assemble(channel, address.getAddress(), handler()))
-                    .addListener(done -> {
-                        if (!done.isSuccess()) {
-                            failed(LinkEnd.UNREACHABLE);
-                        }
-                    });
-        }
-
-        private LinkHandler handler() {
-            return new LinkHandler(node, table, LinkDialer.this, peer, sequence.incrementAndGet());
-        }
-
-        void failed(LinkEnd reason) {
-            lastReason = reason;
-            sockets.executor().execute(this::tryNext);
-        }
+    Optional<LinkEnd> lastFailure(NodeId peer) {
+        return Optional.ofNullable(failures.get(peer));
     }
 }

@@ -47,9 +47,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private final LinkTable table;
     private final LinkDialer dialer;
     private final GatewayLimits limits;
-    private final boolean inbound;
-    private final @Nullable NodeId expected;
-    private final long dialSequence;
+    private final Opening opening;
     private final TokenBucket frames;
     private final TokenBucket bytes;
     private final List<byte[]> cells = new ArrayList<>();
@@ -60,15 +58,12 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private @Nullable NodeId peer;
     private long heardAtMillis;
 
-    /** @param expected whom this node has dialled; null where the peer has */
-    LinkHandler(LinkNode node, LinkTable table, LinkDialer dialer, @Nullable NodeId expected, long dialSequence) {
+    LinkHandler(LinkNode node, LinkTable table, LinkDialer dialer, Opening opening) {
         this.node = node;
         this.table = table;
         this.dialer = dialer;
         this.limits = node.limits();
-        this.inbound = expected == null;
-        this.expected = expected;
-        this.dialSequence = dialSequence;
+        this.opening = opening;
         long now = node.now();
         this.frames = new TokenBucket(limits.framesPerSecond(), 4.0 * limits.framesPerSecond(), now);
         this.bytes = new TokenBucket(limits.bytesPerSecond(), limits.bytesPerSecond(), now);
@@ -89,7 +84,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void secured(ChannelHandlerContext context) {
-        Decoded<NodeId> proof = PeerProof.verify(shownCertificates(context), Instant.ofEpochMilli(node.now()));
+        Decoded<NodeId> proof = PeerProof.verify(shownCertificates(context), Instant.ofEpochMilli(node.wallMillis()));
         if (!(proof instanceof Decoded.Ok<NodeId>(NodeId proven))) {
             refuse(context, LinkEnd.ofCode(proof.refusalCode()));
             return;
@@ -101,7 +96,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         stage = Stage.HELLO;
-        Hello hello = node.hello().with(dialSequence, share);
+        Hello hello = node.hello().with(opening.dialSequence(), share);
         context.writeAndFlush(FrameBytes.of(context.alloc(), gatewayFrame(LinkMessage.HELLO, hello.encode())));
         context.executor()
                 .schedule(
@@ -118,7 +113,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         if (proven.equals(node.self())) {
             return LinkEnd.OWN_NODE;
         }
-        if (expected != null && !expected.equals(proven)) {
+        if (opening.expected() != null && !proven.equals(opening.expected())) {
             return LinkEnd.OTHER_NODE_ANSWERED;
         }
         return node.admission().isBanned(proven) ? LinkEnd.BANNED : null;
@@ -215,16 +210,17 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void up(ChannelHandlerContext context, NodeId proven, Hello hello) {
+        boolean inbound = opening.inbound();
         boolean weAreLower = node.self().compareTo(proven) < 0;
-        LinkClaim claim =
-                new LinkClaim(inbound != weAreLower, hello.bootId(), inbound ? hello.dialSequence() : dialSequence);
+        LinkClaim claim = new LinkClaim(
+                inbound != weAreLower, hello.bootId(), inbound ? hello.dialSequence() : opening.dialSequence());
         byte[] secret = inbound ? Hello.linkSecret(hello.share(), share) : Hello.linkSecret(share, hello.share());
         NettyLink standing = new NettyLink(
                 node,
                 context.channel(),
                 proven,
                 claim,
-                inbound,
+                opening,
                 remote(context),
                 hello.endpoints(),
                 secret,
@@ -266,6 +262,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
                 closeReason = LinkEnd.PEER_SAID_GOODBYE;
                 standing.channelClose();
             }
+            case CLOCK_ASK -> standing.send(standing.clock().answer());
+            case CLOCK -> standing.clock().answered(frame.payload());
             case HELLO -> node.refused("second-hello");
         }
     }
@@ -278,8 +276,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         }
         passCells();
         boolean wasUp = stage == Stage.UP;
-        if (!wasUp && expected != null) {
-            dialer.attemptFailed(expected, stage == Stage.CLOSED ? closeReason : LinkEnd.CLOSED_BEFORE_HELLO);
+        if (!wasUp) {
+            opening.failed().accept(stage == Stage.CLOSED ? closeReason : LinkEnd.CLOSED_BEFORE_HELLO);
         }
         stage = Stage.CLOSED;
         if (wasUp && standing != null) {
@@ -308,7 +306,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     }
 
     boolean inbound() {
-        return inbound;
+        return opening.inbound();
     }
 
     private void refuse(ChannelHandlerContext context, LinkEnd reason) {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.link;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
@@ -23,7 +24,16 @@ record LinkNode(
         Consumer<String> refusals,
         LinkListener listener) {
 
+    /** For how long things last: of a clock that nobody sets. */
     long now() {
+        return steadyMillis();
+    }
+
+    static long steadyMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    long wallMillis() {
         return clock.getAsLong();
     }
 

@@ -4,6 +4,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -17,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.link.Hello;
 
 /** The threads and sockets of links, and what a connection's bytes pass through: TLS, frames, its handler. */
@@ -33,6 +35,7 @@ final class LinkSockets {
 
     private final LinkNode node;
     private final LinkTls tls;
+    private volatile @Nullable Channel listener;
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
             THREADS, new DefaultThreadFactory("mesh-gateway-link", true), NativeSockets.handlers());
 
@@ -42,7 +45,9 @@ final class LinkSockets {
     }
 
     ChannelFuture listen(Consumer<SocketChannel> accepted) {
-        return new ServerBootstrap()
+        ChannelFuture bound = (node.settings().loopback()
+                        ? new ServerBootstrap()
+                        : NativeSockets.sharingPort(new ServerBootstrap()))
                 .group(loops)
                 .channel(NativeSockets.listener())
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -51,10 +56,20 @@ final class LinkSockets {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(initializer(accepted))
                 .bind(node.settings().bind());
+        listener = bound.channel();
+        return bound;
     }
 
-    ChannelFuture connect(InetSocketAddress address, Consumer<SocketChannel> opened) {
-        return new Bootstrap()
+    /** @param fromListener whether to leave from the listening port, where that can be done: a router then shows all peers one port */
+    ChannelFuture connect(InetSocketAddress address, boolean fromListener, Consumer<SocketChannel> opened) {
+        Bootstrap bootstrap = new Bootstrap();
+        Channel listening = listener;
+        if (fromListener && listening != null && NativeSockets.sharePorts()) {
+            NativeSockets.sharingPort(bootstrap)
+                    .option(ChannelOption.SO_REUSEADDR, true)
+                    .localAddress(listening.localAddress());
+        }
+        return bootstrap
                 .group(loops)
                 .channel(NativeSockets.connection())
                 .option(ChannelOption.ALLOCATOR, ALLOCATOR)

@@ -73,6 +73,10 @@ final class LinkTable {
         return Optional.ofNullable(table.get(peer));
     }
 
+    List<NettyLink> standing() {
+        return List.copyOf(table.values());
+    }
+
     List<Link> all() {
         return List.copyOf(table.values());
     }

@@ -67,7 +67,7 @@ final class LinkTls {
     }
 
     private synchronized Contexts current() {
-        if (!now().isBefore(renewAt)) {
+        if (!now().isBefore(renewAt) || now().isBefore(renewAt.minus(LinkCertificate.LIFETIME))) {
             contexts = renew(now());
         }
         return contexts;

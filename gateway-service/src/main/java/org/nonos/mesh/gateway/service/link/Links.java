@@ -1,17 +1,21 @@
 package org.nonos.mesh.gateway.service.link;
 
 import io.netty.channel.EventLoop;
+import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** All links of this node, as the rest of the gateway uses them. */
 public final class Links implements AutoCloseable {
@@ -61,7 +65,7 @@ public final class Links implements AutoCloseable {
                 settings,
                 limits,
                 new OwnHello(realm, random),
-                new Admission(limits, clock),
+                new Admission(limits, LinkNode::steadyMillis),
                 new CellArena(SPARE_CELLS),
                 clock,
                 refusals,
@@ -84,7 +88,54 @@ public final class Links implements AutoCloseable {
 
     /** Dials unless there is a link or a dial already. Ends in {@code linkUp} or {@code dialFailed}. */
     public void dial(NodeId peer, Collection<String> targets) {
-        dialer.dial(peer, targets);
+        dial(peer, targets, List.of());
+    }
+
+    /** @param named targets whose host names the operator gave */
+    public void dial(NodeId peer, Collection<String> targets, Collection<String> named) {
+        dialer.dial(peer, targets, named);
+    }
+
+    /** Dials a peer that dials this node at the same moment; ends as {@link #dial} does. */
+    public void punch(NodeId peer, String endpoint, int waitMillis, int retryMillis) {
+        Endpoints.parse(endpoint, false).ifPresent(address -> dialer.punch(peer, address, waitMillis, retryMillis));
+    }
+
+    public boolean isDialling(NodeId peer) {
+        return dialer.isDialling(peer);
+    }
+
+    /** Of the dials since the last link with it. */
+    public Optional<LinkEnd> lastFailure(NodeId peer) {
+        return dialer.lastFailure(peer);
+    }
+
+    /** This machine has these addresses no more. */
+    public void lose(Set<InetAddress> addresses) {
+        node.hello().moved();
+        dialer.cancelAll();
+        table.standing().forEach(link -> link.lose(addresses));
+    }
+
+    /** Finds the endpoints anew; the one that a router maps comes first. */
+    public void refreshEndpoints(Optional<String> mapped) {
+        acceptor.refresh(mapped);
+    }
+
+    public List<ClockVote> clockVotes() {
+        return table.standing().stream()
+                .flatMap(link -> link.clockVote().stream())
+                .toList();
+    }
+
+    /** This machine's clock has jumped, so what was measured against it is void. */
+    public void forgetClocks() {
+        table.standing().forEach(link -> link.clock().forget());
+    }
+
+    /** What peers are told of this node's correction. */
+    public void clockCorrectedBy(long millis) {
+        node.hello().correctedBy(millis);
     }
 
     public Optional<Link> find(NodeId peer) {

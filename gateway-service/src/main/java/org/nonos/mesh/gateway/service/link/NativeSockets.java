@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.link;
 
+import io.netty.bootstrap.AbstractBootstrap;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -9,6 +11,7 @@ import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.unix.IntegerUnixChannelOption;
 
 /**
  * What sockets on the plane's threads are made of: Linux's epoll without the JDK's selector in between, or that selector
@@ -17,6 +20,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 public final class NativeSockets {
 
     private static final boolean EPOLL = Epoll.isAvailable();
+    private static final ChannelOption<Integer> REUSE_PORT = new IntegerUnixChannelOption("SO_REUSEPORT", 1, 15);
 
     private NativeSockets() {}
 
@@ -26,6 +30,16 @@ public final class NativeSockets {
 
     public static Class<? extends ServerSocketChannel> listener() {
         return EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    }
+
+    /** Whether connections can leave from the port of a listener. */
+    static boolean sharePorts() {
+        return EPOLL;
+    }
+
+    /** Netty's own option for {@code SO_REUSEPORT} is not taken by connecting sockets. */
+    static <B extends AbstractBootstrap<B, ?>> B sharingPort(B bootstrap) {
+        return EPOLL ? bootstrap.option(REUSE_PORT, 1) : bootstrap;
     }
 
     public static Class<? extends SocketChannel> connection() {

@@ -2,14 +2,19 @@ package org.nonos.mesh.gateway.service.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.gateway.link.LinkClaim;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -37,6 +42,9 @@ final class NettyLink implements Link {
     private final NodeId peer;
     private final LinkClaim claim;
     private final boolean inbound;
+    private final boolean punched;
+    private final PeerClock clock;
+    private final long sinceMillis;
     private final String remoteAddress;
     private final List<String> endpoints;
     private final byte[] secret;
@@ -64,7 +72,7 @@ final class NettyLink implements Link {
             Channel channel,
             NodeId peer,
             LinkClaim claim,
-            boolean inbound,
+            Opening opening,
             String remoteAddress,
             List<String> endpoints,
             byte[] secret,
@@ -74,13 +82,43 @@ final class NettyLink implements Link {
         this.channel = channel;
         this.peer = peer;
         this.claim = claim;
-        this.inbound = inbound;
+        this.inbound = opening.inbound();
+        this.punched = opening.punched();
+        this.clock = new PeerClock(node);
+        this.sinceMillis = nowMillis;
         this.remoteAddress = remoteAddress;
         this.endpoints = endpoints;
         this.secret = secret;
-        this.establishedAtMillis = nowMillis;
+        this.establishedAtMillis = node.wallMillis();
         this.lastTickMillis = nowMillis;
         writtenAtMillis.set(nowMillis);
+    }
+
+    PeerClock clock() {
+        return clock;
+    }
+
+    Optional<ClockVote> clockVote() {
+        return clock.ahead()
+                .map(ahead -> new ClockVote(
+                        Endpoints.publicNetwork(remoteAddress),
+                        !inbound && !punched,
+                        ahead.machineMillis(),
+                        ahead.nodeMillis(),
+                        node.now() - sinceMillis));
+    }
+
+    /** Ends it at once if it ran from one of these addresses. */
+    void lose(Set<InetAddress> addresses) {
+        if (channel.localAddress() instanceof InetSocketAddress local && addresses.contains(local.getAddress())) {
+            noteReason(LinkEnd.ADDRESS_LOST);
+            channel.close();
+        }
+    }
+
+    @Override
+    public boolean punched() {
+        return punched;
     }
 
     LinkClaim claim() {
@@ -236,6 +274,7 @@ final class NettyLink implements Link {
     }
 
     private void ping() {
+        clock.question().ifPresent(this::send);
         pingNonce++;
         pingSentNanos = System.nanoTime();
         send(new Frame(

@@ -10,13 +10,27 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 final class OwnHello {
     private final Realm realm;
     private final SecureRandom random;
-    private final long bootId;
+    private volatile long bootId;
+    private volatile long correctionMillis;
     private volatile List<String> endpoints = List.of();
 
     OwnHello(Realm realm, SecureRandom random) {
         this.realm = realm;
         this.random = random;
         this.bootId = random.nextLong();
+    }
+
+    /** Peers then take a new link in the place of one that they still hold to be alive, as after a restart. */
+    void moved() {
+        bootId = random.nextLong();
+    }
+
+    void correctedBy(long millis) {
+        correctionMillis = millis;
+    }
+
+    long correctionMillis() {
+        return correctionMillis;
     }
 
     void listensAt(List<String> where) {

@@ -30,6 +30,7 @@ public final class BondedStreams implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BondedStreams.class);
     private static final int SECRET_BYTES = 16;
     private static final long TICK_MILLIS = 100;
+    private static final long LEG_MILLIS = 8_000;
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** New streams get a part of what memory is left, so that there is always some. */
     private static final int SHARE = 32;
@@ -85,8 +86,9 @@ public final class BondedStreams implements AutoCloseable {
 
     /** One more leg of a stream that stands. */
     private void bring(StreamEnd end, LegSource source, int legIndex, Set<NodeId> avoid, byte[] secret) {
-        // Twice within the time that a stream waits without a leg.
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limits.reviveMillis() * 2L / 5);
+        // At least twice within the time that a stream waits without a leg.
+        long deadline =
+                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(LEG_MILLIS, limits.reviveMillis() * 2L / 5));
         FramedStream leg = null;
         try {
             leg = new FramedStream(source.further(legIndex, avoid, deadline));

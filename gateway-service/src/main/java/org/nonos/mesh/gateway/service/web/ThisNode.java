@@ -1,12 +1,13 @@
 package org.nonos.mesh.gateway.service.web;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 
 /** What the admin API says of this node itself. */
 public record ThisNode(
-        NodeId nodeId, String version, String realm, ProofCycles cycles, LongSupplier clock, long startedAtMillis) {
+        NodeId nodeId, String version, String realm, ProofCycles cycles, LongSupplier clock, long startedAtNanos) {
 
     /** With {@code .mesh}. */
     public String onionAddress() {
@@ -20,6 +21,6 @@ public record ThisNode(
 
     /** Since the gateway started. */
     public long uptimeSeconds() {
-        return Math.max(0, (clock.getAsLong() - startedAtMillis) / 1000);
+        return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedAtNanos);
     }
 }

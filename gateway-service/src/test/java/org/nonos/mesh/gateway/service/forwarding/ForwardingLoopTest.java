@@ -92,6 +92,11 @@ class ForwardingLoopTest {
         }
 
         @Override
+        public boolean punched() {
+            return false;
+        }
+
+        @Override
         public void sendCells(byte[][] cells, int count) {
             for (int i = 0; i < count; i++) {
                 if (Cell.command(cells[i]) == CellCommand.LINK_CYCLE) {

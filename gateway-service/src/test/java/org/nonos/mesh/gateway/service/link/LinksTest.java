@@ -79,6 +79,19 @@ class LinksTest {
     }
 
     @Test
+    void aHostNameIsDialledOnlyWhereTheOperatorGaveIt() {
+        try (TestNode a = new TestNode(1);
+                TestNode b = new TestNode(2)) {
+            List<String> name = List.of("localhost:" + b.links.port());
+            a.links.dial(b.id(), name);
+            await("refused", () -> a.log.contains("failed " + b.id() + " no-usable-endpoint"));
+            a.links.dial(b.id(), name, name);
+            await("up, and the clock compared", () -> a.links.clockVotes().size() == 1);
+            assertThat(a.links.clockVotes().getFirst().machineAheadMillis()).isBetween(-2_100L, 2_100L);
+        }
+    }
+
+    @Test
     void aStormOfDialsFromBothSidesLeavesOneLinkThatBothAgreeOn() {
         for (int round = 0; round < 5; round++) {
             try (TestNode a = new TestNode(1);

@@ -65,25 +65,29 @@ class PeerProofTest {
         KeyPair large = keys(384);
         assertThat(refusal(certificate(large, day, binding(large, day)))).isEqualTo("certificate-key");
         // The certificate says it lives on, the node's own word has run out; and the reverse.
-        assertThat(refusal(certificate(pair, day, binding(pair, Duration.ofHours(-2)))))
+        assertThat(refusal(certificate(
+                        pair,
+                        day,
+                        binding(pair, LinkCertificate.CLOCK_SKEW.plusHours(1).negated()))))
                 .isEqualTo("identity-expired");
         assertThat(refusal(certificate(pair, day, binding(pair, Duration.ofDays(30)))))
                 .isEqualTo("identity-expired");
-        assertThat(PeerProof.verify(new Certificate[] {good}, NOW.plus(Duration.ofDays(2)))
+        assertThat(PeerProof.verify(new Certificate[] {good}, NOW.plus(LinkCertificate.CLOCK_SKEW.plusHours(25)))
                         .refusalCode())
                 .isEqualTo("certificate-expired");
     }
 
     @Test
     void aPeerWithoutProofGetsNoFrameThrough() {
-        // Its certificate was issued two days ago by its own clock.
+        // Its certificate has ended longer ago than clocks may differ.
         IdentityKey late = new IdentityKey(new byte[] {
             9, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0
         });
         LinkTls expired = new LinkTls(
                 late,
                 random,
-                () -> System.currentTimeMillis() - Duration.ofDays(3).toMillis(),
+                () -> System.currentTimeMillis()
+                        - LinkCertificate.CLOCK_SKEW.plusDays(2).toMillis(),
                 true);
         try (TestNode good = new TestNode(1);
                 TestNode bad = new TestNode(9, GatewayLimits.defaults(), "test", expired)) {

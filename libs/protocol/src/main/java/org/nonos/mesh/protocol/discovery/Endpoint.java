@@ -99,6 +99,36 @@ public record Endpoint(String host, int port) {
         return host.isEmpty();
     }
 
+    /** Whether it is an address that means something in one network only: private, shared, loopback, multicast or link-local. */
+    public boolean isLocal() {
+        byte[] address = addressBytes(host);
+        if (address.length == 0) {
+            return false;
+        }
+        int first = address[0] & 0xff;
+        int second = address[1] & 0xff;
+        if (address.length == 4) {
+            return first == 0
+                    || first >= 224
+                    || first == 10
+                    || first == 127
+                    || first == 172 && second >> 4 == 1
+                    || first == 192 && second == 168
+                    || first == 169 && second == 254
+                    || first == 100 && second >> 6 == 1;
+        }
+        // Loopback, and the forms that stand for an IPv4 address, begin with a zero.
+        return first == 0 || first == 0xff || first >> 1 == 0x7e || first == 0xfe && second >> 6 == 2;
+    }
+
+    /** Whether the text is "address:port" with an address that means the same everywhere; a name is none. */
+    public static boolean isPublic(String text) {
+        return parse(text)
+                .asOptional()
+                .filter(it -> addressBytes(it.host).length > 0 && !it.isLocal())
+                .isPresent();
+    }
+
     /** The same endpoint with the address filled in, if it was left open. */
     public Endpoint resolve(String sourceHost) {
         return fromSource() ? new Endpoint(sourceHost, port) : this;

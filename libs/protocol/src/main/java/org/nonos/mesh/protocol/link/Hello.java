@@ -16,7 +16,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * | endpoints (length u16, text)}. Bytes after the endpoints belong to newer versions and are skipped.
  *
  * @param realmTagHex the realm's tag, sixteen hexadecimal digits
- * @param bootId drawn at random when the sender's process started: another one means that it has restarted
+ * @param bootId drawn at random when the sender's process started or lost an address: another one means that its old link is dead
  * @param dialSequence grows with every dial of the sender; only the dialler's counts. Ties between links are broken by it
  * @param share drawn at random for this link: the secret from which both ends make circuit ids is made of both shares
  * @param endpoints "host:port" where the sender accepts links, at most {@link #MAX_ENDPOINTS}; unproven

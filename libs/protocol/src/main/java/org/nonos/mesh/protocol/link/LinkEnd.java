@@ -60,7 +60,10 @@ public enum LinkEnd {
     OTHER_REALM,
 
     /** A reason that this version does not know; it blames nobody. */
-    OTHER;
+    OTHER,
+
+    /** This machine has lost the address from which the link ran. */
+    ADDRESS_LOST;
 
     private static final Map<String, LinkEnd> BY_CODE =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(LinkEnd::code, Function.identity()));
@@ -81,7 +84,7 @@ public enum LinkEnd {
         return this != PEER_CLOSED && this != CONNECTION_LOST && this != IDLE_TIMEOUT && this != SLOW_PEER;
     }
 
-    /** Whether this is what comes of two clocks that are hours apart. */
+    /** Whether this is what comes of two clocks that are days apart. */
     public boolean suggestsClockSkew() {
         return this == CERTIFICATE_EXPIRED || this == IDENTITY_EXPIRED;
     }

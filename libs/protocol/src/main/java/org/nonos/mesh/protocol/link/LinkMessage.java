@@ -7,7 +7,9 @@ public enum LinkMessage {
     HELLO(1),
     PING(2),
     PONG(3),
-    GOODBYE(4);
+    GOODBYE(4),
+    CLOCK_ASK(5),
+    CLOCK(6);
 
     private final int wireNumber;
 

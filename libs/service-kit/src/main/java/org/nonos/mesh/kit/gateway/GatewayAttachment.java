@@ -5,6 +5,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,6 +20,7 @@ import org.nonos.mesh.local.gateway.LayerDown;
 import org.nonos.mesh.local.gateway.LayerUp;
 import org.nonos.mesh.local.gateway.OperatorEvent;
 import org.nonos.mesh.local.gateway.PenalisePeer;
+import org.nonos.mesh.local.gateway.PunchPeer;
 import org.nonos.mesh.local.gateway.SendDatagram;
 import org.nonos.mesh.local.gateway.SendFrame;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -84,10 +86,27 @@ public final class GatewayAttachment implements SmartLifecycle {
     }
 
     public void dial(NodeId peer, Collection<String> endpoints) {
+        dial(peer, endpoints, List.of());
+    }
+
+    /** @param named those of the endpoints whose host names the operator gave, and that may be looked up */
+    public void dial(NodeId peer, Collection<String> endpoints, Collection<String> named) {
         enqueue(LayerUp.newBuilder()
                 .setDial(DialPeer.newBuilder()
                         .setNodeId(ByteString.copyFrom(peer.toArray()))
-                        .addAllEndpoints(endpoints))
+                        .addAllEndpoints(endpoints)
+                        .addAllNamed(named))
+                .build());
+    }
+
+    /** Dials a peer that dials this node at the same moment, again and again while it is refused. */
+    public void punch(NodeId peer, String endpoint, int waitMillis, int retryMillis) {
+        enqueue(LayerUp.newBuilder()
+                .setPunch(PunchPeer.newBuilder()
+                        .setNodeId(ByteString.copyFrom(peer.toArray()))
+                        .setEndpoint(endpoint)
+                        .setWaitMillis(waitMillis)
+                        .setRetryMillis(retryMillis))
                 .build());
     }
 
@@ -178,6 +197,7 @@ public final class GatewayAttachment implements SmartLifecycle {
                     attached = true;
                 }
                 retryMillis = FIRST_RETRY_MILLIS;
+                channels.clock().correctBy(message.getWelcome().getClockOffsetMillis());
                 listener.onAttached(message.getWelcome().getIdentity());
             }
             case LINK_UP -> listener.onLinkUp(node(message.getLinkUp().getNodeId()), message.getLinkUp());
@@ -199,6 +219,8 @@ public final class GatewayAttachment implements SmartLifecycle {
                 listener.onDialFailed(
                         node(message.getDialFailed().getNodeId()),
                         LinkEnd.ofCode(message.getDialFailed().getReason()));
+            case MOVED -> listener.onMoved(message.getMoved());
+            case CLOCK_OFFSET_MILLIS -> channels.clock().correctBy(message.getClockOffsetMillis());
             case MESSAGE_NOT_SET -> LOG.debug("{}: empty message from the gateway", layer.id());
         }
     }

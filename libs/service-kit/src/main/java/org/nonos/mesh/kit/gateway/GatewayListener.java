@@ -15,6 +15,9 @@ public interface GatewayListener {
     /** The gateway is away: there are no links until the next {@link #onAttached}. */
     default void onDetached() {}
 
+    /** This machine is in another network, or has other endpoints; links that it has lost were told before. */
+    default void onMoved(IdentityResponse identity) {}
+
     default void onLinkUp(NodeId peer, LinkUp link) {}
 
     default void onLinkDown(NodeId peer, LinkEnd reason) {

@@ -12,6 +12,8 @@ public final class LocalChannels implements AutoCloseable {
     private final LocalTransport transport;
     private final Map<Layer, ManagedChannel> channels = new EnumMap<>(Layer.class);
 
+    private final NodeClock clock = new NodeClock();
+
     public LocalChannels(LocalTransport transport) {
         this.transport = transport;
     }
@@ -20,6 +22,11 @@ public final class LocalChannels implements AutoCloseable {
         return channels.computeIfAbsent(
                 layer,
                 l -> transport.channel(l).intercept(transport.token().client()).build());
+    }
+
+    /** Of the node that these channels lead to. */
+    public NodeClock clock() {
+        return clock;
     }
 
     /** Channels that have failed try again now, instead of failing all calls until their pause is over. */

@@ -25,7 +25,8 @@ final class AcceptInvitation {
         this.layers = layers;
     }
 
-    record InvitedJson(String onionAddress, List<String> endpoints) {}
+    /** @param link where to ask what has come of it, below {@code /api/v1/} */
+    record InvitedJson(String onionAddress, List<String> endpoints, String link) {}
 
     @PostMapping("/invitations/accept")
     Mono<InvitedJson> accept(@RequestBody InvitationJson invitation) {
@@ -37,7 +38,9 @@ final class AcceptInvitation {
                         DiscoveryGrpc.DiscoveryStub::acceptInvitation,
                         Invitation.newBuilder().setUri(uri).build(),
                         LayerCalls.LONG)
-                .map(record ->
-                        new InvitedJson(Params.onion(record.getNodeId()), List.copyOf(record.getEndpointsList())));
+                .map(record -> new InvitedJson(
+                        Params.onion(record.getNodeId()),
+                        List.copyOf(record.getEndpointsList()),
+                        "peers/" + Params.onion(record.getNodeId()) + "/link"));
     }
 }

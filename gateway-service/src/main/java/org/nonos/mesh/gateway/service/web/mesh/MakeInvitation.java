@@ -1,9 +1,13 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.discovery.Invitation;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
@@ -18,10 +22,24 @@ final class MakeInvitation {
         this.layers = layers;
     }
 
+    /** @param warning null where the invitation names an address that means something beyond this network */
+    record NewInvitationJson(String uri, @Nullable String warning) {}
+
     @PostMapping("/invitations")
     @ResponseStatus(HttpStatus.CREATED)
-    Mono<InvitationJson> invite() {
+    Mono<NewInvitationJson> invite() {
         return layers.discovery(DiscoveryGrpc.DiscoveryStub::invite, Empty.getDefaultInstance(), LayerCalls.LONG)
-                .map(invitation -> new InvitationJson(invitation.getUri()));
+                .map(invitation -> new NewInvitationJson(invitation.getUri(), warning(invitation.getUri())));
+    }
+
+    private static @Nullable String warning(String uri) {
+        return Invitation.parse(uri)
+                .asOptional()
+                .map(it -> it.record().facts().endpoints())
+                .filter(all -> all.stream().allMatch(Endpoint::isLocal))
+                .map(all -> "This invitation works only within this network: it names "
+                        + all.stream().map(Endpoint::text).collect(Collectors.joining(", "))
+                        + ". mesh doctor says how to be reached from outside.")
+                .orElse(null);
     }
 }

@@ -1,0 +1,107 @@
+package org.nonos.mesh.gateway.portmap;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.nonos.mesh.protocol.discovery.Endpoint;
+
+/**
+ * Port mapping by UPnP (WANIPConnection:1 and :2, WANPPPConnection:1). The four elements that matter are picked out of the
+ * text: no XML parser sees what a router sends, and what routers send is often no well-formed XML.
+ */
+record InternetGateway(Router router, String location, String service, String controlUrl) {
+
+    private static final String SEARCH =
+            "M-SEARCH * HTTP/1.1\r\nHOST: 239.255.255.250:1900\r\nMAN: \"ssdp:discover\"\r\nMX: 1\r\n"
+                    + "ST: urn:schemas-upnp-org:device:InternetGatewayDevice:1\r\n\r\n";
+    private static final Pattern LOCATION = Pattern.compile("(?im)^location: ?(\\S{1,256})");
+    private static final Pattern CONNECTION =
+            Pattern.compile("urn:schemas-upnp-org:service:WAN(IP|PPP)Connection:[12]");
+    private static final int CONFLICT = 718;
+    private static final int ONLY_PERMANENT = 725;
+    private static final int MOST_SERVICES = 4;
+
+    /** Another machine of the home may have the port already. */
+    private static final int PORTS_TRIED = 4;
+
+    /** The router's connections; it may list some that are not in use. */
+    static List<InternetGateway> of(Router router) {
+        return router.search(SEARCH).map(LOCATION::matcher).filter(Matcher::find).map(found -> found.group(1)).stream()
+                .flatMap(location -> Arrays.stream(
+                                router.get(location).orElse("").split("</service>"))
+                        .map(part -> new InternetGateway(
+                                router, location, element(part, "serviceType"), element(part, "controlURL"))))
+                .filter(gateway -> CONNECTION.matcher(gateway.service).matches())
+                .limit(MOST_SERVICES)
+                .toList();
+    }
+
+    Mapping map(int port, long lifetimeSeconds) {
+        String address = call("GetExternalIPAddress", "");
+        if (!address.contains("GetExternalIPAddressResponse")) {
+            return refusal(address);
+        }
+        String host = element(address, "NewExternalIPAddress");
+        if (!Endpoint.isPublic(host + ":" + port)) {
+            return new Mapping.NotOutermost();
+        }
+        for (int outside = port; ; outside++) {
+            String answer = add(port, outside, lifetimeSeconds);
+            if (errorCode(answer) == ONLY_PERMANENT) {
+                answer = add(port, outside, 0);
+            }
+            if (answer.contains("AddPortMappingResponse")) {
+                return Mapping.granted("UPnP", host, outside, lifetimeSeconds);
+            }
+            if (errorCode(answer) != CONFLICT || outside + 1 == port + PORTS_TRIED) {
+                return refusal(answer);
+            }
+        }
+    }
+
+    void unmap(int outsidePort) {
+        call("DeletePortMapping", which(outsidePort));
+    }
+
+    private String add(int port, int outside, long lifetimeSeconds) {
+        return call(
+                "AddPortMapping",
+                which(outside)
+                        + argument("InternalPort", port)
+                        + argument("InternalClient", router.ownAddress().getHostAddress())
+                        + argument("Enabled", 1)
+                        + argument("PortMappingDescription", "mesh")
+                        + argument("LeaseDuration", lifetimeSeconds));
+    }
+
+    private static String which(int outsidePort) {
+        return argument("RemoteHost", "") + argument("ExternalPort", outsidePort) + argument("Protocol", "TCP");
+    }
+
+    private static String argument(String name, Object value) {
+        return "<New" + name + ">" + value + "</New" + name + ">";
+    }
+
+    private String call(String action, String arguments) {
+        String body = "<?xml version=\"1.0\"?><s:Envelope xmlns:s=\"http://schemas.xmlsoap.org/soap/envelope/\""
+                + " s:encodingStyle=\"http://schemas.xmlsoap.org/soap/encoding/\"><s:Body><u:" + action + " xmlns:u=\""
+                + service + "\">" + arguments + "</u:" + action + "></s:Body></s:Envelope>";
+        return router.call(location, controlUrl, service + "#" + action, body).orElse("");
+    }
+
+    private static Mapping refusal(String answer) {
+        return errorCode(answer) == 0 ? new Mapping.Silent() : new Mapping.Refused("UPnP", errorCode(answer));
+    }
+
+    private static int errorCode(String answer) {
+        String code = element(answer, "errorCode");
+        return code.matches("\\d{1,4}") ? Integer.parseInt(code) : 0;
+    }
+
+    private static String element(String text, String name) {
+        Matcher found =
+                Pattern.compile("<" + name + "[^<>]{0,256}>([^<]{0,256})<").matcher(text);
+        return found.find() ? found.group(1).strip() : "";
+    }
+}

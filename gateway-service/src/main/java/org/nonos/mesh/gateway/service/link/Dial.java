@@ -1,0 +1,131 @@
+package org.nonos.mesh.gateway.service.link;
+
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.EventLoop;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
+
+/**
+ * Tries a peer's addresses side by side, each with a head start on the next (RFC 8305 §5). The first that connects has the
+ * handshake to itself, and the others come again if that fails. Lives on one event loop.
+ */
+final class Dial implements LinkDialer.Attempt {
+
+    private static final long HEAD_START_MILLIS = 250;
+
+    private record Target(InetSocketAddress address, boolean fromListener) {}
+
+    private final NodeId peer;
+    private final LinkDialer dialer;
+    private final EventLoop loop;
+    private final Deque<Target> untried = new ArrayDeque<>();
+    private final Map<Target, ChannelFuture> connecting = new LinkedHashMap<>();
+    private final Set<Target> greeting = new HashSet<>();
+    private LinkEnd reason = LinkEnd.NO_USABLE_ENDPOINT;
+    private boolean cancelled;
+    private int begun;
+
+    Dial(NodeId peer, LinkDialer dialer, EventLoop loop) {
+        this.peer = peer;
+        this.dialer = dialer;
+        this.loop = loop;
+    }
+
+    void begin(List<InetSocketAddress> addresses) {
+        loop.execute(() -> {
+            addresses.forEach(
+                    address -> untried.add(new Target(address, Endpoint.isPublic(Endpoints.format(address)))));
+            next();
+        });
+    }
+
+    private void next() {
+        if (cancelled || !greeting.isEmpty()) {
+            return;
+        }
+        Target target = untried.poll();
+        if (target == null) {
+            if (connecting.isEmpty()) {
+                dialer.failed(peer, this, reason);
+            }
+        } else if (connecting.containsKey(target)) {
+            next();
+        } else {
+            connect(target);
+        }
+    }
+
+    private void connect(Target target) {
+        Opening opening = new Opening(
+                false,
+                peer,
+                dialer.nextSequence(),
+                false,
+                end -> loop.execute(() -> failed(target, end, end == LinkEnd.TLS_HANDSHAKE)));
+        dialer.connect(target.address(), target.fromListener(), opening).ifPresent(future -> {
+            connecting.put(target, future);
+            future.addListener(_ -> loop.execute(() -> done(target, future)));
+        });
+        int number = ++begun;
+        loop.schedule(
+                () -> {
+                    if (number == begun) {
+                        next();
+                    }
+                },
+                HEAD_START_MILLIS,
+                TimeUnit.MILLISECONDS);
+    }
+
+    private void done(Target target, ChannelFuture future) {
+        if (!connecting.remove(target, future)) {
+            return;
+        }
+        if (future.isSuccess()) {
+            greeting.add(target);
+            putBack();
+        } else {
+            failed(
+                    target,
+                    LinkEnd.UNREACHABLE,
+                    !(future.cause() instanceof ConnectTimeoutException
+                            || future.cause() instanceof NoRouteToHostException));
+        }
+    }
+
+    private void putBack() {
+        connecting.entrySet().removeIf(other -> other.getValue().cancel(false) && untried.offerFirst(other.getKey()));
+    }
+
+    /** @param mayBeThePort the pair of ports may be in use still, or have met the peer's own dial, with two clients of TLS */
+    private void failed(Target target, LinkEnd end, boolean mayBeThePort) {
+        connecting.remove(target);
+        greeting.remove(target);
+        // What an address answered says more than the silence of another.
+        reason = end == LinkEnd.UNREACHABLE && reason != LinkEnd.NO_USABLE_ENDPOINT ? reason : end;
+        if (mayBeThePort && target.fromListener()) {
+            untried.add(new Target(target.address(), false));
+        }
+        next();
+    }
+
+    @Override
+    public void cancel() {
+        loop.execute(() -> {
+            cancelled = true;
+            putBack();
+        });
+    }
+}

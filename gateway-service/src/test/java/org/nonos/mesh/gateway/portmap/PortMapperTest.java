@@ -1,0 +1,76 @@
+package org.nonos.mesh.gateway.portmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.discovery.Endpoint;
+
+/** Routers that miniupnpd, with which {@code tests/networks} runs, cannot play. */
+class PortMapperTest {
+
+    private final List<String> calls = new ArrayList<>();
+    private final PortMapper mapper = new PortMapper(40_511, new byte[PortControl.NONCE_BYTES]);
+
+    /** Echoes datagrams, and answers calls of UPnP as it is told to. */
+    private Router router(String outside, UnaryOperator<String> onAdd) {
+        return new Router() {
+            @Override
+            public InetAddress ownAddress() {
+                return InetAddress.ofLiteral("192.168.1.5");
+            }
+
+            @Override
+            public Optional<byte[]> ask(byte[] request) {
+                return Optional.of(request);
+            }
+
+            @Override
+            public Optional<String> search(String request) {
+                return Optional.of("HTTP/1.1 200 OK\r\nLocation: http://192.168.1.1/d\r\n");
+            }
+
+            @Override
+            public Optional<String> get(String url) {
+                return Optional.of(
+                        "<serviceType>\n urn:schemas-upnp-org:service:WANPPPConnection:1</serviceType><controlURL>c</controlURL>");
+            }
+
+            @Override
+            public Optional<String> call(String base, String url, String action, String body) {
+                calls.add(body);
+                return Optional.of(
+                        action.endsWith("Address")
+                                ? "<GetExternalIPAddressResponse><NewExternalIPAddress>" + outside + "</"
+                                : onAdd.apply(body));
+            }
+        };
+    }
+
+    @Test
+    void aPortThatIsTakenAndARouterWithoutLeasesStillGiveAMappingThatIsGivenBack() {
+        Router router = router(
+                "203.0.113.1",
+                add -> add.contains("ExternalPort>40511")
+                        ? "<errorCode>718</"
+                        : add.contains("Duration>0") ? "AddPortMappingResponse" : "<errorCode>725</");
+
+        assertThat(mapper.map(router))
+                .isEqualTo(new Mapping.Mapped("UPnP", new Endpoint("203.0.113.1", 40_512), 7_200));
+        mapper.unmap();
+        assertThat(calls.getLast()).contains("DeletePortMapping", "ExternalPort>40512");
+    }
+
+    @Test
+    void aSecondNatARefusalAndGarbageAreToldApart() {
+        assertThat(mapper.map(router("100.64.0.9", _ -> "AddPortMappingResponse")))
+                .isEqualTo(new Mapping.NotOutermost());
+        assertThat(mapper.map(router("203.0.113.1", _ -> "<errorCode>718</")))
+                .isEqualTo(new Mapping.Refused("UPnP", 718));
+        assertThat(mapper.map(router("203.0.113.1", _ -> "<errorCode>x</"))).isEqualTo(new Mapping.Silent());
+    }
+}

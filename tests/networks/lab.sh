@@ -1,0 +1,150 @@
+# A small internet in network namespaces, none of which has a way out:
+#
+#   a -- router-a --+-- net (delay) --+-- router-b -- b        both homes are 192.168.1.0/24
+#                          |
+#                        public
+#
+# Wants $folder, $here and $mesh. The addresses are not those for documentation, since miniupnpd serves none of these.
+
+prefix=${folder##*/}
+hosts=(net public router-a router-b a b)
+declare -A network=([public]=11.1.0 [router-a]=11.2.0 [router-b]=11.3.0)
+moves=1
+
+on() { ip netns exec "$prefix-$1" "${@:2}"; }
+
+# cable HOST DEVICE HOST DEVICE
+cable() {
+  on "$1" ip link add name "$2" type veth peer name "$4" netns "$prefix-$3"
+  on "$1" ip link set dev "$2" up
+  on "$3" ip link set dev "$4" up
+}
+
+# address HOST DEVICE NETWORK NUMBER: in the place of the one that it had, with .1 as its router
+address() {
+  on "$1" ip -4 address flush dev "$2"
+  on "$1" ip address add "$3.$4/24" dev "$2"
+  on "$1" ip route add default via "$3.1"
+}
+
+delay() { echo "$1" >"$folder/delay"; }
+
+build_lab() {
+  local host
+  for host in "${hosts[@]}"; do
+    ip netns add "$prefix-$host"
+    on "$host" ip link set lo up
+    on "$host" sysctl -q net.ipv4.ip_forward=1 net.ipv4.conf.{all,default}.rp_filter=0
+  done
+  on net ip tuntap add slow mode tun
+  on net ip link set slow up
+  on net ip route add default dev slow table 7
+  for host in "${!network[@]}"; do
+    cable net "$host" "$host" wan
+    on net ip address add "${network[$host]}.1/24" dev "$host"
+    on net ip rule add iif "$host" table 7
+    address "$host" wan "${network[$host]}" 2
+  done
+  delay 30
+  ip netns exec "$prefix-net" python3 "$here/delay.py" slow "$folder/delay" &
+  disown
+}
+
+plug_in() {
+  cable "router-$1" lan "$1" home
+  on "router-$1" ip address add 192.168.1.1/24 dev lan
+}
+
+# router HOME PORTS UNASKED: ports are kept, shifted (one for all destinations) or random; what comes unasked meets drop,
+# reject or accept.
+router() {
+  local -A translation=([kept]=masquerade [shifted]='meta l4proto tcp masquerade to :50000' [random]='masquerade fully-random')
+  on "router-$1" nft -f - <<RULES
+flush ruleset
+table inet filter {
+  chain miniupnpd {}
+  chain prerouting_miniupnpd {}
+  chain postrouting_miniupnpd {}
+  chain input { type filter hook input priority 0; iifname wan meta l4proto tcp ${3/reject/reject with tcp reset}; }
+  chain forward { type filter hook forward priority 0; policy drop; iifname lan accept; ct state established,related accept; jump miniupnpd; }
+  chain prerouting { type nat hook prerouting priority -100; jump prerouting_miniupnpd; }
+  chain postrouting { type nat hook postrouting priority 100; oifname wan ${translation[$2]}; }
+}
+RULES
+}
+
+# The machine is in another home: other addresses inside and outside.
+move() {
+  moves=$((moves + 1))
+  # First, or a packet of the old home would leave a translation in the new router.
+  on "$1" ip -4 address flush dev home
+  address "router-$1" wan "${network[router-$1]}" "$moves"
+  address "$1" home 192.168.1 "$moves"
+}
+
+# map_ports HOME PROTOCOL: the router starts anew, and speaks only PCP, NAT-PMP or UPnP.
+map_ports() {
+  stop "router-$1"
+  router "$1" kept drop
+  # The first byte of a request is its version.
+  [ "$2" != NAT-PMP ] || on "router-$1" nft add rule inet filter input udp dport 5351 @th,64,8 2 drop
+  printf '%s\n' ext_ifname=wan listening_ip=lan secure_mode=yes uuid=00000000-0000-4000-8000-000000000001 \
+    "enable_natpmp=$([ "$2" = UPnP ] && echo no || echo yes)" "enable_upnp=$([ "$2" = UPnP ] && echo yes || echo no)" \
+    >"$folder/upnp.conf"
+  rm -f "$folder/upnp.pid"
+  on "router-$1" miniupnpd -f "$folder/upnp.conf" -P "$folder/upnp.pid"
+}
+
+# start HOST [WRAPPER…]
+start() {
+  ip netns exec "$prefix-$1" "${@:2}" "$mesh" up --data "$folder/$1" --realm lab >>"$folder/$1.log" 2>&1 &
+  disown
+}
+
+# All that runs in a namespace was started here.
+stop() { ip netns pids "$prefix-$1" | xargs -r kill -9; }
+
+remove_lab() {
+  local host
+  for host in "${hosts[@]}"; do
+    stop "$host" || true
+    ip netns delete "$prefix-$host" || true
+  done
+  rm -rf "$folder"
+}
+
+ctl() { on "$1" "$mesh" "${@:2}" --data "$folder/$1"; }
+
+# api HOST PATH [CURL ARGUMENT…]
+api() {
+  on "$1" curl -sSf --noproxy '*' -m 20 -H "Authorization: Bearer $(<"$folder/$1/gateway/admin-token")" \
+    "http://127.0.0.1:8640/api/v1/$2" "${@:3}"
+}
+
+post() { api "$1" "$2" -H 'Content-Type: application/json' -d "$3"; }
+
+field() { grep -oP "\"$1\":\"\K[^\"]*" | sed -n 1p; }
+
+# says HOST PATH TEXT
+says() { [[ $(api "$1" "$2") == *"$3"* ]]; }
+
+fail() {
+  echo "FAILED: $1"
+  local host
+  for host in public a b; do
+    printf '\n-- %s\n' "$host"
+    api "$host" doctor || true
+    tail -n 15 "$folder/$host.log"
+  done
+  exit 1
+}
+
+# eventually WHAT COMMAND…
+eventually() {
+  local began=$SECONDS
+  until "${@:2}" >/dev/null 2>&1; do
+    ((SECONDS - began < 240)) || fail "$1"
+    sleep 0.5
+  done
+  printf '%4d s  %s\n' $((SECONDS - began)) "$1"
+}
