@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
+import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -125,7 +126,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
 
     @Override
     public void step(StateInput input, Clocks clocks, Effects<StateEffect> out) {
-        rows.forgetCommitted();
+        if (!(input instanceof Question)) {
+            rows.forgetCommitted();
+        }
         // One transaction, before all else: a publication is its manifest and its receipt, or nothing.
         List<Write> writes = new ArrayList<>();
         List<StateEffect> effects = new ArrayList<>();

@@ -2,6 +2,7 @@ package org.nonos.mesh.state.service;
 
 import io.grpc.StatusRuntimeException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +69,7 @@ final class StateEngine implements AutoCloseable {
                 timing,
                 parts.mesh().cycles(),
                 parts.receipts().checker(),
-                parts.storage().records(),
+                new PatientRows(parts.storage().records(), parts.findings().all(), Duration.ofMillis(RETRY_MILLIS)),
                 new SecureRandom(),
                 parts.clock().getAsLong());
         parts.findings().recordsDamaged(parts.storage().restore(core));

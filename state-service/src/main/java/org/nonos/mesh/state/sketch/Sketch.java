@@ -11,6 +11,8 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
  */
 public final class Sketch {
 
+    private static final int CELL_BYTES = 13;
+
     private final int first;
     private final long[] sums;
     private final int[] checksums;
@@ -74,6 +76,9 @@ public final class Sketch {
         int cells = reader.u16();
         if (!reader.failed() && (first > Integer.MAX_VALUE || cells < 1 || cells > most)) {
             reader.fail("bad-count", cells + " cells, allowed are 1 to " + most);
+        }
+        if (!reader.failed() && reader.remaining() < CELL_BYTES * cells) {
+            reader.fail("truncated", "fewer bytes than " + cells + " cells take");
         }
         Sketch sketch = new Sketch((int) first, reader.failed() ? 0 : cells);
         for (int i = 0; i < sketch.cells() && !reader.failed(); i++) {

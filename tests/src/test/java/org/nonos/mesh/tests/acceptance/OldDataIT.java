@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  * from is gone: its other nodes, their proof keys, and the ring over which its receipts were made.
  */
 @ParameterizedClass
-@ValueSource(ints = {1, 2})
+@ValueSource(ints = {1, 2, 3})
 class OldDataIT {
 
     private static final FileAttribute<?> PRIVATE_FOLDER =

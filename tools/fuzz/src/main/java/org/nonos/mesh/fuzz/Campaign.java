@@ -32,7 +32,7 @@ public final class Campaign {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         if (arguments.length < 2) {
-            System.err.println("fuzz.jar <folder> <inputs per target> [target ...]; targets:");
+            System.err.println("fuzz.jar <folder> <inputs per target> [together | target ...]; targets:");
             Targets.all().forEach(target -> System.err.println("  " + target.name()));
             System.exit(2);
         }
@@ -40,16 +40,15 @@ public final class Campaign {
         List<String> named = Arrays.asList(arguments).subList(2, arguments.length);
         System.out.printf("%-22s %10s %8s %8s  %s%n", "target", "inputs", "seconds", "edges", "result");
         int findings = 0;
-        for (Target<?> target : Targets.all()) {
-            if (named.isEmpty() || named.contains(target.name())) {
-                findings += campaign.run(target) ? 0 : 1;
-            }
+        for (String name :
+                named.isEmpty() ? Targets.all().stream().map(Target::name).toList() : named) {
+            findings += campaign.run(Subject.named(name)) ? 0 : 1;
         }
         System.exit(findings == 0 ? 0 : 1);
     }
 
     /** Whether the target held. */
-    private boolean run(Target<?> target) throws IOException, InterruptedException {
+    private boolean run(Subject target) throws IOException, InterruptedException {
         Path own = Files.createDirectories(folder.resolve(target.name()));
         Path corpus = Files.createDirectories(own.resolve("corpus"));
         for (int i = 0; i < target.seeds().size(); i++) {
@@ -74,7 +73,7 @@ public final class Campaign {
         return exit == 0 && ended;
     }
 
-    private List<String> command(Target<?> target, Path own, Path corpus) {
+    private List<String> command(Subject target, Path own, Path corpus) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+EnableDynamicAgentLoading",

@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 /** What Jazzer calls; its argument is the target's name. */
 public final class JazzerEntry {
 
-    private static @Nullable Target<?> target;
+    private static @Nullable Subject subject;
 
     private JazzerEntry() {}
 
     public static void fuzzerInitialize(String[] arguments) {
-        target = Targets.named(arguments[0]);
+        subject = Subject.named(arguments[0]);
     }
 
     public static void fuzzerTestOneInput(byte[] input) {
-        Objects.requireNonNull(target).check(input);
+        Objects.requireNonNull(subject).check().accept(input);
     }
 }

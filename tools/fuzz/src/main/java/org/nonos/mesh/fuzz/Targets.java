@@ -1,43 +1,35 @@
 package org.nonos.mesh.fuzz;
 
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** All targets. A decoder that is in none of them fails {@code EveryDecoderTest}. */
 public final class Targets {
 
-    /** Making the seeds of some takes many seconds under Jazzer, so those come last. */
-    private static final List<Supplier<List<Target<?>>>> FAMILIES = List.of(
-            AddressTargets::all,
-            DiscoveryTargets::all,
-            RecordTargets::all,
-            OnionTargets::all,
-            LayerTargets::all,
-            GatewayTargets::all,
-            ProofTargets::all,
-            CeremonyTargets::all,
-            Groth16Targets::all,
-            SnarkjsTargets::all,
-            SnarkjsTargets::saved,
-            ArkworksTargets::all);
-
-    private static final Map<Supplier<List<Target<?>>>, List<Target<?>>> MADE = new ConcurrentHashMap<>();
+    private static final List<Target<?>> ALL = Stream.of(
+                    DiscoveryTargets.all(),
+                    RecordTargets.all(),
+                    AddressTargets.all(),
+                    OnionTargets.all(),
+                    ProofTargets.all(),
+                    CeremonyTargets.all(),
+                    Groth16Targets.all(),
+                    SnarkjsTargets.all(),
+                    SnarkjsTargets.saved(),
+                    ArkworksTargets.all(),
+                    LayerTargets.all(),
+                    GatewayTargets.all())
+            .flatMap(List::stream)
+            .toList();
 
     private Targets() {}
 
-    private static Stream<Target<?>> asNeeded() {
-        return FAMILIES.stream().flatMap(family -> MADE.computeIfAbsent(family, Supplier::get).stream());
-    }
-
     public static List<Target<?>> all() {
-        return asNeeded().toList();
+        return ALL;
     }
 
     public static Target<?> named(String name) {
-        return asNeeded()
+        return ALL.stream()
                 .filter(target -> target.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("There is no fuzz target " + name + "."));

@@ -37,7 +37,7 @@ record RouterSockets(InetAddress address, InetAddress ownAddress) implements Rou
         try (DatagramSocket probe = new DatagramSocket()) {
             probe.connect(new InetSocketAddress(address, CONTROL_PORT));
             return probe.getLocalAddress() instanceof Inet4Address own
-                            && new Endpoint(own.getHostAddress(), 1).isLocal()
+                            && !Endpoint.isPublic(own.getHostAddress() + ":" + CONTROL_PORT)
                     ? Optional.of(new RouterSockets(address, own))
                     : Optional.empty();
         } catch (IOException e) {

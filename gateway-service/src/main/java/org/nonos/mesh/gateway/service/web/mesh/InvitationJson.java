@@ -2,5 +2,9 @@ package org.nonos.mesh.gateway.service.web.mesh;
 
 import org.jspecify.annotations.Nullable;
 
-/** What lets another node join. */
-record InvitationJson(@Nullable String uri) {}
+/**
+ * An invitation, as it is made and as it is taken.
+ *
+ * @param warning null where it names an address that means something beyond this network
+ */
+record InvitationJson(@Nullable String uri, @Nullable String warning) {}

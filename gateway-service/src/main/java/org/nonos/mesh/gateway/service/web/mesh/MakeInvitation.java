@@ -22,14 +22,11 @@ final class MakeInvitation {
         this.layers = layers;
     }
 
-    /** @param warning null where the invitation names an address that means something beyond this network */
-    record NewInvitationJson(String uri, @Nullable String warning) {}
-
     @PostMapping("/invitations")
     @ResponseStatus(HttpStatus.CREATED)
-    Mono<NewInvitationJson> invite() {
+    Mono<InvitationJson> invite() {
         return layers.discovery(DiscoveryGrpc.DiscoveryStub::invite, Empty.getDefaultInstance(), LayerCalls.LONG)
-                .map(invitation -> new NewInvitationJson(invitation.getUri(), warning(invitation.getUri())));
+                .map(invitation -> new InvitationJson(invitation.getUri(), warning(invitation.getUri())));
     }
 
     private static @Nullable String warning(String uri) {
