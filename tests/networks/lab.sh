@@ -2,13 +2,13 @@
 #
 #   a -- router-a --+-- net (delay) --+-- router-b -- b        both homes are 192.168.1.0/24
 #                          |
-#                        public
+#                    public, second
 #
 # Wants $folder, $here and $mesh. The addresses are not those for documentation, since miniupnpd serves none of these.
 
 prefix=${folder##*/}
-hosts=(net public router-a router-b a b)
-declare -A network=([public]=11.1.0 [router-a]=11.2.0 [router-b]=11.3.0)
+hosts=(net public second router-a router-b router-inner a b)
+declare -A network=([public]=11.1.0 [second]=11.4.0 [router-a]=11.2.0 [router-b]=11.3.0)
 moves=1
 
 on() { ip netns exec "$prefix-$1" "${@:2}"; }
@@ -66,7 +66,7 @@ table inet filter {
   chain prerouting_miniupnpd {}
   chain postrouting_miniupnpd {}
   chain input { type filter hook input priority 0; iifname wan meta l4proto tcp ${3/reject/reject with tcp reset}; }
-  chain forward { type filter hook forward priority 0; policy drop; iifname lan accept; ct state established,related accept; jump miniupnpd; }
+  chain forward { type filter hook forward priority 0; policy drop; iifname "lan*" accept; ct state established,related accept; jump miniupnpd; }
   chain prerouting { type nat hook prerouting priority -100; jump prerouting_miniupnpd; }
   chain postrouting { type nat hook postrouting priority 100; oifname wan ${translation[$2]}; }
 }
@@ -95,9 +95,9 @@ map_ports() {
   on "router-$1" miniupnpd -f "$folder/upnp.conf" -P "$folder/upnp.pid"
 }
 
-# start HOST [WRAPPER…]
+# [options=…] start HOST [WRAPPER…]
 start() {
-  ip netns exec "$prefix-$1" "${@:2}" "$mesh" up --data "$folder/$1" --realm lab >>"$folder/$1.log" 2>&1 &
+  ip netns exec "$prefix-$1" "${@:2}" "$mesh" up --data "$folder/$1" --realm lab ${options:-} >>"$folder/$1.log" 2>&1 &
   disown
 }
 

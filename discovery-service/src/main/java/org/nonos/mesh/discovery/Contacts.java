@@ -93,6 +93,12 @@ final class Contacts {
         dialler.replan();
     }
 
+    /** It cannot reach this node, and has asked to be dialled. */
+    void dialBack(NodeId id, long nowMillis) {
+        dials.once(id, nowMillis);
+        dialler.replan();
+    }
+
     /** Whether a dial of discovery's own is under way. */
     boolean isDialled(NodeId id) {
         return dials.isPending(id);

@@ -59,6 +59,9 @@ final class DialPlanner {
     private final Map<NodeId, DialHistory> histories = new HashMap<>();
     private final Set<NodeId> invited = new HashSet<>();
 
+    /** Of these, those that get a single dial. */
+    private final Set<NodeId> once = new HashSet<>();
+
     /** Of the links, those that were planned here, and of these the probes. */
     private final Set<NodeId> chosenLinks = new HashSet<>();
 
@@ -119,6 +122,15 @@ final class DialPlanner {
         history(node).forgive();
         history(node).allowAt(nowMillis);
         invited.add(node);
+        once.remove(node);
+    }
+
+    /** One dial, ahead of the others. */
+    void once(NodeId node, long nowMillis) {
+        history(node).allowAt(nowMillis);
+        if (invited.add(node)) {
+            once.add(node);
+        }
     }
 
     /** What has failed with it so far no longer counts. */
@@ -141,6 +153,7 @@ final class DialPlanner {
     void forget(NodeId node) {
         histories.remove(node);
         invited.remove(node);
+        once.remove(node);
     }
 
     void up(NodeId peer, Link link) {
@@ -299,6 +312,9 @@ final class DialPlanner {
     private void begin(Candidate candidate, boolean probe, long nowMillis, List<NodeId> chosen) {
         pending.put(candidate.node, new Pending(nowMillis + DIAL_TIMEOUT_MILLIS, candidate.bucket, probe));
         chosen.add(candidate.node);
+        if (once.remove(candidate.node)) {
+            invited.remove(candidate.node);
+        }
     }
 
     private Candidate takeBest(List<Candidate> eligible) {

@@ -43,7 +43,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
         this.dials = new DialPlanner(settings.targetLinks(), random);
         this.dialler = new Dialler(dials, table, remembered);
         this.contacts = new Contacts(self, table, remembered, dials, dialler, alarms, limits);
-        this.punching = new HolePunching(contacts, settings.targetLinks(), random);
+        this.punching = new HolePunching(self, contacts, settings.targetLinks(), random);
         this.echo = new OwnEcho(self, timer, table, alarms);
         BeaconIntake intake = new BeaconIntake(table, self.realmTag(), limits);
         RecordExchange exchange = new RecordExchange(table, random);

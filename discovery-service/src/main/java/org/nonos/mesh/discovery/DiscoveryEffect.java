@@ -2,6 +2,7 @@ package org.nonos.mesh.discovery;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Answered;
 import org.nonos.mesh.protocol.core.Ask;
@@ -36,6 +37,10 @@ public sealed interface DiscoveryEffect {
 
     /** A dial at the same moment as the peer's, and again at this pace while it is refused. */
     record Punch(NodeId peer, String endpoint, int waitMillis, int retryMillis) implements DiscoveryEffect {}
+
+    /** @param destination present where this begins the conversation */
+    record SendOverCircuit(long conversation, Optional<NodeId> destination, ExchangeMessage message)
+            implements DiscoveryEffect {}
 
     record Penalise(NodeId peer, String reason, int weight) implements DiscoveryEffect {}
 

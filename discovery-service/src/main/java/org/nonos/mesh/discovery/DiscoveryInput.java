@@ -46,6 +46,9 @@ public sealed interface DiscoveryInput {
     record LinkUp(NodeId peer, String remoteAddress, boolean inbound, List<String> endpoints)
             implements DiscoveryInput {}
 
+    /** A frame of layer 1 that came over a circuit, from anyone. */
+    record CircuitFrameIn(long conversation, int message, byte[] payload) implements OfChannel, FromAfar {}
+
     record LinkRtt(NodeId peer, long micros) implements OfChannel, FromAfar {}
 
     /** This machine is in another network, or accepts links elsewhere. */

@@ -203,6 +203,7 @@ final class ExchangeChannel implements DiscoveryChannel {
     }
 
     private void observed(NodeId peer, String host, Effects<DiscoveryEffect> out) {
+        punching.seenAt(peer, host);
         if (!contacts.isInbound(peer)) {
             votes.vote(peer, host, false);
             return;

@@ -38,7 +38,15 @@ final class HolePunching {
     /** Of one mediator, so that none can push out what others were asked and have them blamed. */
     private final TokenBuckets<NodeId> consents = new TokenBuckets<>(0.1, 4, MOST_AWAITED);
 
-    HolePunching(Contacts contacts, int targetLinks, RandomGenerator random) {
+    private final SelfStatement self;
+    private final CircuitPunching circuits;
+
+    /** Nodes that this one has failed to dial, and whether a mediator has brought them together since. */
+    private final Map<NodeId, Boolean> mediated = new NewestMap<>(MOST_AWAITED);
+
+    HolePunching(SelfStatement self, Contacts contacts, int targetLinks, RandomGenerator random) {
+        this.self = self;
+        this.circuits = new CircuitPunching(self, links, budget, this::isWanted, random);
         this.contacts = contacts;
         this.targetLinks = targetLinks;
         this.random = random;
@@ -50,8 +58,15 @@ final class HolePunching {
         switch (input) {
             case DiscoveryInput.DialFailed it
             when contacts.isDialled(it.peer()) && isOutOfReach(it.reason()) -> request(it.peer(), nowMillis, out);
-            case DiscoveryInput.LinkUp it -> budget.linked(it.peer());
-            case DiscoveryInput.Moved _ -> budget.moved();
+            case DiscoveryInput.LinkUp it -> {
+                budget.linked(it.peer());
+                mediated.remove(it.peer());
+            }
+            case DiscoveryInput.CircuitFrameIn it -> circuits.heard(it, nowMillis, out);
+            case DiscoveryInput.Moved _ -> {
+                budget.moved();
+                mediated.clear();
+            }
             default -> {
                 // Messages come through the exchange.
             }
@@ -66,7 +81,13 @@ final class HolePunching {
     /** Whoever introduced it is likeliest to have a link with it. */
     private void request(NodeId other, long nowMillis, Effects<DiscoveryEffect> out) {
         KnownNode known = contacts.get(other);
-        if (known == null || portsVary()) {
+        if (known == null) {
+            return;
+        }
+        if (Boolean.FALSE.equals(mediated.putIfAbsent(other, false))) {
+            circuits.request(other, nowMillis, out);
+        }
+        if (portsVary() && !isOpen(self.endpoints())) {
             return;
         }
         List<NodeId> mediators = new ArrayList<>(links.peers());
@@ -95,16 +116,34 @@ final class HolePunching {
             when step.number() == PunchMessage.REQUEST -> mediator.requested(peer, step, nowMillis, out);
             case PunchMessage.Step step
             when step.number() == PunchMessage.CONSENT -> mediator.consented(peer, step, out);
-            case PunchMessage.Step ask -> {
-                if (contacts.linked().size() < targetLinks
-                        && !contacts.isLinked(ask.other())
-                        && budget.allows(peer, ask.other(), nowMillis)
-                        && consents.take(peer, nowMillis)) {
-                    await(peer, new PunchMessage.Step(PunchMessage.CONSENT, ask.nonce(), ask.other()), nowMillis, out);
-                }
-            }
+            case PunchMessage.Step ask -> asked(peer, ask, nowMillis, out);
             case PunchMessage.Go go -> go(peer, go, nowMillis, out);
         }
+    }
+
+    /** An asker that can be dialled is dialled back. If that fails, this node asks for the punch in its turn. */
+    private void asked(NodeId peer, PunchMessage.Step ask, long nowMillis, Effects<DiscoveryEffect> out) {
+        if (!isWanted(ask.other()) || !budget.allows(peer, ask.other(), nowMillis) || !consents.take(peer, nowMillis)) {
+            return;
+        }
+        KnownNode asker = contacts.get(ask.other());
+        if (asker != null && isOpen(asker.facts().endpoints()) && !mediated.containsKey(asker.id)) {
+            contacts.dialBack(asker.id, nowMillis);
+        } else {
+            await(peer, new PunchMessage.Step(PunchMessage.CONSENT, ask.nonce(), ask.other()), nowMillis, out);
+        }
+    }
+
+    private static boolean isOpen(List<Endpoint> endpoints) {
+        return endpoints.stream().anyMatch(it -> Endpoint.isPublic(it.text()));
+    }
+
+    private boolean isWanted(NodeId other) {
+        return contacts.linked().size() < targetLinks && !contacts.isLinked(other);
+    }
+
+    void seenAt(NodeId by, String host) {
+        links.seen(by, host);
     }
 
     private void go(NodeId peer, PunchMessage.Go go, long nowMillis, Effects<DiscoveryEffect> out) {
@@ -114,6 +153,7 @@ final class HolePunching {
             out.add(new DiscoveryEffect.Penalise(peer, "punch-unasked", UNASKED_WEIGHT));
         } else if (nowMillis - sinceMillis < PATIENCE_MILLIS && budget.allows(peer, go.other(), nowMillis)) {
             budget.spend(peer, go.other(), nowMillis);
+            mediated.put(go.other(), true);
             // Two ends that try again at different paces meet sooner or later.
             out.add(new DiscoveryEffect.Punch(go.other(), go.endpoint(), go.waitMillis(), random.nextInt(20, 61)));
         }

@@ -1,5 +1,7 @@
 package org.nonos.mesh.discovery;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 final class PublicLinks {
 
     /** @param seenPort from which the peer sees this node dial; 0 where it has not said */
-    record Link(String endpoint, long rttMicros, int seenPort) {}
+    record Link(String endpoint, long rttMicros, String seenHost, int seenPort) {}
 
     private final Map<NodeId, Link> links = new LinkedHashMap<>();
 
@@ -21,7 +23,7 @@ final class PublicLinks {
         switch (input) {
             case DiscoveryInput.LinkUp it
             when Endpoint.isPublic(it.remoteAddress()) -> {
-                links.put(it.peer(), new Link(it.remoteAddress(), 0, 0));
+                links.put(it.peer(), new Link(it.remoteAddress(), 0, "", 0));
                 if (it.inbound()) {
                     int port = Endpoint.parse(it.remoteAddress())
                             .asOptional()
@@ -31,7 +33,8 @@ final class PublicLinks {
                 }
             }
             case DiscoveryInput.LinkRtt(NodeId peer, long micros) ->
-                links.computeIfPresent(peer, (_, link) -> new Link(link.endpoint(), micros, link.seenPort()));
+                links.computeIfPresent(
+                        peer, (_, link) -> new Link(link.endpoint(), micros, link.seenHost(), link.seenPort()));
             case DiscoveryInput.LinkDown it -> links.remove(it.peer());
             case DiscoveryInput.Attached _, DiscoveryInput.Detached _ -> links.clear();
             default -> {
@@ -41,7 +44,29 @@ final class PublicLinks {
     }
 
     void seen(NodeId by, int port) {
-        links.computeIfPresent(by, (_, link) -> new Link(link.endpoint(), link.rttMicros(), port));
+        links.computeIfPresent(by, (_, link) -> new Link(link.endpoint(), link.rttMicros(), link.seenHost(), port));
+    }
+
+    void seen(NodeId by, String host) {
+        links.computeIfPresent(
+                by,
+                (_, link) -> new Link(
+                        link.endpoint(),
+                        link.rttMicros(),
+                        host.contains(":") ? "[" + host + "]" : host,
+                        link.seenPort()));
+    }
+
+    /** From where most of the peers that this node has dialled see it come. */
+    Optional<String> ownEndpoint() {
+        List<String> seen = links.values().stream()
+                .filter(link -> link.seenPort() != 0)
+                .map(link -> link.seenHost() + ":" + link.seenPort())
+                .filter(Endpoint::isPublic)
+                .toList();
+        return portsVary()
+                ? Optional.empty()
+                : seen.stream().max(Comparator.comparingInt(one -> Collections.frequency(seen, one)));
     }
 
     Optional<Link> with(NodeId peer) {

@@ -155,7 +155,7 @@ final class SelfStatement {
         return new NodeFacts(
                 id,
                 realmTag,
-                settings.capabilities() | Capability.bits(Set.of(Capability.DIALS)),
+                settings.capabilities() | Capability.bits(Set.of(Capability.DIALS, Capability.UNDATED_HANDSHAKES)),
                 endpoints,
                 settings.storageClass(),
                 settings.bandwidthClass(),

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** What a mediator can make a node dial. Dials are effects here: no connection is opened. */
 class HolePunchingTest {
@@ -112,5 +113,54 @@ class HolePunchingTest {
 
         says(3, new PunchMessage.SeenPort(1_002));
         assertThat(core.status(nowMillis).portsVary()).isFalse();
+    }
+
+    private void overCircuit(long conversation, int other, String endpoint) {
+        tell(new DiscoveryInput.CircuitFrameIn(
+                conversation, PunchMessage.GO, new PunchMessage.Go(0, id(other), 0, endpoint).encode()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 203.0.113.9:80, 10", "-1, 192.168.1.1:80, 0", "1, 203.0.113.9:80, 0"})
+    void allCircuitsTogetherGetOneDialAMinuteAfterHalfTheRoundTrip(int begunBy, String endpoint, int dials) {
+        says(1, new PunchMessage.SeenPort(1_001));
+        tell(new DiscoveryInput.FrameIn(
+                id(1), ExchangeMessage.OBSERVED, new ExchangeMessage.Observed("203.0.113.1").encode()));
+        for (int second = 1; second <= 600; second++, nowMillis += 700) {
+            overCircuit((long) begunBy * second, 100 + second, endpoint);
+            nowMillis += 300;
+            overCircuit((long) begunBy * second, 100 + second, endpoint);
+        }
+        assertThat(effects)
+                .filteredOn(DiscoveryEffect.Punch.class::isInstance)
+                .hasSize(dials)
+                .allMatch(it -> ((DiscoveryEffect.Punch) it).waitMillis() == 150);
+    }
+
+    @Test
+    void whoAsksAndCanBeDialledIsDialledBackAndOnlyThenPunched() {
+        IdentityKey asker = SimulatedDomain.key(new Random(9));
+        SignedCore other =
+                new SignedCore(SimulatedDomain.settings("test"), asker, new Random(3), DiscoveryMemory.none());
+        other.step(new DiscoveryInput.Attached(asker.nodeId(), List.of(VICTIM)), Clocks.at(nowMillis), effect -> {
+            if (effect instanceof DiscoveryEffect.OwnRecord own) {
+                tell(new DiscoveryInput.FrameIn(
+                        id(1),
+                        ExchangeMessage.RECORDS,
+                        new ExchangeMessage.Records(List.of(
+                                        new ExchangeMessage.Item(own.record().encode(), List.of())))
+                                .encode()));
+            }
+        });
+        DiscoveryEffect consent = new DiscoveryEffect.SendFrame(
+                List.of(id(1)), new PunchMessage.Step(PunchMessage.CONSENT, 5, asker.nodeId()));
+        nowMillis += 100;
+        says(1, new PunchMessage.Step(PunchMessage.ASK, 5, asker.nodeId()));
+        assertThat(effects)
+                .contains(new DiscoveryEffect.Dial(asker.nodeId(), List.of(VICTIM), List.of()))
+                .doesNotContain(consent);
+        tell(new DiscoveryInput.DialFailed(asker.nodeId(), LinkEnd.UNREACHABLE));
+        says(1, new PunchMessage.Step(PunchMessage.ASK, 5, asker.nodeId()));
+        assertThat(effects).contains(consent);
     }
 }

@@ -5,8 +5,8 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * What an origin sends along with a handshake: {@code version u8 (1) | minute u32}. The minute bounds for how long a
- * relay must remember the request; it is no finer, so that clocks do not tell origins apart.
+ * What relays of earlier releases want along with a handshake: {@code version u8 (1) | minute u32}. Others get nothing, since a clock
+ * that is off marks its origin (Tor's proposal 222).
  */
 public record CreateMessage(long minute) {
 

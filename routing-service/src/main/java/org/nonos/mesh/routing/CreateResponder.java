@@ -139,7 +139,11 @@ final class CreateResponder {
     /** Fresh and never seen: then our message back, which says nothing yet. */
     private static Decoded<byte[]> admit(ReplayFilter filter, byte[] request, byte[] message, long nowMillis) {
         byte[] mac = Arrays.copyOfRange(request, request.length - MAC_BYTES, request.length);
-        return CreateMessage.decode(message).then(made -> switch (filter.check(mac, made.madeAtMillis(), nowMillis)) {
+        Decoded<ReplayFilter.Verdict> verdict = message.length == 0
+                ? Decoded.ok(filter.checkUndated(mac, nowMillis))
+                : CreateMessage.decode(message)
+                        .then(made -> Decoded.ok(filter.check(mac, made.madeAtMillis(), nowMillis)));
+        return verdict.then(it -> switch (it) {
             case FRESH -> Decoded.ok(new byte[0]);
             case REPLAYED -> Decoded.refused("create-replayed", "this request was answered before");
             case STALE -> Decoded.refused("create-stale", "the request was made more than five minutes from now");

@@ -6,6 +6,7 @@ import java.util.Set;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -93,6 +94,15 @@ final class PeerRecords {
                                 .map(line -> line.onionKeys().equals(RollLine.hashOf(key))
                                         || record.stamp().issuedAtMillis() > line.issuedMillis())
                                 .orElse(true)));
+    }
+
+    /** Of a record whose key was taken. */
+    static boolean takesUndatedHandshakes(byte[] encoded) {
+        return NodeRecord.peek(encoded)
+                .asOptional()
+                .filter(record ->
+                        Capability.UNDATED_HANDSHAKES.in(record.claim().facts().capabilities()))
+                .isPresent();
     }
 
     private static Optional<byte[]> onionKey(NodeRecord record) {

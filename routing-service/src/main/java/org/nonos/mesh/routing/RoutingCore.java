@@ -315,7 +315,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             nodes.recordGone(record.node());
         } else {
             nodes.record(record.node(), record.onionKey(), record.endpoints());
-            nodes.dials(record.node(), record.dials());
+            nodes.capabilities(record.node(), record.capabilities());
             seen.saw(record.node(), nowMillis);
         }
     }

@@ -9,6 +9,7 @@ import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.core.Question;
+import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -59,9 +60,19 @@ public sealed interface RoutingInput {
 
     /**
      * @param onionKey both halves of it, as {@link OnionKeys#publicKey} has them; of another length: the node can be no hop
-     * @param dials whether it dials for the circuits of others
+     * @param capabilities bits of {@link Capability}
      */
-    record RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints, boolean dials) implements RoutingInput {
+    record RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints, long capabilities) implements RoutingInput {
+
+        /** Of a relay that wants dated handshakes. */
+        public RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints, boolean dials) {
+            this(
+                    node,
+                    onionKey,
+                    endpoints,
+                    Capability.bits(dials ? Set.of(Capability.RELAY, Capability.DIALS) : Set.of(Capability.RELAY)));
+        }
+
         /** Of a node that knows no roll. */
         public RecordSeen(NodeId node, byte[] onionKey, List<String> endpoints) {
             this(node, onionKey, endpoints, false);

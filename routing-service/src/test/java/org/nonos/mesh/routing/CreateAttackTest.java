@@ -16,6 +16,7 @@ import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.Envelope;
 import org.nonos.mesh.onion.handshake.NtorV3;
 import org.nonos.mesh.onion.handshake.OnionKeys;
+import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -304,5 +305,33 @@ class CreateAttackTest {
 
     private static <T> T ok(Decoded<T> decoded) {
         return decoded.asOptional().orElseThrow(() -> new AssertionError(decoded.toString()));
+    }
+
+    @Test
+    void aRelayThatNeedsNoDateIsToldNoneAndStillKnowsAReplay() {
+        for (int node = 1; node <= RELAY; node++) {
+            mesh.give(
+                    0,
+                    new RoutingInput.RecordSeen(
+                            id(node),
+                            mesh.keys.get(node).publicKey(),
+                            List.of(),
+                            Capability.bits(Set.of(Capability.RELAY, Capability.UNDATED_HANDSHAKES))));
+        }
+        mesh.give(0, new RoutingInput.Acquire(asker(1), id(RELAY), Set.of()));
+        assertThat(mesh.lent(0)).hasSize(1);
+        byte[] sent =
+                mesh.effects(0, RoutingEffect.ExtendOrigin.class).getLast().handshake();
+        assertThat(sent).hasSize(create(UNPROVEN).length - CreateMessage.at(0).encode().length);
+        mesh.setClocks(9 * 60_000);
+        ask(1, sent);
+        assertThat(refusals()).containsExactly("create-replayed");
+    }
+
+    @Test
+    void aNodeThatOffersNoRelayingIsAskedForNone() {
+        mesh.give(0, new RoutingInput.RecordSeen(id(1), mesh.keys.get(1).publicKey(), List.of(), 0));
+        mesh.give(0, new RoutingInput.Acquire(asker(1), id(RELAY), Set.of()));
+        assertThat(mesh.lent(0).getFirst().path().hops()).containsExactly(id(2), id(RELAY));
     }
 }

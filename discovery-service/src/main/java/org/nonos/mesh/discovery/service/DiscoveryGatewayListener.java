@@ -3,6 +3,7 @@ package org.nonos.mesh.discovery.service;
 import java.util.function.Consumer;
 import org.nonos.mesh.discovery.DiscoveryInput;
 import org.nonos.mesh.kit.gateway.GatewayListener;
+import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkQuality;
 import org.nonos.mesh.local.gateway.LinkUp;
@@ -64,5 +65,11 @@ final class DiscoveryGatewayListener implements GatewayListener {
     @Override
     public void onQuality(NodeId peer, LinkQuality quality) {
         core.accept(new DiscoveryInput.LinkRtt(peer, quality.getRttMicros()));
+    }
+
+    @Override
+    public void onCircuitFrame(CircuitFrame frame) {
+        core.accept(new DiscoveryInput.CircuitFrameIn(
+                frame.getConversation(), frame.getMessage(), frame.getPayload().toByteArray()));
     }
 }

@@ -85,6 +85,12 @@ final class DiscoveryRuntime implements EffectHandler<DiscoveryEffect>, AutoClos
                 gateway.send(it.peers(), it.message().number(), it.message().encode());
             case DiscoveryEffect.Dial it -> gateway.dial(it.peer(), it.endpoints(), it.named());
             case DiscoveryEffect.Punch it -> gateway.punch(it.peer(), it.endpoint(), it.waitMillis(), it.retryMillis());
+            case DiscoveryEffect.SendOverCircuit it ->
+                gateway.converse(
+                        it.conversation(),
+                        it.destination(),
+                        it.message().number(),
+                        it.message().encode());
             case DiscoveryEffect.Penalise it -> gateway.penalise(it.peer(), it.reason(), it.weight());
             case DiscoveryEffect.Persist it -> {
                 // durable already: the loop committed it

@@ -81,7 +81,10 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
                 relays.routing(true);
             }
             case ForwardingInput.RoutingDetached() -> relays.routing(false);
-            case ForwardingInput.CreateOrigin create -> origins.create(create);
+            case ForwardingInput.CreateOrigin create -> {
+                upkeep.ownCircuitBegins(create.firstHop());
+                origins.create(create);
+            }
             case ForwardingInput.ExtendOrigin extend -> origins.extend(extend);
             case ForwardingInput.DialOrigin(long handle, NodeId next) ->
                 origins.askLastHop(handle, new RelayMessage.Dial(next));

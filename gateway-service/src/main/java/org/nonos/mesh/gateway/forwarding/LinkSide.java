@@ -95,7 +95,7 @@ final class LinkSide {
             case DESTROY -> destroyed(find(link, cell), ControlBody.destroyReason(cell));
             case LINK_CYCLE -> upkeep.cycle(link, cell);
             case LINK_PADDING -> upkeep.padding(link, cell);
-            case PADDING -> circuits.counts.paddingHeard++;
+            case PADDING -> upkeep.padded(link, cell);
             case RELAY, RELAY_EARLY -> throw new IllegalStateException("cells of circuits are dealt with elsewhere");
         }
     }

@@ -1,13 +1,13 @@
 package org.nonos.mesh.gateway.forwarding;
 
 import java.util.Arrays;
-import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellCommand;
 import org.nonos.mesh.onion.cell.ControlBody;
 import org.nonos.mesh.onion.cell.DestroyReason;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -25,7 +25,21 @@ final class LinkUpkeep {
     /** Padding is asked for no oftener than so. */
     private static final int LEAST_PADDING_MILLIS = 1_000;
 
+    /** Earlier releases take it for a cell a minute. */
+    static final ControlBody.LinkPadding NO_NEED = new ControlBody.LinkPadding(65_535, 65_535);
+
+    private static final ControlBody.LinkPadding NEVER = new ControlBody.LinkPadding(0, 0);
+
+    // The last byte of a PADDING cell. With zero there, the cell travels as a few bytes.
+    private static final byte FILLER = 0;
+    private static final byte COVER = 1;
+    private static final byte COVER_ANSWER = 2;
+
+    /** One for each hop of a circuit. */
+    private static final int COVER_CELLS = 3;
+
     private final Circuits circuits;
+    private final GuardLink guard;
     private final ProofCycles cycles;
     private final boolean pads;
     private long anchorCycle = Long.MIN_VALUE / 2;
@@ -37,21 +51,35 @@ final class LinkUpkeep {
         this.circuits = circuits;
         this.cycles = cycles;
         this.pads = pads;
+        this.guard = new GuardLink(circuits, cycles.lengthMillis());
     }
 
-    /** Starts the padding of a new link, and tells the peer of bounds that are not the usual ones. */
+    /** Tells the peer what padding this end wants. */
     void begin(PlaneLink link) {
-        int low = pads ? circuits.limits.linkPaddingLowMillis() : 0;
-        int high = pads ? circuits.limits.linkPaddingHighMillis() : 0;
-        pad(link, low, high);
-        if (low != GatewayLimits.PADDING_LOW_MILLIS || high != GatewayLimits.PADDING_HIGH_MILLIS) {
-            circuits.control(link, ControlBody.linkPaddingCell(new ControlBody.LinkPadding(low, high)));
+        circuits.control(link, ControlBody.linkPaddingCell(ownWish(link)));
+        agree(link);
+    }
+
+    void ownCircuitBegins(NodeId firstHop) {
+        PlaneLink link = circuits.links.get(firstHop);
+        if (pads && link != null) {
+            guard.circuitBegins(link).forEach(this::begin);
         }
     }
 
-    private void pad(PlaneLink link, int lowMillis, int highMillis) {
-        if (pads) {
-            link.padding.agree(lowMillis, highMillis);
+    private ControlBody.LinkPadding ownWish(PlaneLink link) {
+        return guard.is(link)
+                ? new ControlBody.LinkPadding(
+                        circuits.limits.linkPaddingLowMillis(), circuits.limits.linkPaddingHighMillis())
+                : pads ? NO_NEED : NEVER;
+    }
+
+    /** Padded if one end wants it and neither refuses. */
+    private void agree(PlaneLink link) {
+        ControlBody.LinkPadding wish = pads && !link.peersWish.equals(NO_NEED) ? link.peersWish : ownWish(link);
+        ControlBody.LinkPadding agreed = wish.equals(NO_NEED) ? NEVER : wish;
+        link.padding.agree(agreed.lowMillis(), agreed.highMillis());
+        if (link.padding.isOn()) {
             circuits.wake(link);
         }
     }
@@ -119,7 +147,8 @@ final class LinkUpkeep {
                 if (wish.highMillis() != 0 && wish.lowMillis() < LEAST_PADDING_MILLIS) {
                     circuits.refused("link-padding-too-often");
                 } else {
-                    pad(link, wish.lowMillis(), wish.highMillis());
+                    link.peersWish = wish;
+                    agree(link);
                 }
             }
         }
@@ -150,15 +179,32 @@ final class LinkUpkeep {
     }
 
     private void fill(PlaneLink link) {
-        if (link.padding.due(circuits.nowMillis)) {
-            byte[] cell = circuits.blank(CellCommand.PADDING);
-            Arrays.fill(cell, Cell.HEAD_BYTES, Cell.CELL_BYTES, (byte) 0);
-            circuits.control(link, cell);
-            circuits.counts.paddingSent++;
+        if (guard.isDueCover(link)) {
+            for (int i = 0; i < COVER_CELLS; i++) {
+                pad(link, COVER);
+            }
+        } else if (link.padding.due(circuits.nowMillis)) {
+            pad(link, FILLER);
         }
     }
 
+    void padded(PlaneLink link, byte[] cell) {
+        circuits.counts.paddingHeard++;
+        if (cell[Cell.CELL_BYTES - 1] == COVER && link.padding.isOn()) {
+            pad(link, COVER_ANSWER);
+        }
+    }
+
+    private void pad(PlaneLink link, byte kind) {
+        byte[] cell = circuits.blank(CellCommand.PADDING);
+        Arrays.fill(cell, Cell.HEAD_BYTES, Cell.CELL_BYTES, (byte) 0);
+        cell[Cell.CELL_BYTES - 1] = kind;
+        circuits.control(link, cell);
+        circuits.counts.paddingSent++;
+    }
+
     private void setAlarm(PlaneLink link) {
+        circuits.linkAlarm.at(guard.coverAtMillis(link));
         circuits.linkAlarm.at(link.padding.dueAtMillis());
         if (link.awake && !link.circuits.awaitsSwitch()) {
             boolean behind = link.cycle.mayTell(dueCycle(link));

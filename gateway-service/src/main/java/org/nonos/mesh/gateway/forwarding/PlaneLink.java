@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.forwarding;
 
+import org.nonos.mesh.onion.cell.ControlBody;
 import org.nonos.mesh.onion.circuit.LinkCircuits;
 import org.nonos.mesh.onion.circuit.MemoryAccount;
 import org.nonos.mesh.protocol.bound.TokenBucket;
@@ -19,6 +20,12 @@ final class PlaneLink {
     boolean touched;
     /** Whether it is among those that {@link LinkUpkeep} looks after. */
     boolean awake;
+
+    /** How many of this node's circuits began here lately. */
+    double ownCircuits;
+
+    /** The padding that the peer has asked for. */
+    ControlBody.LinkPadding peersWish = LinkUpkeep.NO_NEED;
 
     PlaneLink(
             NodeId peer,

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
 import org.nonos.mesh.gateway.service.attach.Attachments;
+import org.nonos.mesh.gateway.service.attach.CircuitConversations;
 import org.nonos.mesh.gateway.service.attach.GatewayGrpcService;
 import org.nonos.mesh.gateway.service.attach.IdentityView;
 import org.nonos.mesh.gateway.service.attach.KeyService;
@@ -191,6 +192,7 @@ public class GatewayAutoConfiguration {
 
     @Bean
     LocalService gatewayLocalService(
+            CircuitConversations gatewayConversations,
             IdentityCustody gatewayIdentity,
             GatewayProperties properties,
             Links gatewayLinks,
@@ -205,6 +207,7 @@ public class GatewayAutoConfiguration {
         GatewayParts parts = new GatewayParts(
                 gatewayLinks,
                 gatewayAttachments,
+                gatewayConversations,
                 gatewaySockets.beacons(),
                 gatewayEvents,
                 new IdentityView(gatewayIdentity.key().nodeId(), gatewayLinks),

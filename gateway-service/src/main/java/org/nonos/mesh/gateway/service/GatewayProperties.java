@@ -33,7 +33,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param portMapping whether the router is asked to pass the link port on, where no endpoints are advertised
  * @param router its IPv4 address; empty: that of the default route
  * @param correctClock whether the node goes by its peers' time where this machine's clock is wrong
- * @param linkPadding whether idle links are padded, in both directions
+ * @param linkPadding whether links to guards are padded, in both directions
+ * @param bandwidthCapBytes a second, for all links together, in each direction; 0: no cap
  * @param beaconEnabled whether UDP beacons are sent and heard
  * @param beaconPort UDP, the same for all nodes of a LAN
  * @param beaconInterfaces names of network interfaces; empty: all that can multicast
@@ -61,6 +62,7 @@ public record GatewayProperties(
         @DefaultValue("") String router,
         @DefaultValue("true") boolean correctClock,
         @DefaultValue("true") boolean linkPadding,
+        @DefaultValue("0") int bandwidthCapBytes,
         @DefaultValue("true") boolean beaconEnabled,
         @DefaultValue("40512") int beaconPort,
         @DefaultValue List<String> beaconInterfaces,
@@ -76,7 +78,14 @@ public record GatewayProperties(
         @NestedConfigurationProperty @DefaultValue ServiceLimits serviceLimits,
         @NestedConfigurationProperty @DefaultValue StreamLimits streamLimits) {
 
+    /** Below it the cells of one circuit's handshakes do not pass in time. */
+    private static final int LEAST_CAP_BYTES = 64_000;
+
     public GatewayProperties {
+        if (bandwidthCapBytes != 0 && bandwidthCapBytes < LEAST_CAP_BYTES) {
+            throw new IllegalArgumentException("mesh.gateway.bandwidth-cap-bytes must be 0 or at least "
+                    + LEAST_CAP_BYTES + ", is " + bandwidthCapBytes);
+        }
         port("link-port", linkPort, 0);
         port("beacon-port", beaconPort, 1);
         port("admin-port", adminPort, 0);
@@ -98,7 +107,8 @@ public record GatewayProperties(
         InetSocketAddress bind = host.isEmpty()
                 ? new InetSocketAddress(linkPort)
                 : new InetSocketAddress(address("link-address", host), linkPort);
-        return new LinkSettings(bind, advertisedEndpoints, loopback, requirePostQuantum, dialHostNames);
+        return new LinkSettings(
+                bind, advertisedEndpoints, loopback, requirePostQuantum, dialHostNames, bandwidthCapBytes);
     }
 
     /** Whom to ask for a port now. A node that was told where to listen or what to advertise asks nobody. */

@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
+import org.nonos.mesh.gateway.service.attach.Attachments;
+import org.nonos.mesh.gateway.service.attach.CircuitConversations;
 import org.nonos.mesh.gateway.service.expose.CoreRunner;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.expose.MeshReach;
@@ -102,7 +104,13 @@ class GatewayServicesConfiguration {
     }
 
     @Bean
+    CircuitConversations gatewayConversations(SharedCircuits gatewaySharedCircuits, Attachments gatewayAttachments) {
+        return new CircuitConversations(gatewaySharedCircuits, gatewayAttachments);
+    }
+
+    @Bean
     ServicesLifecycle gatewayServicesLifecycle(
+            CircuitConversations gatewayConversations,
             GatewayProperties properties,
             GatewayOutside gatewayOutside,
             ExposeHandler gatewayExposeHandler,
@@ -111,7 +119,9 @@ class GatewayServicesConfiguration {
             SocksServer gatewaySocks,
             Findings gatewayFindings,
             MeterRegistry registry) {
-        gatewayOutside.connect(gatewayExposeHandler);
+        gatewayOutside.connect(service -> service.equals(CircuitConversations.SERVICE)
+                ? gatewayConversations::accept
+                : gatewayExposeHandler.find(service));
         Gauge.builder(
                         "mesh.gateway.services",
                         gatewayExposeHandler,

@@ -28,6 +28,7 @@ class CyclesAndAttacksTest {
 
     @Test
     void aStreamCrossesNineCyclesOfLinksAndHopsAndOneRenewalWithoutLosingAPiece() {
+        mesh.padAllLinks();
         stream();
         long served = mesh.served(3);
         int back = 0;
@@ -56,6 +57,7 @@ class CyclesAndAttacksTest {
 
     @Test
     void aCycleIsProvenWhereBothEndsHaveAFreshAnchor() {
+        mesh.padAllLinks();
         long cycle = TestPlanes.CYCLES.cycleAt(mesh.now());
         long before = mesh.plane(0).figures().unprovenCycles();
         for (int node = 0; node < 4; node++) {
@@ -111,10 +113,11 @@ class CyclesAndAttacksTest {
 
     @Test
     void anIdleLinkIsFilledAtRandomTimesAndABusyOneIsNot() {
+        mesh.guard(1);
         mesh.pass(120_000);
         long idle = mesh.plane(0).figures().paddingSent();
-        // Three links; the mean of the larger of two draws from 1.5 to 9.5 s is 6.8 s.
-        assertThat(idle / 3.0).isBetween(120 / 9.5, 120 / 4.0);
+        // The link to the guard; the mean of the larger of two draws from 1.5 to 9.5 s is 6.8 s.
+        assertThat((double) idle).isBetween(120 / 9.5, 120 / 4.0);
         assertThat(mesh.plane(1).figures().paddingHeard()).isPositive();
         mesh.inject(1, 0, ControlBody.linkPaddingCell(new ControlBody.LinkPadding(10, 20)));
         assertThat(mesh.of(0, ForwardingEffect.Refused.class))
@@ -141,6 +144,7 @@ class CyclesAndAttacksTest {
         "-86400,3"
     })
     void aClockThatJumpsEndsNothingThatIsInUseAndNobodyIsBlamed(long seconds, String nodes) {
+        mesh.padAllLinks();
         Bystander bystander = new Bystander(mesh, 1, 2, 3);
         passTalking(bystander, 70);
         nodes.chars().forEach(node -> mesh.moveClock(node - '0', 1_000 * seconds));

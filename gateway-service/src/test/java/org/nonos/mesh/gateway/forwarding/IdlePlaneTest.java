@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +31,7 @@ class IdlePlaneTest {
 
     @Test
     void linksWithoutCircuitsAndPaddingNeedNoTickAndNoCell() {
-        TestPlanes mesh = watched(node -> false);
+        TestPlanes mesh = watched(node -> true);
         mesh.pass(HOUR_MILLIS);
         assertThat(cells).isEmpty();
         assertThat(mesh.ticks).isZero();
@@ -38,8 +40,9 @@ class IdlePlaneTest {
     @Test
     void aPaddedLinkChangesItsIdsAlsoWithoutCircuits() {
         TestPlanes mesh = watched(node -> true);
+        mesh.guard(1);
         mesh.pass(600_000);
-        assertThat(mesh.plane(0).figures().linkCycles()).isEqualTo(3 * 11);
+        assertThat(mesh.plane(0).figures().linkCycles()).isEqualTo(11);
     }
 
     @ParameterizedTest
@@ -86,6 +89,8 @@ class IdlePlaneTest {
     void paddingThatIsOffIsOffBothWaysWhateverPeersWish() {
         TestPlanes mesh = watched(node -> node != 0);
         mesh.inject(1, 0, ControlBody.linkPaddingCell(new ControlBody.LinkPadding(2_000, 3_000)));
+        mesh.guard(1);
+        mesh.inject(1, 2, ControlBody.linkPaddingCell(new ControlBody.LinkPadding(2_000, 3_000)));
         mesh.pass(60_000);
         assertThat(mesh.plane(0).figures().paddingSent()).isZero();
         assertThat(mesh.plane(0).figures().paddingHeard()).isZero();
@@ -132,5 +137,25 @@ class IdlePlaneTest {
                 .containsExactly(CircuitEnd.TIMEOUT, CircuitEnd.CYCLE_TIMEOUT);
         assertThat(mesh.plane(3).relayedCircuits()).isZero();
         return mesh.ticks;
+    }
+
+    @Test
+    void paddingStaysWithTheGuardThroughOtherLegsAndFollowsToANewOne() {
+        TestPlanes mesh = watched(node -> true);
+        for (int leg = 0; leg < 30; leg++) {
+            mesh.guard(1 + leg % 3);
+        }
+        assertThat(padded(mesh)).containsExactly(0, 1);
+        for (int circuit = 0; circuit < 10; circuit++) {
+            mesh.guard(2);
+        }
+        assertThat(padded(mesh)).containsExactly(0, 2);
+    }
+
+    private static Set<Integer> padded(TestPlanes mesh) {
+        Set<Integer> senders = new TreeSet<>();
+        mesh.watch = (from, to, cell) -> senders.add(mesh.ids.indexOf(from));
+        mesh.pass(60_000);
+        return senders;
     }
 }

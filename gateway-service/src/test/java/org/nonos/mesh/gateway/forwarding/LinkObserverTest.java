@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.link.ShortCells;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellCommand;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -28,7 +29,7 @@ class LinkObserverTest {
     private static final int FLOW_TIMEOUT_MILLIS = 15_000;
 
     /** What the observer notes of a cell. */
-    private record Seen(long atMillis, boolean fromOrigin, boolean padding) {}
+    private record Seen(long atMillis, boolean fromOrigin, boolean padding, boolean whole) {}
 
     private static final int PAGE_CELLS = 8;
 
@@ -122,14 +123,20 @@ class LinkObserverTest {
         TestPlanes mesh = new TestPlanes(4);
         NodeId origin = mesh.ids.get(0);
         NodeId guard = mesh.ids.get(1);
-        if (use != Use.NO_CIRCUIT) {
-            mesh.build(1, 1, 2, 3);
-            mesh.openStream(5, 1);
+        mesh.build(1, 1, 2, 3);
+        mesh.openStream(5, 1);
+        if (use == Use.NO_CIRCUIT) {
+            mesh.put(0, new ForwardingInput.DestroyOrigin(1, "done"));
+            mesh.run();
         }
         List<Seen> seen = new ArrayList<>();
         mesh.watch = (from, to, cell) -> {
             if (Set.of(from, to).equals(Set.of(origin, guard))) {
-                seen.add(new Seen(mesh.now(), from.equals(origin), Cell.command(cell) == CellCommand.PADDING));
+                seen.add(new Seen(
+                        mesh.now(),
+                        from.equals(origin),
+                        Cell.command(cell) == CellCommand.PADDING,
+                        !ShortCells.fits(cell)));
             }
         };
         Random random = new Random(1);
@@ -171,14 +178,14 @@ class LinkObserverTest {
         return longest;
     }
 
-    /** Cells of both directions in each window. */
+    /** Cells of both directions in each window; the observer tells short ones by their size, and leaves them out. */
     private static int[] windows(Use use) {
         List<Seen> seen = OBSERVED.getOrDefault(use, List.of());
         long start = seen.getFirst().atMillis();
         int[] counts = new int[SECONDS / WINDOW_SECONDS];
         for (Seen cell : seen) {
             int at = (int) ((cell.atMillis() - start) / (1_000 * WINDOW_SECONDS));
-            if (at < counts.length) {
+            if (at < counts.length && cell.whole()) {
                 counts[at]++;
             }
         }

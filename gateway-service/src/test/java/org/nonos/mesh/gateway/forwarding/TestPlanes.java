@@ -12,6 +12,7 @@ import java.util.function.IntPredicate;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellArena;
+import org.nonos.mesh.onion.cell.ControlBody;
 import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -308,5 +309,24 @@ final class TestPlanes {
 
     static boolean isRelay(byte[] cell) {
         return Cell.headRefusal(cell).isEmpty() && Cell.command(cell).isRelay();
+    }
+
+    /** Node 0 has had a circuit that began there. */
+    void guard(int node) {
+        build(99, node);
+        put(0, new ForwardingInput.DestroyOrigin(99, "done"));
+        run();
+    }
+
+    /** As if each node were the guard of every other. */
+    void padAllLinks() {
+        for (int from = 0; from < ids.size(); from++) {
+            for (int step = 1; step < ids.size(); step++) {
+                inject(
+                        from,
+                        (from + step) % ids.size(),
+                        ControlBody.linkPaddingCell(new ControlBody.LinkPadding(1_500, 9_500)));
+            }
+        }
     }
 }

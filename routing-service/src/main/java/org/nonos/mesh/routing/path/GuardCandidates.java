@@ -46,7 +46,7 @@ final class GuardCandidates {
 
     private List<Relay> worthy(long nowMillis) {
         List<Relay> hops = nodes.all().stream()
-                .filter(node -> node.hasOnionKey() && node.verdict() != TrustLevel.DISTRUSTED)
+                .filter(node -> node.hasOnionKey() && node.relays() && node.verdict() != TrustLevel.DISTRUSTED)
                 .toList();
         List<Relay> proven = atLeast(hops, policy.leastTrust(), policy.leastAgeDays() * DAY_HOURS, nowMillis);
         return proven.size() >= policy.sampleLeast()

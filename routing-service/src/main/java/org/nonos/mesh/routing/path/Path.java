@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 
 /**
  * The hops of a circuit, first hop first; the last is the destination. A full path has three; four, where the guard has
- * no neighbour in common with the destination, or where that is behind a door.
+ * no neighbour in common with the destination, or where that is behind a door; five, where neither it nor a neighbour of it is on the roll.
  *
  * @param reduced whether it hides less than a full path over a kept guard in distinct networks does
  * @param anonymity for people: "3 hops", or "reduced anonymity: ..." with the reason
@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 public record Path(List<NodeId> hops, boolean reduced, String anonymity) {
 
     public static final int FULL_HOPS = 3;
-    public static final int MAX_HOPS = 4;
+    public static final int MAX_HOPS = 5;
 
     /** The one that hides most first. */
     public static final Comparator<Path> BY_ANONYMITY = Comparator.comparing(Path::reduced)
@@ -23,7 +23,7 @@ public record Path(List<NodeId> hops, boolean reduced, String anonymity) {
     public Path {
         hops = List.copyOf(hops);
         if (hops.isEmpty() || hops.size() > MAX_HOPS || hops.stream().distinct().count() != hops.size()) {
-            throw new IllegalArgumentException("a path has 1 to 4 different hops, not " + hops.size());
+            throw new IllegalArgumentException("a path has 1 to 5 different hops, not " + hops.size());
         }
     }
 

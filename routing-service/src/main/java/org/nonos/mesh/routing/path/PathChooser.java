@@ -142,11 +142,18 @@ public final class PathChooser {
     }
 
     boolean canRelay(Relay node) {
-        return canServe(node) && !node.id().equals(self);
+        return canServe(node) && node.relays() && !node.id().equals(self);
     }
 
     Optional<Relay> find(NodeId id) {
         return nodes.find(id);
+    }
+
+    /** Whether one of the guards that are linked can reach any relay of the roll. */
+    boolean aGuardDials(long nowMillis) {
+        return guards.inOrder(nowMillis).stream()
+                .flatMap(guard -> find(guard).stream())
+                .anyMatch(guard -> guard.linked() && guard.dials());
     }
 
     Nodes nodes() {

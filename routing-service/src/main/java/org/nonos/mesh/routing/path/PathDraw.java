@@ -36,7 +36,10 @@ final class PathDraw {
                 && !constraints.avoid().contains(node.id());
     }
 
-    /** Three hops, or four. */
+    /**
+     * Three hops or more. Where the roll comes first, the hop behind the guard is always drawn from it: a destination that could choose
+     * that hop by its links would learn the guard from one visit.
+     */
     Optional<List<NodeId>> full(List<Relay> firsts, Apart apart) {
         RollDraw roll = new RollDraw(
                 chooser,
@@ -47,7 +50,11 @@ final class PathDraw {
         return switch (chooser.rollUse()) {
             case NONE -> overEdges(firsts, apart);
             case FALLBACK -> overEdges(firsts, apart).or(() -> roll.full(firsts, apart));
-            case FIRST -> roll.full(firsts, apart).or(() -> overEdges(firsts, apart));
+            case FIRST ->
+                roll.full(firsts, apart)
+                        .or(() -> chooser.aGuardDials(nowMillis)
+                                ? roll.towardsEdges(firsts, this::neighbours, apart)
+                                : overEdges(firsts, apart));
         };
     }
 

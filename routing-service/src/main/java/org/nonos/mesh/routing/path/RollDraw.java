@@ -3,7 +3,9 @@ package org.nonos.mesh.routing.path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.routing.path.PathChooser.Apart;
@@ -29,16 +31,29 @@ final class RollDraw {
     }
 
     Optional<List<NodeId>> full(List<Relay> firsts, Apart apart) {
+        return first(firsts, apart)
+                .flatMap(first -> doorsFirst
+                        ? byDoor(first, apart).or(() -> byLine(first, apart))
+                        : byLine(first, apart).or(() -> byDoor(first, apart)));
+    }
+
+    /** To a destination with neither line nor door: by the roll to a neighbour of it, or of one of its neighbours. */
+    Optional<List<NodeId>> towardsEdges(List<Relay> firsts, Function<Relay, List<Relay>> neighbours, Apart apart) {
+        List<Relay> near = last.hasOnionKey() ? neighbours.apply(last) : List.of();
+        return first(firsts, apart)
+                .flatMap(first -> through(first, near, List.of(), apart)
+                        .or(() -> near.stream()
+                                .filter(next -> areApart(next, first, apart))
+                                .flatMap(next ->
+                                        through(first, neighbours.apply(next), List.of(next.id()), apart).stream())
+                                .findFirst()));
+    }
+
+    private Optional<Relay> first(List<Relay> firsts, Apart apart) {
         List<Relay> dialling = firsts.stream()
                 .filter(first -> first.dials() && chooser.areApart(first, last, apart))
                 .toList();
-        if (dialling.isEmpty()) {
-            return Optional.empty();
-        }
-        Relay first = dialling.size() == 1 ? dialling.getFirst() : chooser.pick(dialling);
-        return doorsFirst
-                ? byDoor(first, apart).or(() -> byLine(first, apart))
-                : byLine(first, apart).or(() -> byDoor(first, apart));
+        return dialling.size() < 2 ? dialling.stream().findFirst() : Optional.of(chooser.pick(dialling));
     }
 
     private Optional<List<NodeId>> byLine(Relay first, Apart apart) {
@@ -49,17 +64,23 @@ final class RollDraw {
 
     /** The destination chose its doors, so nothing is gained by keeping them apart from it. */
     private Optional<List<NodeId>> byDoor(Relay first, Apart apart) {
-        List<Relay> doors = new ArrayList<>();
-        for (NodeId id : nodes.doors().find(last.id()).map(DoorList::doors).orElse(List.of())) {
-            nodes.find(id)
-                    .filter(door -> serves(door) && areApart(door, first, apart))
-                    .ifPresent(doors::add);
-        }
+        List<Relay> doors = nodes.doors().find(last.id()).map(DoorList::doors).orElse(List.of()).stream()
+                .flatMap(id -> nodes.find(id).stream())
+                .toList();
+        return through(first, doors, List.of(), apart);
+    }
+
+    /** @param beyond hops between the one of the candidates and the destination */
+    private Optional<List<NodeId>> through(Relay first, List<Relay> candidates, List<NodeId> beyond, Apart apart) {
+        List<Relay> doors = new ArrayList<>(candidates);
+        doors.removeIf(door -> !serves(door) || !areApart(door, first, apart));
         while (!doors.isEmpty()) {
             Relay door = chooser.pickListed(doors);
             Optional<NodeId> middle = middle(first, door, apart);
-            if (middle.isPresent()) {
-                return Optional.of(List.of(first.id(), middle.get(), door.id(), last.id()));
+            if (middle.isPresent() && !beyond.contains(middle.get())) {
+                return Optional.of(Stream.of(List.of(first.id(), middle.get(), door.id()), beyond, List.of(last.id()))
+                        .flatMap(List::stream)
+                        .toList());
             }
             doors.remove(door);
         }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.protocol.discovery.Capability;
@@ -31,7 +32,7 @@ final class RecordReading {
                 node,
                 view.getOnionKey().concat(view.getOnionKemKey()).toByteArray(),
                 List.copyOf(view.getEndpointsList()),
-                dials(view)));
+                capabilities(view)));
         OnionAddress.parse(view.getIntroducer())
                 .asOptional()
                 .ifPresent(teller -> inputs.add(new RoutingInput.Introduced(node, teller.nodeId())));
@@ -66,10 +67,10 @@ final class RecordReading {
         return bytes.size() == Bytes32.LENGTH ? Optional.of(Bytes32.of(bytes.toByteArray())) : Optional.empty();
     }
 
-    private static boolean dials(NodeRecordView view) {
+    private static long capabilities(NodeRecordView view) {
         return NodeRecord.peek(view.getSignedRecord().toByteArray())
                 .asOptional()
-                .filter(record -> Capability.DIALS.in(record.claim().facts().capabilities()))
-                .isPresent();
+                .map(record -> record.claim().facts().capabilities())
+                .orElse(Capability.bits(Set.of(Capability.RELAY)));
     }
 }

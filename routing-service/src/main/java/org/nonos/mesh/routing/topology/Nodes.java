@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -167,6 +168,16 @@ public final class Nodes {
                     .findFirst()
                     .orElse(null);
         }
+    }
+
+    /** @param bits of {@link Capability}, from its record */
+    public void capabilities(NodeId id, long bits) {
+        dials(id, Capability.DIALS.in(bits));
+        find(id).ifPresent(node -> {
+            version += node.relays == Capability.RELAY.in(bits) ? 0 : 1;
+            node.relays = Capability.RELAY.in(bits);
+            node.undated = Capability.UNDATED_HANDSHAKES.in(bits);
+        });
     }
 
     /** Whether the node's record says that it dials for others. */

@@ -36,6 +36,8 @@ public final class Relay {
 
     AddressScope lineScope = AddressScope.IPV4;
     boolean dials;
+    boolean relays = true;
+    boolean undated;
     boolean linkIsLocal;
     boolean recordIsLocal;
 
@@ -87,6 +89,16 @@ public final class Relay {
     /** Whether it extends circuits to nodes on the roll with which it has no link. */
     public boolean dials() {
         return hasOnionKey() ? dials : line != null;
+    }
+
+    /** False where its operator does not want it to. */
+    public boolean relays() {
+        return relays;
+    }
+
+    /** Whether it answers handshakes that do not say when they were made. */
+    public boolean takesUndatedHandshakes() {
+        return undated;
     }
 
     /** It is on the roll, and its operator lets it relay. */

@@ -57,6 +57,11 @@ final class UpCommand implements Callable<Integer> {
     @Nullable
     String heap;
 
+    @Option(
+            names = "--metered",
+            description = "for a telephone's connection: no padding, few links, no relaying or seeding")
+    boolean metered;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         NodeMemory.tooLittle(NodeMemory.totalMib()).ifPresent(note -> System.err.println("note: " + note));
@@ -78,6 +83,9 @@ final class UpCommand implements Callable<Integer> {
 
     private List<String> arguments() {
         Map<String, String> given = new LinkedHashMap<>();
+        if (metered) {
+            given.put("mesh.connection.metered", "true");
+        }
         if (realm != null) {
             given.put("mesh.realm", realm);
         }

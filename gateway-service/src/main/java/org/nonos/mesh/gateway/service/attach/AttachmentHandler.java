@@ -33,6 +33,7 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
     public record GatewayParts(
             Links links,
             Attachments attachments,
+            CircuitConversations conversations,
             @Nullable BeaconSockets beacons,
             EventBus events,
             IdentityView identity,
@@ -103,6 +104,11 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
                         .ifPresent(peer -> parts.links()
                                 .punch(peer, punch.getEndpoint(), punch.getWaitMillis(), punch.getRetryMillis()));
             }
+            case CIRCUIT_FRAME ->
+                parts.conversations()
+                        .say(
+                                message.getCircuitFrame(),
+                                node(message.getCircuitFrame().getDestination()));
             case CLOSE ->
                 node(message.getClose().getNodeId())
                         .flatMap(parts.links()::find)

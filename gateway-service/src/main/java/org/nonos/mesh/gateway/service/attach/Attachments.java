@@ -10,6 +10,7 @@ import org.nonos.mesh.gateway.service.line.LayerSubscription;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.DatagramIn;
 import org.nonos.mesh.local.gateway.DialFailed;
 import org.nonos.mesh.local.gateway.FrameIn;
@@ -87,6 +88,10 @@ public final class Attachments implements LinkListener {
                                 .setMessage(frame.message())
                                 .setPayload(payload))
                         .build());
+    }
+
+    void circuitFrame(CircuitFrame frame) {
+        offer(Layer.DISCOVERY, LayerDown.newBuilder().setCircuitFrame(frame).build());
     }
 
     /** From the beacon sockets, for discovery. */

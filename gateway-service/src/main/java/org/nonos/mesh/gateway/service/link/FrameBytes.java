@@ -2,8 +2,11 @@ package org.nonos.mesh.gateway.service.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.util.Arrays;
+import org.nonos.mesh.gateway.link.ShortCells;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.LinkMessage;
 
 /** Frames as bytes to be written. */
 final class FrameBytes {
@@ -22,6 +25,14 @@ final class FrameBytes {
                 .writeByte(layer)
                 .writeByte(message)
                 .writeBytes(payload);
+    }
+
+    static ByteBuf appendShortCell(ByteBuf buffer, byte[] cell) {
+        return append(
+                buffer,
+                Layer.GATEWAY.wireNumber(),
+                LinkMessage.SHORT_CELL.wireNumber(),
+                Arrays.copyOf(cell, ShortCells.BYTES));
     }
 
     static ByteBuf appendCell(ByteBuf buffer, byte[] cell) {

@@ -10,12 +10,15 @@ import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.link.LinkClaim;
+import org.nonos.mesh.gateway.link.ShortCells;
+import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
@@ -125,18 +128,26 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             heardAtMillis = node.now();
         }
         switch (message) {
-            case byte[] cell -> cell(context, cell);
+            case byte[] cell -> cell(context, cell, cell.length);
+            case Frame frame
+            when isShortCell(frame) -> cell(context, Arrays.copyOf(frame.payload(), Cell.CELL_BYTES), ShortCells.BYTES);
             case Frame frame -> frame(context, frame);
             default -> throw new IllegalStateException("the decoder makes nothing else");
         }
     }
 
-    private void cell(ChannelHandlerContext context, byte[] cell) {
+    private static boolean isShortCell(Frame frame) {
+        return frame.layer() == Layer.GATEWAY.wireNumber()
+                && frame.message() == LinkMessage.SHORT_CELL.wireNumber()
+                && frame.payload().length == ShortCells.BYTES;
+    }
+
+    private void cell(ChannelHandlerContext context, byte[] cell, int wireBytes) {
         NettyLink standing = link;
         if (stage == Stage.HELLO) {
             refuse(context, LinkEnd.NO_HELLO);
         } else if (stage == Stage.UP && standing != null && standing.isUp()) {
-            count(standing, cell.length);
+            count(standing, wireBytes, cell.length);
             cells.add(cell);
             if (cells.size() >= MOST_CELLS_TOGETHER) {
                 passCells();
@@ -146,10 +157,15 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         node.arena().give(cell);
     }
 
-    private void count(NettyLink standing, int payloadBytes) {
+    /** @param workBytes what counts against the peer: a short cell costs as much work as a whole one */
+    private void count(NettyLink standing, int payloadBytes, int workBytes) {
         int size = payloadBytes + FrameBytes.HEAD_BYTES;
         standing.countIn(size);
-        long pauseMillis = bytes.takeInDebt(size, heardAtMillis);
+        long debtMillis = bytes.takeInDebt(workBytes + FrameBytes.HEAD_BYTES, heardAtMillis);
+        if (debtMillis > 0) {
+            node.refused("byte-rate");
+        }
+        long pauseMillis = Math.max(debtMillis, node.receiving().charge(size));
         if (pauseMillis > 0) {
             standing.pauseReading(pauseMillis);
         }
@@ -178,7 +194,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         if (stage == Stage.HELLO) {
             hello(context, frame);
         } else if (stage == Stage.UP && standing != null && standing.isUp()) {
-            count(standing, frame.payload().length);
+            count(standing, frame.payload().length, frame.payload().length);
             if (!frames.take(1, now)) {
                 node.refused("frame-rate");
                 table.penalise(standing.peer(), "frame-rate", 1);
@@ -264,6 +280,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             }
             case CLOCK_ASK -> standing.send(standing.clock().answer());
             case CLOCK -> standing.clock().answered(frame.payload());
+            case RESTS -> standing.peerRests();
+            case SHORT_CELL -> node.refused("bad-short-cell");
             case HELLO -> node.refused("second-hello");
         }
     }

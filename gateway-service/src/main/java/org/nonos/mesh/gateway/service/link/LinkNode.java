@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.link;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
@@ -18,6 +19,9 @@ record LinkNode(
         LinkSettings settings,
         GatewayLimits limits,
         OwnHello hello,
+        AtomicLong clockCorrectionMillis,
+        BandwidthCap sending,
+        BandwidthCap receiving,
         Admission admission,
         CellArena arena,
         LongSupplier clock,

@@ -11,10 +11,12 @@ import java.util.List;
  * @param loopback a mesh of nodes on this machine only
  * @param postQuantumRequired whether a link without ML-KEM is refused
  * @param lookUpNames whether endpoints that peers advertise may be names
+ * @param capBytesPerSecond for all links together, in each direction; 0: no cap
  */
 public record LinkSettings(
         InetSocketAddress bind,
         List<String> advertised,
         boolean loopback,
         boolean postQuantumRequired,
-        boolean lookUpNames) {}
+        boolean lookUpNames,
+        long capBytesPerSecond) {}

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
@@ -65,6 +66,9 @@ public final class Links implements AutoCloseable {
                 settings,
                 limits,
                 new OwnHello(realm, random),
+                new AtomicLong(),
+                new BandwidthCap(settings.capBytesPerSecond()),
+                new BandwidthCap(settings.capBytesPerSecond()),
                 new Admission(limits, LinkNode::steadyMillis),
                 new CellArena(SPARE_CELLS),
                 clock,
@@ -130,12 +134,12 @@ public final class Links implements AutoCloseable {
 
     /** This machine's clock has jumped, so what was measured against it is void. */
     public void forgetClocks() {
-        table.standing().forEach(link -> link.clock().forget());
+        table.standing().forEach(NettyLink::doubt);
     }
 
     /** What peers are told of this node's correction. */
     public void clockCorrectedBy(long millis) {
-        node.hello().correctedBy(millis);
+        node.clockCorrectionMillis().set(millis);
     }
 
     public Optional<Link> find(NodeId peer) {
@@ -163,6 +167,11 @@ public final class Links implements AutoCloseable {
     /** Adds to a peer's penalties; enough of them close the link and ban the peer for a while. */
     public void penalise(NodeId peer, String reason, int weight) {
         table.penalise(peer, reason, weight);
+    }
+
+    /** Whether the bandwidth cap holds links back just now. */
+    public boolean isCapped() {
+        return node.sending().binds() || node.receiving().binds();
     }
 
     public Admission admission() {

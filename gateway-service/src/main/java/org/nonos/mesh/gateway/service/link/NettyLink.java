@@ -15,7 +15,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.link.ClockVote;
+import org.nonos.mesh.gateway.link.KeepAlive;
 import org.nonos.mesh.gateway.link.LinkClaim;
+import org.nonos.mesh.gateway.link.ShortCells;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
@@ -36,7 +38,11 @@ final class NettyLink implements Link {
 
     private static final long CELL_BYTES_LOW = 256 * 1024;
 
+    /** A link that is so far behind the bandwidth cap drops what can be asked for again. */
+    private static final long MOST_DEBT_MILLIS = 10_000;
+
     private final LinkNode node;
+    private final KeepAlive keepAlive;
     private final GatewayLimits limits;
     private final Channel channel;
     private final NodeId peer;
@@ -58,6 +64,9 @@ final class NettyLink implements Link {
     private volatile boolean up = true;
     private volatile @Nullable LinkEnd reason;
     private volatile int rttMicros;
+    private volatile boolean peerRests;
+    private volatile boolean used;
+    private volatile boolean capped;
     private volatile long bestBytesPerSecond;
     private boolean pausedForCells;
     private boolean pausedForRate;
@@ -86,6 +95,7 @@ final class NettyLink implements Link {
         this.punched = opening.punched();
         this.clock = new PeerClock(node);
         this.sinceMillis = nowMillis;
+        this.keepAlive = new KeepAlive(limits, inbound, nowMillis);
         this.remoteAddress = remoteAddress;
         this.endpoints = endpoints;
         this.secret = secret;
@@ -96,6 +106,17 @@ final class NettyLink implements Link {
 
     PeerClock clock() {
         return clock;
+    }
+
+    void peerRests() {
+        peerRests = true;
+    }
+
+    /** This machine has slept, or its clock was set: the peer may be long gone. */
+    void doubt() {
+        clock.forget();
+        used = true;
+        channel.eventLoop().execute(this::ping);
     }
 
     Optional<ClockVote> clockVote() {
@@ -133,6 +154,7 @@ final class NettyLink implements Link {
             return false;
         }
         queued.addAndGet(size);
+        node.sending().charge(size);
         write(FrameBytes.of(channel.alloc(), frame), size, false);
         return true;
     }
@@ -143,7 +165,10 @@ final class NettyLink implements Link {
         if (layer == Layer.GATEWAY.wireNumber()) {
             return all;
         }
-        return layer == Layer.STATE.wireNumber() || layer == Layer.GOSSIP.wireNumber() ? all / 2 : all / 4 * 3;
+        if (layer == Layer.STATE.wireNumber() || layer == Layer.GOSSIP.wireNumber()) {
+            return node.sending().charge(0) > MOST_DEBT_MILLIS ? 0 : all / 2;
+        }
+        return all / 4 * 3;
     }
 
     @Override
@@ -151,14 +176,35 @@ final class NettyLink implements Link {
         if (!up || count == 0) {
             return;
         }
-        int size = count * (FrameBytes.HEAD_BYTES + Cell.CELL_BYTES);
+        ByteBuf buffer = channel.alloc().directBuffer(count * (FrameBytes.HEAD_BYTES + Cell.CELL_BYTES));
+        for (int i = 0; i < count; i++) {
+            if (peerRests && ShortCells.fits(cells[i])) {
+                FrameBytes.appendShortCell(buffer, cells[i]);
+            } else {
+                FrameBytes.appendCell(buffer, cells[i]);
+            }
+        }
+        int size = buffer.readableBytes();
+        used = true;
         queued.addAndGet(size);
         queuedCells.addAndGet(size);
-        ByteBuf buffer = channel.alloc().directBuffer(size);
-        for (int i = 0; i < count; i++) {
-            FrameBytes.appendCell(buffer, cells[i]);
-        }
+        holdCells(node.sending().charge(size));
         write(buffer, size, true);
+    }
+
+    /** They wait in the forwarding plane, which lets quiet circuits go first. */
+    private void holdCells(long millis) {
+        if (millis > 0) {
+            capped = true;
+            channel.eventLoop()
+                    .schedule(
+                            () -> {
+                                capped = false;
+                                node.listener().writable(this);
+                            },
+                            millis,
+                            TimeUnit.MILLISECONDS);
+        }
     }
 
     @Override
@@ -168,7 +214,7 @@ final class NettyLink implements Link {
 
     @Override
     public boolean wantsCells() {
-        return queuedCells.get() < CELL_BYTES_HIGH;
+        return !capped && queuedCells.get() < CELL_BYTES_HIGH;
     }
 
     private void write(ByteBuf buffer, int size, boolean cells) {
@@ -192,6 +238,7 @@ final class NettyLink implements Link {
     }
 
     void cellsArrived(int count) {
+        used = true;
         if (cellsWaiting.addAndGet(count) >= CELLS_HIGH && !pausedForCells) {
             pausedForCells = true;
             readIfFree();
@@ -218,7 +265,7 @@ final class NettyLink implements Link {
     void pauseReading(long millis) {
         if (!pausedForRate) {
             pausedForRate = true;
-            node.refused("byte-rate");
+
             readIfFree();
             channel.eventLoop()
                     .schedule(
@@ -226,7 +273,7 @@ final class NettyLink implements Link {
                                 pausedForRate = false;
                                 readIfFree();
                             },
-                            Math.min(millis, 1_000),
+                            Math.min(millis, MOST_DEBT_MILLIS),
                             TimeUnit.MILLISECONDS);
         }
     }
@@ -236,6 +283,8 @@ final class NettyLink implements Link {
     }
 
     void startPinging(LongSupplier heardAtMillis) {
+        send(new Frame(Layer.GATEWAY, LinkMessage.RESTS.wireNumber(), new byte[0]));
+        clock.question().ifPresent(this::send);
         ping();
         channel.eventLoop().schedule(() -> tick(heardAtMillis), limits.pingIntervalMillis(), TimeUnit.MILLISECONDS);
     }
@@ -245,7 +294,11 @@ final class NettyLink implements Link {
             return;
         }
         long now = node.now();
-        boolean silent = channel.config().isAutoRead() && now - heardAtMillis.getAsLong() > limits.idleTimeoutMillis();
+        // While this end does not read, it cannot answer either, so it gives signs of life by itself.
+        boolean reads = channel.config().isAutoRead();
+        KeepAlive.Due due = keepAlive.look(peerRests && reads, used, reads ? heardAtMillis.getAsLong() : now, now);
+        used = false;
+        boolean silent = due == KeepAlive.Due.CLOSE;
         boolean stuck = queued.get() > 0 && now - writtenAtMillis.get() > limits.idleTimeoutMillis();
         if (silent || stuck) {
             LinkEnd why = silent ? LinkEnd.IDLE_TIMEOUT : LinkEnd.SLOW_PEER;
@@ -258,7 +311,10 @@ final class NettyLink implements Link {
             writtenAtMillis.set(now);
         }
         measure(now);
-        ping();
+        clock.question().ifPresent(this::send);
+        if (due == KeepAlive.Due.PING) {
+            ping();
+        }
         channel.eventLoop().schedule(() -> tick(heardAtMillis), limits.pingIntervalMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -274,7 +330,6 @@ final class NettyLink implements Link {
     }
 
     private void ping() {
-        clock.question().ifPresent(this::send);
         pingNonce++;
         pingSentNanos = System.nanoTime();
         send(new Frame(

@@ -11,7 +11,7 @@ final class OwnHello {
     private final Realm realm;
     private final SecureRandom random;
     private volatile long bootId;
-    private volatile long correctionMillis;
+
     private volatile List<String> endpoints = List.of();
 
     OwnHello(Realm realm, SecureRandom random) {
@@ -23,14 +23,6 @@ final class OwnHello {
     /** Peers then take a new link in the place of one that they still hold to be alive, as after a restart. */
     void moved() {
         bootId = random.nextLong();
-    }
-
-    void correctedBy(long millis) {
-        correctionMillis = millis;
-    }
-
-    long correctionMillis() {
-        return correctionMillis;
     }
 
     void listensAt(List<String> where) {

@@ -10,7 +10,7 @@ import org.nonos.mesh.protocol.link.LinkMessage;
 /** How one peer's time of day compares with this machine's: asked for every few minutes, and half the round trip added. */
 final class PeerClock {
 
-    private static final long AGAIN_MILLIS = 300_000;
+    private static final long AGAIN_MILLIS = 600_000;
     private static final long RETRY_MILLIS = 5_000;
 
     /** A slower answer says too little. */
@@ -19,6 +19,7 @@ final class PeerClock {
     private final LinkNode node;
     private long askedAtMillis;
     private long dueAtMillis = Long.MIN_VALUE;
+    private long waitMillis = RETRY_MILLIS;
     private boolean asking;
     private Optional<Ahead> ahead = Optional.empty();
 
@@ -46,7 +47,7 @@ final class PeerClock {
                 LinkMessage.CLOCK.wireNumber(),
                 ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
                         .putLong(node.wallMillis())
-                        .putInt((int) node.hello().correctionMillis())
+                        .putInt((int) node.clockCorrectionMillis().get())
                         .array());
     }
 
@@ -63,7 +64,8 @@ final class PeerClock {
             ahead = Optional.of(new Ahead(machineMillis, machineMillis + said.getInt()));
         }
         boolean settled = tripMillis <= MOST_TRIP_MILLIS && Math.abs(machineMillis) < ClockVote.AGREE_MILLIS;
-        dueAtMillis = node.now() + (settled ? AGAIN_MILLIS : RETRY_MILLIS);
+        dueAtMillis = node.now() + (settled ? AGAIN_MILLIS : waitMillis);
+        waitMillis = settled ? RETRY_MILLIS : Math.min(AGAIN_MILLIS, waitMillis * 3 / 2);
     }
 
     /** This machine's clock was set, or it slept. */

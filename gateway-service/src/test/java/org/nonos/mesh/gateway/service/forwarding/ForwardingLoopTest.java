@@ -66,6 +66,7 @@ class ForwardingLoopTest {
     void aClockThatIsPutRightWhileTheNodeRunsIsFollowed() {
         loop.start();
         loop.linkUp(peer);
+        loop.cells(peer, List.of(ControlBody.linkPaddingCell(new ControlBody.LinkPadding(1_500, 9_500))));
         await().until(() -> peer.told.contains(1_000L));
         clock.addAndGet(70 * CYCLE_MILLIS);
         await().until(() -> peer.told.contains(1_070L));

@@ -38,7 +38,7 @@ final class TestNode implements AutoCloseable, LinkListener {
         seedBytes[0] = (byte) seed;
         identity = new IdentityKey(seedBytes);
         LinkSettings settings = new LinkSettings(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of(), true, true, false);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of(), true, true, false, 0);
         SecureRandom random = new SecureRandom();
         LinkTls own = tls != null ? tls : new LinkTls(identity, random, System::currentTimeMillis, true);
         links = new Links(

@@ -1,6 +1,7 @@
 package org.nonos.mesh.onion.handshake;
 
 import java.nio.ByteBuffer;
+import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.crypto.macs.SipHash;
 import org.bouncycastle.crypto.params.KeyParameter;
@@ -91,18 +92,27 @@ public final class ReplayFilter {
         if (Math.abs(madeAtMillis - nowMillis) > FRESH_MILLIS) {
             return Verdict.STALE;
         }
+        return admit(uniqueBytes, OptionalLong.of(madeAtMillis), nowMillis);
+    }
+
+    /** Of a request that names no time: it is known again for ten minutes at least, and counts as new once it is forgotten. */
+    public Verdict checkUndated(byte[] uniqueBytes, long nowMillis) {
+        return admit(uniqueBytes, OptionalLong.empty(), nowMillis);
+    }
+
+    private Verdict admit(byte[] uniqueBytes, OptionalLong madeAtMillis, long nowMillis) {
         rotate(nowMillis);
         long fingerprint = fingerprint(uniqueBytes);
         if (young.fingerprints.contains(fingerprint) || old.fingerprints.contains(fingerprint)) {
             return Verdict.REPLAYED;
         }
-        if (madeAtMillis < remembersFromMillis) {
+        if (madeAtMillis.orElse(Long.MAX_VALUE) < remembersFromMillis) {
             return Verdict.BEFORE_MEMORY;
         }
         if (young.fingerprints.size() >= capacity) {
             return Verdict.FULL;
         }
-        young.add(fingerprint, madeAtMillis);
+        young.add(fingerprint, madeAtMillis.orElse(Long.MIN_VALUE));
         return Verdict.FRESH;
     }
 

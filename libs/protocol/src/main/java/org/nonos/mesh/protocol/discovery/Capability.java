@@ -13,7 +13,9 @@ public enum Capability {
     /** It is on the roll where it can be, and dials for the circuits of others. */
     DIALS(4, false),
     /** It keeps records by place; no node does yet. */
-    KEEPS_BY_PLACE(5, false);
+    KEEPS_BY_PLACE(5, false),
+    /** It answers handshakes that do not say when they were made. */
+    UNDATED_HANDSHAKES(6, false);
 
     private final int bit;
     private final boolean offer;

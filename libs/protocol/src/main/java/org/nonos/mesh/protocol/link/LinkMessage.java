@@ -9,7 +9,10 @@ public enum LinkMessage {
     PONG(3),
     GOODBYE(4),
     CLOCK_ASK(5),
-    CLOCK(6);
+    CLOCK(6),
+    /** The sender takes {@link #SHORT_CELL}, and bears long silence. */
+    RESTS(7),
+    SHORT_CELL(8);
 
     private final int wireNumber;
 

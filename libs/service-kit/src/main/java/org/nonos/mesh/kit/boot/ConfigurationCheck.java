@@ -100,6 +100,6 @@ public final class ConfigurationCheck implements EnvironmentPostProcessor, Order
 
     @Override
     public int getOrder() {
-        return Ordered.LOWEST_PRECEDENCE;
+        return Ordered.LOWEST_PRECEDENCE - 1;
     }
 }

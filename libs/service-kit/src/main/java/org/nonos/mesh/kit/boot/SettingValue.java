@@ -1,5 +1,6 @@
 package org.nonos.mesh.kit.boot;
 
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -56,6 +57,8 @@ final class SettingValue {
     private static final Pattern QUOTED = Pattern.compile("([\"'])((?:(?!\\1).)*)\\1\\s*(?:#.*)?");
     private static final Pattern AMOUNT = Pattern.compile(
             "([+-]?\\d+(?:[_']\\d+)*)(?:[.,]0{1,2})?\\s*(\\p{L}*)\\.?", Pattern.UNICODE_CHARACTER_CLASS);
+    private static final Pattern SIZE =
+            Pattern.compile("([+-]?\\d+(?:[_']\\d+)*(?:[.,]\\d{1,2})?)\\h*(?:([kmgt])(i)?)?(?:b|bytes)?(?:/s)?\\.?");
     private static final Pattern DECIMAL_COMMA = Pattern.compile("([+-]?\\d+),(\\d{1,2}|\\d{4,})");
     private static final List<String> FLAGS = List.of("true", "on", "yes", "1", "false", "off", "no", "0");
 
@@ -179,9 +182,27 @@ final class SettingValue {
         return Long.parseLong(amount.group(1).replaceAll("[_']", ""));
     }
 
+    private static Decoded<String> size(String value) {
+        Matcher size = SIZE.matcher(value.toLowerCase(Locale.ROOT));
+        if (!size.matches() || value.endsWith("b/s")) {
+            return Decoded.refused(
+                    "no-whole-number",
+                    "must be a whole number of bytes, or a size like 500 kB or 20 GiB, is \"" + value + "\"");
+        }
+        int power = size.group(2) == null ? 0 : "kmgt".indexOf(size.group(2)) + 1;
+        BigDecimal count = new BigDecimal(size.group(1).replaceAll("[_']", "").replace(',', '.'));
+        return Decoded.ok(count.multiply(BigDecimal.valueOf(size.group(3) == null ? 1_000 : 1_024)
+                        .pow(power))
+                .toBigInteger()
+                .toString());
+    }
+
     private static Decoded<String> wholeNumber(String key, String value) {
         if (value.isEmpty() || value.matches("[+-]?[\\d\\s]+|[+-]?(?:0[xX]|#)[0-9a-fA-F]+")) {
             return Decoded.ok(value);
+        }
+        if (key.endsWith("-bytes")) {
+            return size(value);
         }
         long unitMillis = UNITS.getOrDefault(key.substring(key.lastIndexOf('-') + 1), 0L);
         Matcher amount = AMOUNT.matcher(value);

@@ -7,12 +7,14 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.gateway.AttachHello;
+import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.CloseLink;
 import org.nonos.mesh.local.gateway.DialPeer;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
@@ -108,6 +110,16 @@ public final class GatewayAttachment implements SmartLifecycle {
                         .setWaitMillis(waitMillis)
                         .setRetryMillis(retryMillis))
                 .build());
+    }
+
+    /** Discovery only. A destination begins a conversation over a circuit; a frame that cannot be delivered is dropped. */
+    public void converse(long conversation, Optional<NodeId> destination, int message, byte[] payload) {
+        CircuitFrame.Builder frame = CircuitFrame.newBuilder()
+                .setConversation(conversation)
+                .setMessage(message)
+                .setPayload(ByteString.copyFrom(payload));
+        destination.ifPresent(node -> frame.setDestination(ByteString.copyFrom(node.toArray())));
+        enqueue(LayerUp.newBuilder().setCircuitFrame(frame).build());
     }
 
     public void closeLink(NodeId peer, LinkEnd reason) {
@@ -219,6 +231,7 @@ public final class GatewayAttachment implements SmartLifecycle {
                 listener.onDialFailed(
                         node(message.getDialFailed().getNodeId()),
                         LinkEnd.ofCode(message.getDialFailed().getReason()));
+            case CIRCUIT_FRAME -> listener.onCircuitFrame(message.getCircuitFrame());
             case MOVED -> listener.onMoved(message.getMoved());
             case CLOCK_OFFSET_MILLIS -> channels.clock().correctBy(message.getClockOffsetMillis());
             case MESSAGE_NOT_SET -> LOG.debug("{}: empty message from the gateway", layer.id());

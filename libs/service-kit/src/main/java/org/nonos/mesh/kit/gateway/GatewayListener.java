@@ -1,5 +1,6 @@
 package org.nonos.mesh.kit.gateway;
 
+import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkQuality;
 import org.nonos.mesh.local.gateway.LinkUp;
@@ -32,6 +33,9 @@ public interface GatewayListener {
 
     /** Discovery only; the source proves nothing. */
     default void onDatagram(String source, byte[] payload) {}
+
+    /** Discovery only; who begins a conversation is not known. */
+    default void onCircuitFrame(CircuitFrame frame) {}
 
     default void onQuality(NodeId peer, LinkQuality quality) {}
 

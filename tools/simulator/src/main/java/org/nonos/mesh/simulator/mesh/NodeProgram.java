@@ -122,7 +122,7 @@ final class NodeProgram {
     private DiscoveryCore discoveryCore() {
         DiscoverySettings wanted = new DiscoverySettings(
                 MeshSettings.REALM,
-                0,
+                Capability.bits(Capability.all()),
                 10,
                 10,
                 List.of(),
@@ -386,7 +386,7 @@ final class NodeProgram {
             System.arraycopy(kemKey.bytes(), 0, both, OnionKeys.POINT_BYTES, OnionKeys.KEM_KEY_BYTES);
         }
         routing.tell(new RoutingInput.RecordSeen(
-                id, both, view.endpoints(), Capability.DIALS.in(view.facts().capabilities())));
+                id, both, view.endpoints(), view.facts().capabilities()));
         NodeId introducer = view.introducer();
         if (introducer != null) {
             routing.tell(new RoutingInput.Introduced(id, introducer));

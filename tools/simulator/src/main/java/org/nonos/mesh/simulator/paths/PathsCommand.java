@@ -52,6 +52,11 @@ public final class PathsCommand implements Callable<Integer> {
     @Option(names = "--over-links", description = "paths follow established links, as among nodes without the roll")
     boolean overLinks;
 
+    @Option(
+            names = "--one-visit",
+            description = "only count how often one visit to a hostile destination shows it the guard")
+    boolean oneVisit;
+
     @Override
     public Integer call() {
         boolean shares = Arrays.stream(hostile).allMatch(share -> share >= 0 && share <= 0.9);
@@ -59,6 +64,10 @@ public final class PathsCommand implements Callable<Integer> {
             System.err.println("error: at least 30 nodes with 2 to " + MAX_DEGREE
                     + " links, shares of 0 to 0.9, one run, one day and one circuit");
             return CommandLine.ExitCode.USAGE;
+        }
+        if (oneVisit) {
+            printVisits();
+            return 0;
         }
         System.out.printf(
                 Locale.ROOT,
@@ -82,6 +91,22 @@ public final class PathsCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private void printVisits() {
+        System.out.printf("| hostile | guard seen: over links | by the roll |%n|---|---|---|%n");
+        for (double share : hostile) {
+            System.out.printf(
+                    Locale.ROOT, "| %.0f %% | %s | %s |%n", 100 * share, visits(share, true), visits(share, false));
+        }
+    }
+
+    private String visits(double share, boolean byLinks) {
+        Random random = new Random(seed);
+        SimulatedMesh mesh = new SimulatedMesh(
+                nodes, (int) Math.max(1, Math.round(share * nodes)), Attack.NUMBER, degree, byLinks, random);
+        VisitTrial.Outcome outcome = VisitTrial.run(mesh, runs, random);
+        return percent(outcome.guardSeen()) + " of " + outcome.visits();
     }
 
     private String row(Attack attack, double share) {

@@ -28,6 +28,9 @@ import org.nonos.mesh.routing.topology.TopologyTable;
 final class SimulatedMesh {
 
     static final long START_MILLIS = 1_800_000_000_000L;
+    /** The hostile node that {@link #lure} sets up. */
+    static final int LURE = 0;
+
     private static final long MONTH_MILLIS = 30 * 86_400_000L;
     private static final long HONEST_RATE = 1_000_000;
     private static final int HONEST_ROOTS = 20;
@@ -42,6 +45,7 @@ final class SimulatedMesh {
     private final Map<NodeId, Integer> numbers = new HashMap<>();
     private final double[] trust;
     private final boolean overLinks;
+    private boolean lures;
 
     /**
      * @param degree links that a node has on average; well below the {@link LinkState#MAX_EDGES} that it can name
@@ -88,6 +92,20 @@ final class SimulatedMesh {
         }
     }
 
+    /** One hostile node leaves the roll, and keeps links with hostile nodes alone. Before any user is made. */
+    void lure() {
+        lures = true;
+        links.forEach(peers -> peers.remove(LURE));
+        links.get(LURE).clear();
+        for (int own = 1; own < hostile && links.get(LURE).size() < LinkState.MAX_EDGES; own++) {
+            if (links.get(own).size() < LinkState.MAX_EDGES) {
+                links.get(own).add(LURE);
+                links.get(LURE).add(own);
+            }
+        }
+        publish(START_MILLIS + 1);
+    }
+
     /** Everybody's list of links anew; the sequence number is the time. */
     void publish(long nowMillis) {
         for (int node = 0; node < size; node++) {
@@ -126,6 +144,9 @@ final class SimulatedMesh {
         RollLine.OnionKeysHash keys = RollLine.hashOf(new byte[32]);
         for (int node = 0; node < size; node++) {
             Endpoint at = Endpoint.parse(endpoint(node)).asOptional().orElseThrow();
+            if (lures && node == LURE) {
+                continue;
+            }
             nodes.dials(id(node), true);
             roll.add(new RollLine(
                     id(node), START_MILLIS / 60_000, RollLine.MOST_MINUTES, true, false, 0, keys, at, new byte[0]));

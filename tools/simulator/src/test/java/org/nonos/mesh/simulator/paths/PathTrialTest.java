@@ -101,4 +101,17 @@ class PathTrialTest {
                 .isPositive()
                 .isLessThan(bound + SIGMAS * Math.sqrt(bound * (1 - bound) / circuits));
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDestinationAmongItsOwnNodesSeesTheGuardOnlyByChanceUnlessPathsFollowLinks(boolean overLinks) {
+        Random random = new Random(8);
+        VisitTrial.Outcome outcome =
+                VisitTrial.run(new SimulatedMesh(150, 15, Attack.NUMBER, 20, overLinks, random), 300, random);
+        assertThat(outcome.visits()).isEqualTo(300);
+        double slack = SIGMAS * Math.sqrt(0.1 * 0.9 / 300);
+        assertThat(outcome.guardSeen())
+                .as("seed 8")
+                .isBetween(overLinks ? 0.7 : 0.1 - slack, overLinks ? 1 : 0.1 + slack);
+    }
 }

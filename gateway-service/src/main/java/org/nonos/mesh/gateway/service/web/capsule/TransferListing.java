@@ -11,14 +11,15 @@ import org.nonos.mesh.local.state.StateGrpc;
 import reactor.core.publisher.Mono;
 
 /** The fetches that the state layer remembers, the newest first. */
-final class TransferListing {
+public final class TransferListing {
 
     /** What {@link #byAge} writes. */
     private static final Pattern BY_AGE = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{1,64}");
 
     private TransferListing() {}
 
-    static Mono<List<TransferJson>> all(LayerCalls layers) {
+    /** Fails where the state layer does not answer. */
+    public static Mono<List<TransferJson>> all(LayerCalls layers) {
         return layers.state(StateGrpc.StateStub::transfers, Empty.getDefaultInstance(), LayerCalls.QUICK)
                 .map(answer -> answer.getTransfersList().stream()
                         .map(TransferJson::of)

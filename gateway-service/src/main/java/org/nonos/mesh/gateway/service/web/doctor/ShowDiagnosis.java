@@ -1,20 +1,32 @@
 package org.nonos.mesh.gateway.service.web.doctor;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.ThisNode;
+import org.nonos.mesh.gateway.service.web.capsule.TransferListing;
 import org.springframework.web.bind.annotation.GetMapping;
+import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "whether this node is reachable, what its router does, and whether its clock is right")
+@ApiEndpoint(
+        summary =
+                "whether this node is reachable, what its router does, whether its clock is right, and what slows its fetches")
 final class ShowDiagnosis {
 
+    private final LayerCalls layers;
+    private final ThisNode node;
     private final Links links;
     private final MappingService mappings;
     private final ClockService clock;
 
-    ShowDiagnosis(Links links, MappingService mappings, ClockService clock) {
+    ShowDiagnosis(Links links, MappingService mappings, ClockService clock, LayerCalls layers, ThisNode node) {
+        this.layers = layers;
+        this.node = node;
         this.links = links;
         this.mappings = mappings;
         this.clock = clock;
@@ -23,12 +35,33 @@ final class ShowDiagnosis {
     record DiagnosisJson(List<CheckJson> checks) {}
 
     @GetMapping("/doctor")
-    DiagnosisJson diagnosis() {
-        return new DiagnosisJson(List.of(
+    Mono<DiagnosisJson> diagnosis() {
+        return TransferListing.all(layers)
+                .onErrorReturn(List.of())
+                .map(fetches -> new DiagnosisJson(Stream.concat(
+                                network(),
+                                fetches.stream()
+                                        .filter(fetch -> fetch.endedAtMillis() == null)
+                                        .map(fetch -> TransferCheck.of(
+                                                fetch,
+                                                links.isCapped(),
+                                                this::roundTripMillis,
+                                                node.clock().getAsLong())))
+                        .toList()));
+    }
+
+    private int roundTripMillis(String peer) {
+        return links.find(Params.node(peer))
+                .map(link -> link.figures().rttMicros() / 1_000)
+                .orElse(0);
+    }
+
+    private Stream<CheckJson> network() {
+        return Stream.of(
                 NetworkChecks.links(links),
                 NetworkChecks.reach(links, false),
                 NetworkChecks.reach(links, true),
                 NetworkChecks.router(mappings.last(), links.port()),
-                NetworkChecks.clock(clock, links)));
+                NetworkChecks.clock(clock, links));
     }
 }

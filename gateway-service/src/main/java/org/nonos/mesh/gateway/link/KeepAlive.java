@@ -1,0 +1,63 @@
+package org.nonos.mesh.gateway.link;
+
+import org.nonos.mesh.gateway.GatewayLimits;
+
+/**
+ * When a link is due a PING, and when its peer has been silent for too long. Between two ends that both know of it, whatever
+ * arrives serves as a sign of life, and a link without cells is asked seldom. Times are of the steady clock.
+ */
+public final class KeepAlive {
+    /** In ping intervals: longer than a silent circuit goes without a cell. */
+    private static final int BUSY_INTERVALS = 24;
+
+    /** In ping intervals. The accepting end waits two more, so that only one of the two asks. */
+    private static final int RESTING_INTERVALS = 11;
+
+    private static final long NOT_ASKED = Long.MAX_VALUE;
+
+    private final long intervalMillis;
+    private final long patienceMillis;
+    private final long restingMillis;
+    private long usedAtMillis;
+    private long pingedAtMillis;
+    private long unansweredSinceMillis = NOT_ASKED;
+
+    /** What to do now. */
+    public enum Due {
+        NOTHING,
+        PING,
+        CLOSE
+    }
+
+    public KeepAlive(GatewayLimits limits, boolean inbound, long nowMillis) {
+        this.intervalMillis = limits.pingIntervalMillis();
+        this.patienceMillis = limits.idleTimeoutMillis() - intervalMillis;
+        this.restingMillis = (RESTING_INTERVALS + (inbound ? 2 : 0)) * intervalMillis;
+        this.usedAtMillis = nowMillis;
+        this.pingedAtMillis = nowMillis;
+    }
+
+    /**
+     * Once in each ping interval.
+     *
+     * @param peerRests false for a peer of an earlier release, which wants to hear something every time
+     * @param used whether cells have passed since the last look
+     */
+    public Due look(boolean peerRests, boolean used, long heardAtMillis, long nowMillis) {
+        usedAtMillis = used ? nowMillis : usedAtMillis;
+        if (heardAtMillis >= unansweredSinceMillis) {
+            unansweredSinceMillis = NOT_ASKED;
+        }
+        if (unansweredSinceMillis != NOT_ASKED && nowMillis - unansweredSinceMillis >= patienceMillis) {
+            return Due.CLOSE;
+        }
+        boolean busy = nowMillis - usedAtMillis < BUSY_INTERVALS * intervalMillis;
+        boolean roundTripIsOld = nowMillis - pingedAtMillis >= restingMillis * (busy ? 1 : 10);
+        if (peerRests && !roundTripIsOld && nowMillis - heardAtMillis < (busy ? intervalMillis : restingMillis)) {
+            return Due.NOTHING;
+        }
+        pingedAtMillis = nowMillis;
+        unansweredSinceMillis = Math.min(unansweredSinceMillis, nowMillis);
+        return Due.PING;
+    }
+}

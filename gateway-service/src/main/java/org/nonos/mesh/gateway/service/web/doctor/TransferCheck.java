@@ -1,0 +1,69 @@
+package org.nonos.mesh.gateway.service.web.doctor;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import org.nonos.mesh.gateway.service.web.capsule.LegJson;
+import org.nonos.mesh.gateway.service.web.capsule.TransferJson;
+import org.nonos.mesh.kit.store.DiskRoom;
+
+/** How fast a fetch goes, and the first thing that is seen to hold it back. */
+final class TransferCheck {
+    private static final int SLOW_ROUND_TRIP_MILLIS = 300;
+
+    private TransferCheck() {}
+
+    /** @param roundTripMillis of the link with the node of an onion address; 0 where there is none */
+    static CheckJson of(TransferJson fetch, boolean capped, ToIntFunction<String> roundTripMillis, long nowMillis) {
+        CheckJson cause = cause(fetch, capped, roundTripMillis);
+        long perSecond = 1_000 * fetch.doneBytes() / Math.max(1, nowMillis - fetch.startedAtMillis());
+        return check(
+                "Capsule " + fetch.capsuleId().substring(0, 12) + " comes at " + DiskRoom.text(perSecond) + "/s. "
+                        + cause.sentence(),
+                cause.remedy());
+    }
+
+    private static CheckJson cause(TransferJson fetch, boolean capped, ToIntFunction<String> roundTripMillis) {
+        List<LegJson> open = fetch.legs().stream()
+                .filter(leg -> leg.state().equals("open") && !leg.path().isEmpty())
+                .toList();
+        int quickestMillis = open.stream()
+                .map(leg -> leg.path().getFirst())
+                .mapToInt(roundTripMillis)
+                .min()
+                .orElse(0);
+        if (capped) {
+            return check("This node's bandwidth cap holds it back.", "Raise mesh.gateway.bandwidth-cap-bytes.");
+        }
+        if (open.isEmpty()) {
+            return check(
+                    "No circuit reaches a holder yet.",
+                    "Wait; if it fails, its holders are away or this node has too few links.");
+        }
+        if (quickestMillis >= SLOW_ROUND_TRIP_MILLIS) {
+            return check(
+                    "Even the first hop takes " + quickestMillis
+                            + " ms, so this machine's own connection is slow or full.",
+                    "Pause other traffic, or move nearer to the router.");
+        }
+        if (fetch.legs().stream().anyMatch(leg -> Set.of("lost", "lied").contains(leg.state()))) {
+            return check(
+                    "Circuits broke or brought false shards, and are being replaced.",
+                    "Fetch with --profile fast, which does not wait for a failing circuit.");
+        }
+        if (open.size() < fetch.legsWanted()) {
+            return check(
+                    "Only " + open.size() + " of " + fetch.legsWanted() + " circuits are open.",
+                    "More links give more paths: see mesh peers.");
+        }
+        return open.stream().map(LegJson::holder).distinct().count() == 1
+                ? check(
+                        "All comes from one holder, as fast as that and the relays send.",
+                        "Each node that fetches the capsule becomes another holder.")
+                : check("Nothing here holds it back; relays and holders set the pace.", "");
+    }
+
+    private static CheckJson check(String sentence, String remedy) {
+        return new CheckJson("transfer", sentence, remedy);
+    }
+}
