@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.0</version>
+    <version>4.1.3</version>
     <relativePath/>
   </parent>
 
@@ -28,6 +28,7 @@
     <module>libs/onion</module>
     <module>libs/rendezvous</module>
     <module>libs/proof</module>
+    <module>libs/capsule</module>
     <module>libs/local-api</module>
     <module>libs/service-kit</module>
     <module>discovery-service</module>
@@ -53,6 +54,9 @@
     <archunit.version>1.4.2</archunit.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <commons-statistics.version>1.1</commons-statistics.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <endive.version>1.0.0</endive.version>
+    <graalvm.version>25.0.2</graalvm.version>
     <fabric8.version>7.8.0</fabric8.version>
     <helm-java.version>0.0.16</helm-java.version>
     <error-prone.version>2.50.0</error-prone.version>
@@ -67,6 +71,7 @@
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
     <springdoc.version>3.0.3</springdoc.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <zxing.version>3.5.4</zxing.version>
 
     <mesh.test.timeouts>
       junit.jupiter.execution.timeout.default = 10 m
@@ -243,6 +248,31 @@
         <artifactId>jmh-generator-annprocess</artifactId>
         <version>${jmh.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-capsule</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>run.endive</groupId>
+        <artifactId>compiler</artifactId>
+        <version>${endive.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>9.10.1</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.zxing</groupId>
+        <artifactId>core</artifactId>
+        <version>${zxing.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -344,7 +374,6 @@
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
-              <version>4.1.0</version>
             </path>
           </annotationProcessorPaths>
         </configuration>
@@ -454,6 +483,38 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- For packaging/build: the libraries as others use them. -->
+      <id>sources-and-javadoc</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <doclint>none</doclint>
+              <detectOfflineLinks>false</detectOfflineLinks>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The formatter parses with the JDK that Maven runs on, so it can only check Java 25 sources there. -->
       <id>format-check</id>

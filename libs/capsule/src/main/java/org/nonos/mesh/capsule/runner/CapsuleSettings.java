@@ -1,0 +1,93 @@
+package org.nonos.mesh.capsule.runner;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import org.nonos.mesh.capsule.CapsuleKind;
+import org.nonos.mesh.protocol.text.SavedText;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * What {@code capsule.json} says.
+ *
+ * @param run the module's path
+ * @param folder what the module or the browser sees; empty: all
+ */
+record CapsuleSettings(CapsuleKind kind, String run, String folder, List<String> asks, int memoryMib) {
+    static final String FILE = "capsule.json";
+    static final String USUAL_MODULE = "main.wasm";
+    private static final int MOST_MEMORY_MIB = 64;
+    private static final List<String> FIELDS = List.of("format", "as", "run", "folder", "ask", "memoryMiB");
+
+    static CapsuleSettings usual(CapsuleKind kind) {
+        return new CapsuleSettings(kind, USUAL_MODULE, "", List.of(), MOST_MEMORY_MIB);
+    }
+
+    static CapsuleSettings read(byte[] file) throws IOException {
+        Map<String, List<String>> fields =
+                fields(SavedText.decode(file).asOptional().orElseThrow(() -> wrong("must be saved as UTF-8")));
+        BinaryOperator<String> text =
+                (name, otherwise) -> String.join(",", fields.getOrDefault(name, List.of(otherwise)));
+        List<String> asks = fields.getOrDefault("ask", List.of());
+        String memory = text.apply("memoryMiB", String.valueOf(MOST_MEMORY_MIB));
+        if (!text.apply("format", "1").equals("1")) {
+            throw wrong("has a format that this node does not know; it knows 1");
+        }
+        if (!Set.of("clock", "random").containsAll(asks)) {
+            throw wrong("may ask for clock and random, not " + asks);
+        }
+        if (!memory.matches("[1-9]\\d?") || Integer.parseInt(memory) > MOST_MEMORY_MIB) {
+            throw wrong("needs memoryMiB from 1 to " + MOST_MEMORY_MIB);
+        }
+        return new CapsuleSettings(
+                CapsuleKind.ofId(text.apply("as", "program"))
+                        .orElseThrow(() -> wrong("needs program, web or site for \"as\"")),
+                path(text.apply("run", USUAL_MODULE)),
+                path(text.apply("folder", "")),
+                asks,
+                Integer.parseInt(memory));
+    }
+
+    private static String path(String typed) {
+        return typed.replaceAll("^\\.?/|/$|^\\.$", "");
+    }
+
+    /** Each field with its value, or the values of its list. */
+    private static Map<String, List<String>> fields(String text) throws IOException {
+        Map<String, List<String>> fields = new HashMap<>();
+        try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
+            if (json.nextToken() != JsonToken.START_OBJECT) {
+                throw wrong("must be an object {…}");
+            }
+            List<String> values = new ArrayList<>();
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token == JsonToken.PROPERTY_NAME) {
+                    values = new ArrayList<>();
+                    if (!FIELDS.contains(json.getString()) || fields.put(json.getString(), values) != null) {
+                        throw wrong("has " + json.getString() + "; it takes each of " + FIELDS + " once");
+                    }
+                } else if (token.isScalarValue()) {
+                    values.add(json.getString().strip());
+                }
+            }
+        } catch (JacksonException e) {
+            throw wrong("is broken"
+                    + (e.getLocation() == null
+                            ? ""
+                            : " in line " + e.getLocation().getLineNr()) + ": " + e.getOriginalMessage());
+        }
+        return fields;
+    }
+
+    private static IOException wrong(String what) {
+        return new IOException(FILE + " " + what);
+    }
+}

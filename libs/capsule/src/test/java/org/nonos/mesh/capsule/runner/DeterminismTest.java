@@ -1,0 +1,198 @@
+package org.nonos.mesh.capsule.runner;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.graalvm.polyglot.Context;
+import org.graalvm.polyglot.PolyglotException;
+import org.graalvm.polyglot.Source;
+import org.graalvm.polyglot.Value;
+import org.graalvm.polyglot.io.ByteSequence;
+import org.graalvm.polyglot.proxy.ProxyExecutable;
+import org.graalvm.polyglot.proxy.ProxyObject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.capsule.RunDigest;
+import org.nonos.mesh.capsule.SandboxMessage;
+import org.nonos.mesh.capsule.TestModules;
+import org.nonos.mesh.capsule.wasi.GuestMemory;
+import org.nonos.mesh.capsule.wasi.Wasi;
+import org.nonos.mesh.capsule.wasm.ModuleRewriter;
+import org.nonos.mesh.protocol.wire.Hashes;
+import run.endive.wasm.Parser;
+
+/** A rewritten module gives one output, exit code, count of steps and memory: interpreted, as bytecode, and on GraalWasm. */
+class DeterminismTest {
+    private static final List<String> SPECIAL =
+            List.of("0", "-0", "-1.5", "inf", "-inf", "nan", "-nan", "nan:0x1", "-nan:0x200001");
+
+    private static SandboxMessage.Ended sameEverywhere(byte[] capsule, int repeats, String... arguments)
+            throws IOException {
+        CapsulePackage opened = CapsulePackage.open(capsule);
+        PreparedModule module = new PreparedModule(opened);
+        Invocation invocation = Invocation.of(List.of(arguments));
+        byte[] input = {1, 2, 3};
+        RunDigest other = onGraal(opened, invocation, input);
+        SandboxMessage.Ended ended = null;
+        for (int i = 0; i < 2 * repeats; i++) {
+            ended = module.run(new SandboxMessage.Run(invocation, input, i % 2 == 1));
+            assertThat(ended.trap()).isEmpty();
+            assertThat(ended.digest()).as("run %d; odd ones are interpreted", i).isEqualTo(other);
+        }
+        return ended;
+    }
+
+    private static final class GraalMemory implements GuestMemory {
+        Value memory;
+
+        @Override
+        public byte[] read(int at, int length) {
+            byte[] bytes = new byte[length];
+            memory.readBuffer(at, bytes, 0, length);
+            return bytes;
+        }
+
+        @Override
+        public void write(int at, byte[] bytes) {
+            for (int i = 0; i < bytes.length; i++) {
+                memory.writeBufferByte(at + i, bytes[i]);
+            }
+        }
+    }
+
+    private static RunDigest onGraal(CapsulePackage capsule, Invocation invocation, byte[] input) throws IOException {
+        byte[] module =
+                ModuleRewriter.rewrite(capsule.module(), 64).asOptional().orElseThrow();
+        GraalMemory guest = new GraalMemory();
+        Wasi wasi = new Wasi(invocation, input, capsule.files(), guest);
+        Map<String, Object> imports = new HashMap<>();
+        Parser.parse(module).importSection().stream()
+                .forEach(wanted -> imports.put(wanted.name(), (ProxyExecutable) args -> wasi.call(
+                        wanted.name(), Stream.of(args).mapToLong(Value::asLong).toArray())));
+        try (Context graal = Context.newBuilder("wasm")
+                .option("engine.WarnInterpreterOnly", "false")
+                .build()) {
+            Value exports = graal.eval(Source.newBuilder("wasm", ByteSequence.create(module), "capsule")
+                            .build())
+                    .newInstance(ProxyObject.fromMap(Map.of(ModuleRewriter.WASI, ProxyObject.fromMap(imports))))
+                    .getMember("exports");
+            guest.memory = exports.getMember("memory");
+            Value left = exports.getMember(ModuleRewriter.STEPS_LEFT);
+            left.putMember("value", invocation.mostSteps());
+            try {
+                exports.getMember("_start").execute();
+            } catch (PolyglotException e) {
+                assertThat(wasi.exitCode()).as(e.toString()).isPresent();
+            }
+            return new RunDigest(
+                    Hashes.sha256(wasi.output()),
+                    Hashes.sha256(wasi.errors()),
+                    wasi.exitCode().orElse(0),
+                    invocation.mostSteps() - left.getMember("value").asLong(),
+                    Hashes.sha256(guest.read(0, (int) guest.memory.getBufferSize())));
+        }
+    }
+
+    /** So often that the JVM compiles engine and module meanwhile. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "abs",
+                "neg",
+                "ceil",
+                "floor",
+                "trunc",
+                "nearest",
+                "sqrt",
+                "add",
+                "sub",
+                "mul",
+                "div",
+                "min",
+                "max",
+                "copysign",
+                "convert"
+            })
+    void everyOperationOnSpecialFloatsColdAndHot(String operation) throws Exception {
+        boolean binary =
+                Set.of("add", "sub", "mul", "div", "min", "max", "copysign").contains(operation);
+        StringBuilder functions = new StringBuilder();
+        StringBuilder calls = new StringBuilder();
+        int at = 0;
+        for (String type : List.of("f32", "f64")) {
+            String instruction = !operation.equals("convert")
+                    ? type + "." + operation
+                    : type.equals("f32") ? "f64.promote_f32" : "f32.demote_f64";
+            functions.append("(func $%s (param i32 %1$s %1$s) (%s.store (local.get 0) (%s (local.get 1) %s)))"
+                    .formatted(type, instruction.substring(0, 3), instruction, binary ? "(local.get 2)" : ""));
+            for (String x : SPECIAL) {
+                for (String y : SPECIAL) {
+                    calls.append("(call $%s (i32.const %d) (%1$s.const %s) (%1$s.const %s))"
+                            .formatted(type, 8 * at++, x, y));
+                }
+            }
+        }
+        assertThat(sameEverywhere(TestModules.assembled(functions + TestModules.start(calls.toString())), 100)
+                        .steps())
+                .isEqualTo(1 + at);
+    }
+
+    @Test
+    void theExamplesAgreeAndHashAsTheJdkDoes() throws Exception {
+        assertThat(sameEverywhere(TestModules.compiled(Path.of("../../examples/hello.c")), 2, "Zoë")
+                        .output())
+                .asString(UTF_8)
+                .isEqualTo("hello, Zoë: 3 bytes of input\n");
+        assertThat(sameEverywhere(TestModules.compiled(Path.of("../../examples/sha256.c")), 2)
+                        .output())
+                .asString(UTF_8)
+                .isEqualTo(Hashes.sha256(new byte[0]).hex() + "\n");
+    }
+
+    @Test
+    void aModuleFindsItsOwnFilesAndNothingOfThisMachine(@TempDir Path folder) throws Exception {
+        byte[] capsule = TestModules.zip(Map.of(
+                "main.wasm",
+                TestModules.compiled(Path.of("src/test/resources/probe.c")),
+                "capsule.json",
+                "{\"folder\": \"./files/\"}".getBytes(StandardCharsets.UTF_16),
+                "files/sub/note",
+                "-mine".getBytes(UTF_8)));
+        SandboxMessage.Ended ended = sameEverywhere(
+                capsule, 1, Files.writeString(folder.resolve("key"), "secret").toString());
+        assertThat(ended.exitCode()).isEqualTo(7);
+        assertThat(new String(ended.output(), UTF_8).lines())
+                .containsExactly(
+                        "own: mine",
+                        "node's: nothing",
+                        "above: nothing",
+                        "to write: nothing",
+                        "sees: sub",
+                        "environment: nothing",
+                        "time: 3600",
+                        "random: %08x".formatted(Integer.reverseBytes((int)
+                                (Hashes.sha256(new byte[40]).start() >> 32))),
+                        "socket: 52");
+    }
+
+    /** Where the suite runs on one architecture only, this is what another has to come to. */
+    @Test
+    void aStepIsACallOrATurnOfALoopAndGrowthEndsAtTheCap() throws Exception {
+        String grows = TestModules.start("(loop (br_if 0 (i32.ne (memory.grow (i32.const 100)) (i32.const -1))))");
+        SandboxMessage.Ended ended = sameEverywhere(TestModules.assembled(grows), 1);
+        assertThat(ended.steps()).isEqualTo(1 + 11);
+        assertThat(ended.memory()).isEqualTo(Hashes.sha256(new byte[1_001 * 65_536]));
+    }
+}
