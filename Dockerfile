@@ -14,8 +14,8 @@ RUN docker/build-layers
 FROM eclipse-temurin:25-jre
 RUN groupadd --gid 10001 mesh \
  && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/nonos-mesh --shell /usr/sbin/nologin mesh \
- && install -d -m 0700 -o 10001 -g 10001 /var/lib/nonos-mesh /run/nonos-mesh
-COPY docker/healthcheck /opt/mesh/healthcheck
+ && install -d -m 0700 -o 10001 -g 10001 /var/lib/nonos-mesh /run/nonos-mesh /run/nonos-mesh-runtime
+COPY docker/healthcheck docker/runtime /opt/mesh/
 WORKDIR /opt/mesh
 
 ARG SERVICE

@@ -62,6 +62,7 @@ services:
       # Published on the host's loopback address only, see below; Prometheus asks for it by name.
       MESH_GATEWAY_ADMINADDRESS: 0.0.0.0
       MESH_GATEWAY_ADMINHOSTS: gateway
+      MESH_GATEWAY_RUNTIMESOCKET: /run/nonos-mesh-runtime/socket
       MESH_GATEWAY_ADVERTISEDENDPOINTS: ${MESH_ADVERTISED:-}
     networks: [local, peers]
     ports:
@@ -71,6 +72,22 @@ services:
     volumes:
       - gateway:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh
+      - runtime:/run/nonos-mesh-runtime:ro
+
+  # Runs capsules: no key, no token, no network.
+  runtime:
+    <<: *service
+    image: sovereign-mesh/runtime:${MESH_VERSION:-0.1.0}
+    build:
+      <<: *build
+      args: *build-args
+    entrypoint: [/opt/mesh/runtime]
+    network_mode: none
+    mem_limit: 1g
+    healthcheck:
+      test: ["CMD", "test", "-S", "/run/nonos-mesh-runtime/socket"]
+    volumes:
+      - runtime:/run/nonos-mesh-runtime
 
   discovery:
     <<: *service
@@ -217,5 +234,6 @@ volumes:
   gossip: {}
   state: {}
   local-token: {}
+  runtime: {}
   prometheus: {}
   grafana: {}

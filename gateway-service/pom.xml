@@ -68,6 +68,14 @@
       <artifactId>mesh-simulation</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-capsule</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

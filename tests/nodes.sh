@@ -46,7 +46,7 @@ until_true() {
 
 # api NODE PATH [CURL ARGUMENT…]: far cheaper than a mesh command.
 api() {
-  curl -sf --noproxy '*' -H "Authorization: Bearer $(<"$folder/$1/gateway/admin-token")" "http://127.0.0.1:$((26000 + $1))/api/v1/$2" "${@:3}"
+  curl -sf --noproxy '*' -H "Authorization: Bearer $(cat "$folder/$1/gateway/admin-token")" "http://127.0.0.1:$((26000 + $1))/api/v1/$2" "${@:3}"
 }
 
 linked() {

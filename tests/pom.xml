@@ -15,6 +15,13 @@
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-capsule</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-node</artifactId>
       <scope>test</scope>
     </dependency>

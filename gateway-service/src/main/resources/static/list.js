@@ -34,7 +34,7 @@ export class List {
   }
 
   /** @param page asks for one: (limit, cursor) => {items, nextCursor, total} */
-  async load(page) {
+  async load(page, wanted = this.#wanted) {
     const items = [];
     let cursor = '', total = 0;
     do {
@@ -42,7 +42,7 @@ export class List {
       items.push(...answer.items);
       total = answer.total;
       cursor = answer.nextCursor;
-    } while (cursor && items.length < this.#wanted);
+    } while (cursor && items.length < wanted);
     return { items, total };
   }
 

@@ -1,37 +1,15 @@
 // Asks the node's admin API and shows what it says. Everything is text: nothing from a peer becomes markup.
 
 import { List } from './list.js';
+import { action, api, byId, made, pages, size, tell } from './page.js';
+import { refreshPeers } from './peers.js';
 import { draw } from './picture.js';
+import { openCapsule, refreshRunning, rerunButton } from './runs.js';
+import { refreshUsage, showTransfers } from './usage.js';
 
-const byId = id => document.getElementById(id);
 const POLL_MILLIS = 1000;
 const MAX_EVENTS = 60;
 const transfers = new Map();
-
-async function api(path, options) {
-  const answer = await fetch(`/api/v1/${path}`, options);
-  if (answer.status === 401 || answer.status === 403) {
-    if (!byId('login').open) byId('login').showModal();
-    throw new Error('signed out');
-  }
-  const body = answer.headers.get('content-type')?.includes('json') ? await answer.json() : {};
-  if (!answer.ok) throw new Error(body.detail ?? `HTTP ${answer.status}`);
-  return body;
-}
-
-function made(name, text, classes) {
-  const node = document.createElement(name);
-  if (text !== undefined) node.textContent = text;
-  if (classes) node.className = classes;
-  return node;
-}
-
-function size(bytes) {
-  const units = ['B', 'kB', 'MB', 'GB', 'TB'];
-  let unit = 0;
-  while (bytes >= 999.5 && unit < units.length - 1) { bytes /= 1000; unit++; }
-  return `${unit && bytes < 10 ? bytes.toFixed(2) : unit && bytes < 100 ? bytes.toFixed(1) : Math.round(bytes)} ${units[unit]}`;
-}
 
 function showStatus(status) {
   byId('self').textContent = status.onionAddress ?? '';
@@ -64,26 +42,29 @@ function capsuleRow(capsule) {
   const row = made('tr');
   const name = made('td', capsule.name, 'name');
   name.title = `${capsule.name} ${capsule.version}\n${capsule.capsuleId}`;
-  const action = made('td');
+  const cell = made('td', undefined, 'actions');
   const transfer = transfers.get(capsule.capsuleId);
   if (capsule.held) {
     const link = made('a', 'open');
-    link.href = `/api/v1/capsules/${capsule.capsuleId}/content`;
+    link.href = `api/v1/capsules/${capsule.capsuleId}/content`;
     link.download = capsule.name;
-    action.append(link);
+    const path = `capsules/${capsule.capsuleId}`;
+    cell.append(link, /\.(wasm|zip)$/.test(capsule.name) ? action('Run…', capsule.name, () => openCapsule(capsule)) : '',
+      action(capsule.pinned ? 'Unpin' : 'Pin', capsule.name, () => api(`${path}/pin`, { method: capsule.pinned ? 'DELETE' : 'PUT' })),
+      action('Remove', capsule.name, () => confirm(`Delete this node’s copy of ${capsule.name}?`) && api(path, { method: 'DELETE' })));
   } else if (transfer?.state === 'running') {
     const bar = made('progress');
     bar.max = Math.max(1, transfer.totalBytes);
     bar.value = transfer.doneBytes;
-    action.append(bar);
+    cell.append(bar);
   } else {
     const button = made('button', 'Fetch');
     button.addEventListener('click', () => api(`capsules/${capsule.capsuleId}/fetch`, { method: 'POST' })
-      .then(refresh, error => note('fetch refused', error.message)));
-    action.append(button);
+      .then(refresh, error => tell(error.message)));
+    cell.append(button);
     if (transfer?.state === 'failed') button.title = transfer.failure;
   }
-  row.append(name, made('td', size(capsule.length)), made('td', String(capsule.holders?.length ?? 0)), action);
+  row.append(name, made('td', size(capsule.length)), made('td', String(capsule.holders?.length ?? 0)), cell);
   return row;
 }
 
@@ -96,10 +77,10 @@ function receiptRow(receipt) {
   const button = made('button', 'Show');
   button.addEventListener('click', () => showReceipt(receipt.receiptId)
     .catch(error => note('receipt not shown', error.message)));
-  const action = made('td');
-  action.append(button);
+  const cell = made('td', undefined, 'actions');
+  cell.append(button);
   row.append(made('td', receipt.kind), made('td', receipt.capsuleId.slice(0, 8)), made('td', madeBy(receipt)),
-    made('td', String(receipt.cycle)), action);
+    made('td', String(receipt.cycle)), cell);
   return row;
 }
 
@@ -118,6 +99,7 @@ async function showReceipt(id) {
   byId('receipt-facts').replaceChildren(...rows.flatMap(([name, value]) => [made('dt', name), made('dd', value)]));
   byId('receipt-proves').replaceChildren(...receipt.proves.map(sentence => made('li', sentence)));
   byId('receipt-not').replaceChildren(...receipt.doesNotProve.map(sentence => made('li', sentence)));
+  byId('rerun').replaceChildren(receipt.kind === 'executed' ? rerunButton(id) : '');
   byId('receipt').showModal();
 }
 
@@ -143,10 +125,10 @@ function ceremonyRow(ceremony) {
     showCeremony(ceremony);
     byId('ceremony').showModal();
   });
-  const action = made('td');
-  action.append(button);
+  const cell = made('td', undefined, 'actions');
+  cell.append(button);
   row.append(made('td', ceremony.circuit || 'unknown', 'name'), made('td', ceremony.state),
-    made('td', `${ceremony.contributions.length} of ${2 * ceremony.participants.length}`), action);
+    made('td', `${ceremony.contributions.length} of ${2 * ceremony.participants.length}`), cell);
   return row;
 }
 
@@ -194,7 +176,7 @@ function showCeremony(ceremony) {
 
 function serviceRow(service) {
   const row = made('tr');
-  const address = made('td', service.address + (service.port === 80 ? '' : `:${service.port}`), 'name');
+  const address = made('td', service.address + (service.port === 80 ? '' : `:${service.port}`), 'whole');
   address.title = address.textContent;
   row.append(address, made('td', String(service.targetPort)), made('td', service.clients.length ? `${service.clients.length} named` : 'everyone'),
     made('td', service.state));
@@ -240,8 +222,6 @@ operatorEvents.onMore(() => refresh().catch(() => live(false)));
 capsules.onMore(() => refresh().catch(() => live(false)));
 receipts.onMore(() => refresh().catch(() => live(false)));
 
-const pages = path => (limit, cursor) => api(`${path}?${new URLSearchParams({ limit, cursor })}`);
-
 function showChecks(checks) {
   byId('checks').replaceChildren(...checks.map(check => {
     const row = made('li');
@@ -250,22 +230,24 @@ function showChecks(checks) {
   }));
 }
 
+/** A layer that is away leaves its own parts as they were; the status says which it is. */
 async function refresh() {
-  const [status, topology, capsulesNow, receiptsNow, ceremonies, servicesNow, eventsNow, diagnosis] = await Promise.all([
-    api('status'), api('topology'), capsules.load(pages('capsules')), receipts.load(pages('receipts')), api('ceremony'),
-    api('services'), operatorEvents.load(pages('operator-events')), api('doctor')]);
+  const [status, topology] = await Promise.all([api('status'), api('topology')]);
   transfers.clear();
   // The newest come first.
   for (const transfer of topology.transfers.toReversed()) transfers.set(transfer.capsuleId, transfer);
   showStatus(status);
-  showChecks(diagnosis.checks);
+  showTransfers(topology.transfers);
   draw(topology);
   showUndrawn(status.peers + 1, topology.nodes.length);
-  capsules.show(capsulesNow, topology.transfers);
-  receipts.show(receiptsNow);
-  showCeremonies(ceremonies.items);
-  showServices(servicesNow);
-  operatorEvents.show(eventsNow);
+  await Promise.allSettled([
+    capsules.load(pages('capsules')).then(now => capsules.show(now, topology.transfers)),
+    receipts.load(pages('receipts')).then(now => receipts.show(now)),
+    operatorEvents.load(pages('operator-events')).then(now => operatorEvents.show(now)),
+    api('ceremony').then(now => showCeremonies(now.items)),
+    api('doctor').then(now => showChecks(now.checks)),
+    api('services').then(showServices),
+    refreshPeers(topology.circuits), refreshRunning(), refreshUsage()]);
 }
 
 function note(type, detail, atMillis) {
@@ -276,7 +258,7 @@ function note(type, detail, atMillis) {
 }
 
 function listen() {
-  const source = new EventSource('/api/v1/events');
+  const source = new EventSource('api/v1/events');
   source.onopen = () => live(true);
   source.onerror = () => live(false);
   source.onmessage = message => {
@@ -287,6 +269,7 @@ function listen() {
 }
 
 function live(up) {
+  if (byId('live').className === (up ? 'up' : 'down')) return;
   byId('live').textContent = up ? 'live' : 'no answer from the node';
   byId('live').className = up ? 'up' : 'down';
 }
@@ -324,7 +307,7 @@ byId('send-event').addEventListener('submit', async submitted => {
 
 async function loop() {
   try {
-    await refresh();
+    if (!document.hidden) await refresh();
     live(true);
   } catch (error) {
     if (error.message !== 'signed out') live(false);

@@ -113,6 +113,8 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
                     timer.ownNews(now.steadyMillis(), table.heardByBeacon());
                 }
             }
+            case DiscoveryInput.RoomMeasured it -> self.capacity().room(it.bytes());
+            case DiscoveryInput.RateMeasured it -> self.capacity().carried(it.bytesPerSecond(), now.steadyMillis());
             case DiscoveryInput.Scored it -> self.scored(it.score());
             case DiscoveryInput.AskStatus it -> out.add(new DiscoveryEffect.StatusAnswer(it.ask(), status(now)));
             case DiscoveryInput.RecordSigned it -> ownRecord.signed(it.record(), out);

@@ -68,6 +68,12 @@ public sealed interface DiscoveryInput {
             @Nullable Bytes32 evidenceRoot)
             implements DiscoveryInput {}
 
+    /** How much room there is for further capsules. */
+    record RoomMeasured(long bytes) implements DiscoveryInput {}
+
+    /** The most that one link has lately carried. */
+    record RateMeasured(long bytesPerSecond) implements DiscoveryInput, FromAfar {}
+
     /** What the evidence of others says of this node, as trust has computed it. */
     record Scored(VouchedScore score) implements DiscoveryInput {}
 

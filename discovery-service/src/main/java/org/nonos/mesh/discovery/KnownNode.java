@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.Beacon;
@@ -29,7 +30,7 @@ final class KnownNode {
     final NodeId id;
     private final Channel channel;
     private final @Nullable NodeId introducer;
-    private final Set<Endpoint> hints = new LinkedHashSet<>();
+    private final SequencedSet<Endpoint> hints = new LinkedHashSet<>();
     private @Nullable Beacon beacon;
     private @Nullable NodeRecord record;
     private @Nullable CycleAnchor anchor;
@@ -102,10 +103,13 @@ final class KnownNode {
         sourceHost = host;
     }
 
-    /** Unsigned words of where it was seen. Dialling proves who answers, so a lie costs one dial. */
+    /** Unsigned words of where it was seen, the newest first. Dialling proves who answers, so a lie costs one dial. */
     void hint(Endpoint endpoint) {
-        if (!endpoint.fromSource() && hints.size() < MAX_HINTS) {
-            hints.add(endpoint);
+        if (!endpoint.fromSource()) {
+            hints.addFirst(endpoint);
+        }
+        if (hints.size() > MAX_HINTS) {
+            hints.removeLast();
         }
     }
 
@@ -114,7 +118,7 @@ final class KnownNode {
         List<Endpoint> endpoints = texts.stream()
                 .flatMap(text -> Endpoint.parse(text).asOptional().stream())
                 .toList();
-        endpoints.forEach(this::hint);
+        endpoints.reversed().forEach(this::hint);
         hearsay = endpoints.stream()
                 .map(Endpoint::text)
                 .filter(text -> text.length() <= ExchangeMessage.MAX_ENDPOINT_CHARS)

@@ -45,6 +45,7 @@ final class SelfStatement {
     private static final long HIGHEST_CREDIBLE = 1L << 62;
 
     private final DiscoverySettings settings;
+    private final Capacity capacity;
     private final long realmTag;
     private @Nullable NodeId self;
     private List<Endpoint> endpoints;
@@ -67,6 +68,7 @@ final class SelfStatement {
 
     SelfStatement(DiscoverySettings settings, long reservedTo) {
         this.settings = settings;
+        this.capacity = new Capacity(settings);
         this.realmTag = NodeFacts.tagOf(settings.realm());
         this.endpoints = settings.advertisedEndpoints();
         this.lastSequence = reservedTo;
@@ -125,6 +127,10 @@ final class SelfStatement {
         score = newest;
     }
 
+    Capacity capacity() {
+        return capacity;
+    }
+
     VouchedScore score() {
         return score;
     }
@@ -157,8 +163,8 @@ final class SelfStatement {
                 realmTag,
                 settings.capabilities() | Capability.bits(Set.of(Capability.DIALS, Capability.UNDATED_HANDSHAKES)),
                 endpoints,
-                settings.storageClass(),
-                settings.bandwidthClass(),
+                capacity.storageClass(),
+                capacity.bandwidthClass(),
                 onionKey,
                 told,
                 evidenceRoot);

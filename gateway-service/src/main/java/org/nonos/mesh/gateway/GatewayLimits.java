@@ -97,7 +97,8 @@ public record GatewayLimits(
         circuitLifeMillis = orDefault(circuitLifeMillis, 600_000);
         extendTimeoutMillis = orDefault(extendTimeoutMillis, 8_000);
         streamConnectTimeoutMillis = orDefault(streamConnectTimeoutMillis, 8_000);
-        cellMemoryBytes = orDefault(cellMemoryBytes, 128 * 1024 * 1024);
+        cellMemoryBytes = orDefault(cellMemoryBytes, (int)
+                Math.min(128 * 1024 * 1024, Runtime.getRuntime().maxMemory() / 5));
         linkPaddingLowMillis = orDefault(linkPaddingLowMillis, PADDING_LOW_MILLIS);
         linkPaddingHighMillis = orDefault(linkPaddingHighMillis, PADDING_HIGH_MILLIS);
         atMost("link-padding-high-millis", linkPaddingHighMillis, 65_535);

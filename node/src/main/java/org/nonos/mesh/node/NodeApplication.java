@@ -12,6 +12,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 public class NodeApplication {
 
     public static void main(String[] args) {
-        MeshApplication.run(NodeApplication.class, List.of(Layer.values()), args);
+        if (List.of(args).contains(SettingsCheck.ARGUMENT)) {
+            SettingsCheck.run(args);
+        } else {
+            MeshApplication.run(NodeApplication.class, List.of(Layer.values()), args);
+        }
     }
 }

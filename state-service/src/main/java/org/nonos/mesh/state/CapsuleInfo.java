@@ -12,7 +12,12 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * @param holders who offers it now, this node included when it does
  */
 public record CapsuleInfo(
-        Manifest manifest, boolean held, long readableBytes, List<NodeId> holders, long storedAtMillis) {
+        Manifest manifest,
+        boolean held,
+        long readableBytes,
+        List<NodeId> holders,
+        long storedAtMillis,
+        boolean pinned) {
 
     public CapsuleInfo {
         holders = List.copyOf(holders);

@@ -10,6 +10,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -40,6 +41,9 @@ final class Catalogue {
     private final HolderTable holders;
     private final RunningTable running;
     private final TreeMap<Bytes32, Long> held = new TreeMap<>();
+    private final CapsuleMarks marks = new CapsuleMarks();
+    private final long maxCapsuleBytes;
+    private long seenMarks;
     private long holdChanges;
     private Storers storers = Storers.NONE;
 
@@ -57,6 +61,7 @@ final class Catalogue {
     /** @param cyclesPerDay how many proof cycles a day has */
     Catalogue(NodeId self, Limits limits, long cyclesPerDay, WriteBuffer rows, ReceiptChecker checker) {
         this.self = self;
+        this.maxCapsuleBytes = limits.maxCapsuleBytes();
         this.manifestCycles = MANIFEST_DAYS * cyclesPerDay;
         this.manifests = new ManifestTable(limits.maxManifests());
         this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps, rows, checker);
@@ -144,6 +149,7 @@ final class Catalogue {
     private void forget(Manifest manifest, List<Write> writes) {
         manifests.remove(manifest);
         writes.add(Tables.noManifest(manifest.capsuleId()));
+        writes.addAll(marks.clear(manifest.capsuleId()));
         receipts.forgotten(manifest);
         holders.manifestKnown(manifest.capsuleId(), false);
     }
@@ -217,11 +223,37 @@ final class Catalogue {
 
     /** Grows with every capsule that comes to be held, and every offer. */
     long holdChanges() {
-        return holdChanges;
+        return holdChanges + marks.changes();
     }
 
     boolean holds(Bytes32 capsuleId) {
         return held.containsKey(capsuleId);
+    }
+
+    /** Whether others may know that it is here, and are served. */
+    boolean serves(Bytes32 capsuleId) {
+        StoredManifest known = manifests.get(capsuleId);
+        boolean own =
+                known != null && known.manifest().description().publisher().equals(self);
+        return holds(capsuleId) && !marks.isUnlisted(capsuleId) && (own || !marks.isUnlisted(CapsuleMarks.OF_OTHERS));
+    }
+
+    CapsuleMarks marks() {
+        return marks;
+    }
+
+    boolean isInUse(Bytes32 capsuleId) {
+        return inUse.containsKey(capsuleId);
+    }
+
+    /** Of a capsule that is too long to have been fetched there are none, whatever its manifest claims. */
+    List<Write> noGenerations(Manifest manifest) {
+        int count = manifest.description().length() > maxCapsuleBytes
+                ? 0
+                : manifest.description().layout().generations();
+        return IntStream.range(0, count)
+                .mapToObj(at -> Write.delete(Tables.GENERATION, Tables.generationKey(manifest.capsuleId(), at)))
+                .toList();
     }
 
     /** Whether this node has offered it since it came to hold it. */
@@ -240,16 +272,21 @@ final class Catalogue {
 
     /** Held capsules whose offer ends before the cycle, at most {@code most}. */
     List<Bytes32> offersEndingBefore(long cycle, int most) {
-        if (firstOfferEndCycle >= cycle) {
+        if (firstOfferEndCycle >= cycle && seenMarks == marks.changes()) {
             return List.of();
         }
         List<Bytes32> ending = held.entrySet().stream()
-                .filter(entry -> entry.getValue() < cycle)
+                .filter(entry -> entry.getValue() < cycle && serves(entry.getKey()))
                 .limit(most)
                 .map(Map.Entry::getKey)
                 .toList();
         if (ending.isEmpty()) {
-            firstOfferEndCycle = held.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+            seenMarks = marks.changes();
+            firstOfferEndCycle = held.entrySet().stream()
+                    .filter(entry -> serves(entry.getKey()))
+                    .map(Map.Entry::getValue)
+                    .min(Long::compare)
+                    .orElse(Long.MAX_VALUE);
         }
         return ending;
     }
@@ -324,11 +361,18 @@ final class Catalogue {
     CapsuleInfo info(StoredManifest stored, long cycle, long readableBytes) {
         Bytes32 id = stored.manifest().capsuleId();
         Set<NodeId> offers = new LinkedHashSet<>();
-        if (holds(id)) {
+        if (serves(id)) {
             offers.add(self);
         }
-        offers.addAll(holders.offering(id, cycle));
+        holders.offering(id, cycle).stream()
+                .filter(holder -> !holder.equals(self))
+                .forEach(offers::add);
         return new CapsuleInfo(
-                stored.manifest(), holds(id), readableBytes, List.copyOf(offers), stored.storedAtMillis());
+                stored.manifest(),
+                holds(id),
+                readableBytes,
+                List.copyOf(offers),
+                stored.storedAtMillis(),
+                marks.isPinned(id));
     }
 }

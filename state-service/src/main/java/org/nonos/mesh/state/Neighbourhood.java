@@ -16,6 +16,7 @@ final class Neighbourhood {
     private final Catalogue catalogue;
     private final RootExchange exchange;
     private final Set<NodeId> linked = new LinkedHashSet<>();
+    private boolean everLinked;
 
     Neighbourhood(NodeId self, Catalogue catalogue, RootExchange exchange) {
         this.self = self;
@@ -25,6 +26,7 @@ final class Neighbourhood {
 
     void linkUp(NodeId peer, long nowMillis, Effects<StateEffect> out) {
         linked.add(peer);
+        everLinked = true;
         if (catalogue.storers().areNeighbours(self, peer)) {
             exchange.linkUp(peer, nowMillis, out);
         }
@@ -38,6 +40,11 @@ final class Neighbourhood {
     void linksLost() {
         linked.clear();
         exchange.linksLost();
+    }
+
+    /** The network has gone, or the gateway. */
+    boolean isCutOff() {
+        return everLinked && linked.isEmpty();
     }
 
     boolean isLinked(NodeId peer) {

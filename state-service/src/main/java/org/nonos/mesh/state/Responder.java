@@ -140,7 +140,7 @@ final class Responder {
     /** How a capsule lies, if it is held. */
     private Optional<ShardLayout> held(Bytes32 capsuleId) {
         return Optional.ofNullable(catalogue.manifest(capsuleId))
-                .filter(stored -> catalogue.holds(capsuleId))
+                .filter(stored -> catalogue.serves(capsuleId))
                 .map(stored -> stored.manifest().description().layout());
     }
 

@@ -79,6 +79,13 @@ final class Restorer {
                 foundContent.restoreLoss();
                 yield "";
             }
+            case Tables.MARK -> {
+                if (key.length != Bytes32.LENGTH || value.length != 1) {
+                    yield "bad-mark";
+                }
+                catalogue.marks().restore(Bytes32.of(key), value[0]);
+                yield "";
+            }
             default -> "unknown-table";
         };
     }

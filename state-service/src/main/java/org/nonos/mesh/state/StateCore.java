@@ -61,6 +61,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final HolderOffers offers;
     private final RunningReports running;
     private final DamagedCapsules damaged;
+    private final Retention retention;
     private final Restorer restorer;
     private boolean hasBegun;
 
@@ -112,6 +113,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.offers = new HolderOffers(self, timing.holderLeaseCycles(), catalogue, cycles, handovers);
         this.running = new RunningReports(catalogue.running());
         this.damaged = new DamagedCapsules(catalogue, transfers);
+        this.retention = new Retention(self, catalogue);
         this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent);
     }
 
@@ -173,6 +175,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.Fetch fetch
             when lookups.mayFind(fetch.capsuleId()) -> lookups.findManifest(fetch, nowMillis, out);
             case StateInput.Fetch fetch -> fetch(fetch, nowMillis, out);
+            case StateInput.CancelFetch(Bytes32 id, var ask) ->
+                out.add(new Answer<>(ask, transfers.cancel(id, nowMillis, out)));
+            case StateInput.OfRetention it -> retention.take(it, out);
             case StateInput.ReportRunning report -> running.report(report, out);
             case StateInput.RemoveRunning remove -> running.remove(remove, out);
             case StateInput.Asked question -> out.add(questions.answer(question));
@@ -284,6 +289,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     }
 
     private void fetch(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
+        retention.fetching(fetch, out);
         out.add(new Answer<>(fetch.ask(), transfers.fetch(fetch.capsuleId(), fetch.options(), nowMillis, out)));
     }
 

@@ -69,6 +69,8 @@ public sealed interface StateEffect {
     /** Finds out what the content hashes to that lies on the disk for a capsule. There is time. */
     record CheckContent(Manifest manifest) implements StateEffect {}
 
+    record DeleteContent(Bytes32 capsuleId) implements StateEffect {}
+
     /** Keeps a manifest beside the content of its capsule, for the day on which the records are lost. */
     record KeepManifest(Manifest manifest) implements StateEffect {}
 

@@ -61,7 +61,29 @@ public sealed interface StateInput {
     }
 
     /** Answered as soon as the transfer has begun; asked for again, it is the same one. An unknown capsule is looked up first. */
-    record Fetch(Bytes32 capsuleId, FetchOptions options, Ask<Reply<TransferInfo>> ask) implements StateInput {}
+    record Fetch(Bytes32 capsuleId, FetchOptions options, boolean unlisted, Ask<Reply<TransferInfo>> ask)
+            implements StateInput {
+
+        /** Of a copy that is offered to others. */
+        public Fetch(Bytes32 capsuleId, FetchOptions options, Ask<Reply<TransferInfo>> ask) {
+            this(capsuleId, options, false, ask);
+        }
+    }
+
+    record CancelFetch(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements StateInput {}
+
+    /** About what stays on the disk, and for whom. */
+    sealed interface OfRetention extends StateInput {}
+
+    record Pin(Bytes32 capsuleId, boolean pinned, Ask<Reply<Bytes32>> ask) implements OfRetention {}
+
+    record Remove(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements OfRetention {}
+
+    /** @param anyCopy false: only unlisted copies may go, since the operator has set no limit */
+    record MakeRoom(long bytes, boolean anyCopy, List<StoredContent> files, Ask<Boolean> ask) implements OfRetention {}
+
+    /** Whether this node serves what others have published. */
+    record Seeding(boolean seeds) implements OfRetention {}
 
     /** The local runtime runs a capsule. */
     record ReportRunning(Running capsule, Ask<Reply<Running>> ask) implements StateInput {}

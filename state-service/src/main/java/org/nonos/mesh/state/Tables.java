@@ -55,6 +55,9 @@ public final class Tables {
     /** Capsule id → the cycle until which this node offers it, u63; 0: not offered yet. */
     public static final String HELD = "held";
 
+    /** Capsule id → one byte: 1 pinned, 2 unlisted. */
+    static final String MARK = "mark";
+
     /** Capsule id → {@code digest 32 | since i64}. */
     public static final String RUNNING = "running";
 
@@ -76,7 +79,7 @@ public final class Tables {
      * #GENERATION} and {@link #SLOT} are read when needed.
      */
     public static final List<String> RESTORED =
-            List.of(CYCLE, HELD, TRANSFER, MANIFEST, PENDING_IDS, RECEIPT, HOLDER, RUNNING, LOST);
+            List.of(CYCLE, HELD, TRANSFER, MANIFEST, PENDING_IDS, RECEIPT, HOLDER, RUNNING, LOST, MARK);
 
     private static final byte[] ANCHOR_KEY = "anchor".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] RECORDS_KEY = "records".getBytes(StandardCharsets.US_ASCII);

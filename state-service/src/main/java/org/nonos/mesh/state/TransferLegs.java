@@ -22,6 +22,9 @@ import org.nonos.mesh.state.StateEffect.OpenLegs;
  */
 final class TransferLegs {
 
+    /** So long a node that has lost all links spends no tries. */
+    private static final long OUTAGE_MILLIS = 360_000;
+
     private static final long LONGEST_PAUSE_MILLIS = 30_000;
     /** A node that dies takes every leg through it in one moment: those that take their place are drawn together. */
     private static final long TOGETHER_MILLIS = 50;
@@ -44,6 +47,7 @@ final class TransferLegs {
     private int lookups;
     private boolean crowded;
     private boolean unopened;
+    private long cutOffAtMillis = Long.MAX_VALUE;
     private long attemptAtMillis = Long.MIN_VALUE;
     private String trouble = "";
 
@@ -67,7 +71,9 @@ final class TransferLegs {
                 - (int) legs.stream()
                         .filter(leg -> leg.isLive() && !leg.isDraining())
                         .count();
-        if (missing <= 0 || nowMillis < attemptAtMillis) {
+        cutOffAtMillis = parts.links().isCutOff() ? Math.min(cutOffAtMillis, nowMillis) : Long.MAX_VALUE;
+        boolean sitsOut = cutOffAtMillis <= nowMillis && nowMillis - cutOffAtMillis < OUTAGE_MILLIS;
+        if (sitsOut || missing <= 0 || nowMillis < attemptAtMillis) {
             return true;
         }
         Set<NodeId> holders = holders();

@@ -70,6 +70,15 @@ final class Transfers {
         return Reply.given(begin(manifest, options, nowMillis, out));
     }
 
+    Reply<Bytes32> cancel(Bytes32 capsuleId, long nowMillis, Effects<StateEffect> out) {
+        Optional<Transfer> running = ofCapsule(capsuleId);
+        running.ifPresent(
+                it -> it.fail("The fetch was cancelled. What came is kept; fetch again to go on.", nowMillis, out));
+        return running.isPresent()
+                ? Reply.given(capsuleId)
+                : Reply.refused(Why.NOT_FOUND, "No fetch of this capsule runs.");
+    }
+
     private TransferInfo begin(Manifest manifest, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
         String id = newId(manifest.capsuleId());
         Transfer transfer = new Transfer(id, manifest, options, parts, nowMillis);
@@ -227,6 +236,7 @@ final class Transfers {
         return list().stream()
                 .filter(info -> info.capsuleId().equals(capsuleId))
                 .findFirst()
+                .filter(info -> info.state() != TransferState.DONE)
                 .map(info -> info.progress().readableBytes())
                 .orElse(0L);
     }

@@ -2,6 +2,7 @@ package org.nonos.mesh.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -237,5 +238,37 @@ class FetchTest {
 
     private static StateInput.Fetch fetch(Bytes32 capsule) {
         return SimulatedMesh.fetch(capsule);
+    }
+
+    @Test
+    void anUnlistedCopyIsOfferedOnlyOnceItIsAskedForAndNeverByANodeThatDoesNotSeed() {
+        third.step(new StateInput.Seeding(false));
+        third.step(fetch(capsule));
+        second.step(new StateInput.Fetch(capsule, FetchOptions.DEFAULT, true, reply -> true));
+        mesh.run(20_000);
+        second.restart();
+        third.restart();
+        mesh.linkAll();
+        mesh.run(20_000);
+        assertThat(List.of(second, third)).allMatch(node -> node.holds(capsule));
+        assertThat(publisher.known(capsule).holders()).containsExactly(publisher.id());
+        second.step(fetch(capsule));
+        mesh.run(20_000);
+        assertThat(publisher.known(capsule).holders()).containsExactly(publisher.id(), second.id());
+    }
+
+    @Test
+    void aFetchSitsOutFiveMinutesWithoutLinksUnlessItIsCancelled() {
+        for (Node node : List.of(second, third)) {
+            node.step(new StateInput.LinksLost());
+            node.step(fetch(capsule));
+        }
+        mesh.run(300_000);
+        third.step(new StateInput.CancelFetch(capsule, reply -> true));
+        assertThat(second.transfer().state()).isEqualTo(TransferState.RUNNING);
+        mesh.linkAll();
+        mesh.run(20_000);
+        assertThat(second.holds(capsule)).isTrue();
+        assertThat(third.transfer().failure()).contains("cancelled");
     }
 }

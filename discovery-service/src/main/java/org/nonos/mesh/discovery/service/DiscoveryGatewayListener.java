@@ -65,6 +65,7 @@ final class DiscoveryGatewayListener implements GatewayListener {
     @Override
     public void onQuality(NodeId peer, LinkQuality quality) {
         core.accept(new DiscoveryInput.LinkRtt(peer, quality.getRttMicros()));
+        core.accept(new DiscoveryInput.RateMeasured(quality.getDeliveredBytesPerSecond()));
     }
 
     @Override

@@ -23,8 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param targetLinks links that the node tries to have, 1 to 128
  * @param advertisedEndpoints "host:port" of this node's link listener as others reach it, said first; at most 4
  * @param capabilities what the node offers: relay, store, gossip, verify-chaum-pedersen
- * @param storageClass 0 to 255: about 2^n MiB
- * @param bandwidthClass 0 to 255: about 2^n kbit/s
+ * @param storageClass 0 to 255: about 2^n MiB; 0: measured
+ * @param bandwidthClass 0 to 255: about 2^n kbit/s; 0: measured
  * @param inputQueue inputs that may wait for the core, 64 to 65536; more datagrams and frames are refused
  * @param beacon how often to beacon
  * @param limits bounds of the protocol
@@ -40,8 +40,8 @@ public record DiscoveryProperties(
         @DefaultValue({"relay", "store", "gossip", "verify-chaum-pedersen"})
         List<String> capabilities,
 
-        @DefaultValue("10") int storageClass,
-        @DefaultValue("13") int bandwidthClass,
+        @DefaultValue("0") int storageClass,
+        @DefaultValue("0") int bandwidthClass,
         @DefaultValue("4096") int inputQueue,
         @NestedConfigurationProperty @DefaultValue BeaconTimingSettings beacon,
         @NestedConfigurationProperty @DefaultValue DiscoveryLimitSettings limits) {

@@ -47,7 +47,9 @@ final class DiscoveryRpc extends DiscoveryGrpc.DiscoveryImplBase {
             DiscoveryInput.Advertise facts = facts(request);
             boolean scored = !request.hasVouchedScore()
                     || runtime.advertise(new DiscoveryInput.Scored(VouchedScore.of(request.getVouchedScore())));
-            if (!scored || !runtime.advertise(facts)) {
+            boolean measured = !request.hasRoomBytes()
+                    || runtime.advertise(new DiscoveryInput.RoomMeasured(request.getRoomBytes()));
+            if (!scored || !measured || !runtime.advertise(facts)) {
                 throw Status.UNAVAILABLE
                         .withDescription("discovery is overloaded; try again")
                         .asRuntimeException();

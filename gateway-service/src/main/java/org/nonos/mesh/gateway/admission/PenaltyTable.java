@@ -41,6 +41,11 @@ public final class PenaltyTable {
         return over;
     }
 
+    /** Ends its ban, and forgets its weight. */
+    public void forgive(NodeId peer) {
+        entries.remove(peer);
+    }
+
     public boolean isBanned(NodeId peer, long nowMillis) {
         Entry entry = entries.get(peer);
         return entry != null && nowMillis < entry.bannedUntilMillis();

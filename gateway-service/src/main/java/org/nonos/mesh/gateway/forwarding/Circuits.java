@@ -134,6 +134,7 @@ final class Circuits {
             close(port.circuit, DestroyReason.RESOURCE_LIMIT, CircuitEnd.QUEUE_FULL, null);
             return;
         }
+        counts.carried(port.circuit);
         touch(port.link);
         if (!port.link.awake) {
             wake(port.link);

@@ -158,7 +158,10 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
                 circuits.counts.unprovenCycles,
                 circuits.counts.hopCycles,
                 circuits.counts.hopRenewals,
-                circuits.counts.shedCircuits);
+                circuits.counts.shedCircuits,
+                circuits.counts.ownCells * Cell.CELL_BYTES,
+                circuits.counts.relayedCells * Cell.CELL_BYTES,
+                circuits.counts.servedCells * Cell.CELL_BYTES);
     }
 
     private long controlBytes() {
@@ -175,6 +178,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
      * @param waitingBytes of cells in this node
      * @param unprovenCycles changes of a link's ids without a fresh proof at one of its ends
      * @param shedCircuits closed to free memory
+     * @param ownBytes in and out, of circuits that begin here; the next two, of those that pass and that end here
      */
     public record Figures(
             int originCircuits,
@@ -187,9 +191,12 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
             long unprovenCycles,
             long hopCycles,
             long hopRenewals,
-            long shedCircuits) {
+            long shedCircuits,
+            long ownBytes,
+            long relayedBytes,
+            long servedBytes) {
 
-        public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        public static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 
     public int originCircuits() {

@@ -118,6 +118,7 @@ final class LinkSide {
             circuits.arena.give(cell);
             return;
         }
+        circuits.counts.carried(port.circuit);
         boolean passedOn =
                 switch (port.circuit) {
                     case Origin origin -> origins.arrived(link.peer, origin, command, cell);

@@ -19,11 +19,13 @@ import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.OpenedStream;
 import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
+import org.nonos.mesh.gateway.service.runtime.RuntimeConfiguration;
 import org.nonos.mesh.gateway.service.web.AdminServer;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Findings;
@@ -47,7 +49,7 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration(afterName = "org.nonos.mesh.kit.boot.KitAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "mesh.gateway.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(GatewayProperties.class)
-@Import({GatewayServicesConfiguration.class, GatewayWebConfiguration.class})
+@Import({GatewayServicesConfiguration.class, RuntimeConfiguration.class, GatewayWebConfiguration.class})
 public class GatewayAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayAutoConfiguration.class);
@@ -106,8 +108,13 @@ public class GatewayAutoConfiguration {
     }
 
     @Bean
-    Attachments gatewayAttachments(Refusals gatewayRefusals) {
-        return new Attachments(gatewayRefusals::count);
+    Attachments gatewayAttachments(Refusals gatewayRefusals, LocalChannels channels) {
+        return new Attachments(gatewayRefusals::count, channels::reconnect);
+    }
+
+    @Bean
+    BanStore gatewayBans(IdentityCustody gatewayIdentity, Links gatewayLinks) {
+        return new BanStore(gatewayIdentity.folder().path(), gatewayLinks);
     }
 
     @Bean

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
@@ -79,6 +80,16 @@ final class GatewayMetrics {
         counter(registry, loop, "mesh.gateway.cycles.hops", "Times that a hop's keys changed", f -> f.hopCycles());
         counter(registry, loop, "mesh.gateway.renewals", "Fresh key exchanges with hops", f -> f.hopRenewals());
         counter(registry, loop, "mesh.gateway.circuits.shed", "Circuits closed to free memory", f -> f.shedCircuits());
+        Map.<String, ToDoubleFunction<ForwardingCore.Figures>>of(
+                        "own", f -> f.ownBytes(), "relayed", f -> f.relayedBytes(), "served", f -> f.servedBytes())
+                .forEach((use, value) -> FunctionCounter.builder(
+                                "mesh.gateway.circuit",
+                                loop,
+                                l -> value.applyAsDouble(l.counts().figures()))
+                        .description("Cells in and out, by whose circuit they are of")
+                        .baseUnit("bytes")
+                        .tag("use", use)
+                        .register(registry));
         FunctionCounter.builder("mesh.gateway.received", links, Links::bytesReceived)
                 .description("Bytes received on links, without TLS")
                 .baseUnit("bytes")

@@ -46,6 +46,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param socksEnabled whether programs of this machine find a SOCKS5 listener on 127.0.0.1
  * @param socksPort its TCP port; 0 takes a free port
  * @param passphraseFile opens the identity key; null: a random passphrase is kept beside the key
+ * @param runtimeSocket of the container that runs capsules; null: they run in children of this process
  * @param limits bounds of everything
  * @param serviceLimits bounds of exposed services and of the SOCKS listener
  * @param streamLimits bounds of the streams between them
@@ -74,6 +75,7 @@ public record GatewayProperties(
         @DefaultValue("true") boolean socksEnabled,
         @DefaultValue("40513") int socksPort,
         @Nullable Path passphraseFile,
+        @Nullable Path runtimeSocket,
         @NestedConfigurationProperty @DefaultValue GatewayLimits limits,
         @NestedConfigurationProperty @DefaultValue ServiceLimits serviceLimits,
         @NestedConfigurationProperty @DefaultValue StreamLimits streamLimits) {

@@ -3,7 +3,10 @@ package org.nonos.mesh.gateway.service;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import org.nonos.mesh.capsule.sandbox.ChildProcesses;
+import org.nonos.mesh.capsule.sandbox.RunnerPipe;
 import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.attach.CircuitConversations;
 import org.nonos.mesh.gateway.service.expose.CoreRunner;
@@ -14,6 +17,7 @@ import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.runtime.SiteViewer;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.socks.StrayRequests;
 import org.nonos.mesh.gateway.service.stream.BondedStreams;
@@ -38,6 +42,14 @@ class GatewayServicesConfiguration {
             SecureRandom gatewayRandom) {
         return ExposeHandler.open(
                 gatewayIdentity.folder().path(), gatewayOnionServices, properties.serviceLimits(), gatewayRandom);
+    }
+
+    @Bean
+    RunnerPipe.Origin gatewayRunners(GatewayProperties properties, IdentityCustody gatewayIdentity) {
+        Path socket = properties.runtimeSocket();
+        return socket == null
+                ? new ChildProcesses(gatewayIdentity.folder().path().resolve("runner"))
+                : () -> RunnerPipe.connect(socket);
     }
 
     @Bean
@@ -88,6 +100,7 @@ class GatewayServicesConfiguration {
 
     @Bean(destroyMethod = "")
     SocksServer gatewaySocks(
+            SiteViewer gatewayViewer,
             GatewayProperties properties,
             SharedCircuits gatewaySharedCircuits,
             OnionServices gatewayOnionServices,
@@ -98,6 +111,7 @@ class GatewayServicesConfiguration {
                 properties.socksPort(),
                 properties.serviceLimits(),
                 new MeshReach(gatewaySharedCircuits, gatewayOnionServices, gatewayBondedStreams),
+                gatewayViewer::portOf,
                 gatewayForwarding.eventLoop(),
                 gatewayRefusals::count,
                 new StrayRequests(System::currentTimeMillis, LoggerFactory.getLogger(SocksServer.class)::warn));

@@ -59,7 +59,7 @@ final class GatewayStatus {
                 Finding.warning(
                         "GATEWAY-ADMIN-BEYOND-LOOPBACK",
                         "The admin API listens beyond this machine, without TLS of its own.",
-                        "Set mesh.gateway.admin-address to 127.0.0.1, or let only a trusted network reach it."));
+                        "Let only a trusted network reach it. In a container, publish its port on 127.0.0.1 alone, as docker-compose.yml does; elsewhere set mesh.gateway.admin-address to 127.0.0.1."));
     }
 
     private void refresh() {

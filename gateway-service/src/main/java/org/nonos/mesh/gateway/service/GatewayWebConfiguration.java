@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
+import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.web.AdminGuard;
 import org.nonos.mesh.gateway.service.web.AdminRequests;
 import org.nonos.mesh.gateway.service.web.AdminServer;
@@ -19,6 +21,7 @@ import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.LoginController;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
 import org.nonos.mesh.gateway.service.web.ThisNode;
+import org.nonos.mesh.gateway.service.web.node.TrafficHistory;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.GossipClient;
@@ -70,6 +73,11 @@ class GatewayWebConfiguration {
         List<String> more = properties.adminHosts();
         more.forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT)));
         return new AdminGuard(gatewayAdminToken, hosts, gatewayRefusals::count);
+    }
+
+    @Bean
+    TrafficHistory gatewayTraffic(Links gatewayLinks, ForwardingLoop gatewayForwarding) {
+        return new TrafficHistory(gatewayLinks, gatewayForwarding);
     }
 
     @Bean

@@ -25,7 +25,8 @@ public record StreamLimits(int legs, int windowBytes, int memoryBytes, int reviv
     public StreamLimits {
         legs = Math.min(orDefault(legs, 1), 4);
         windowBytes = Math.max(orDefault(windowBytes, 4 << 20), LEAST_WINDOW_BYTES);
-        memoryBytes = orDefault(memoryBytes, 256 << 20);
+        memoryBytes = orDefault(
+                memoryBytes, (int) Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 3));
         reviveMillis = orDefault(reviveMillis, 360_000);
         legSilenceMillis = orDefault(legSilenceMillis, 15_000);
     }

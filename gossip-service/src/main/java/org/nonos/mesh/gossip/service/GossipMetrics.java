@@ -19,7 +19,7 @@ final class GossipMetrics {
 
     /** Around the tiers' delays; a full histogram would be seventy series a kind. */
     private static final Duration[] LATENCY_BUCKETS = LongStream.of(
-                    10, 50, 100, 250, 500, 1_000, 2_000, 4_000, 8_000, 16_000, 60_000)
+                    10, 50, 100, 250, 500, 1_000, 2_000, 4_000, 8_000, 16_000, 30_000, 60_000)
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
 

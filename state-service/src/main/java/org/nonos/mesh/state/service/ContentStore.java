@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.service;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -10,9 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.state.StoredContent;
 
 /**
  * The content of capsules, one file each: {@code content/ab/abcd…}, named by capsule id, every byte at its place in the
@@ -42,7 +47,27 @@ final class ContentStore {
                 Files.deleteIfExists(draft);
             }
         }
-        return new ContentStore(root, ContentRoom.of(root));
+        ContentStore store = new ContentStore(root, ContentRoom.of(root));
+        try (Stream<Path> all = Files.walk(root, 2)) {
+            for (Path file : all.toList()) {
+                if (Bytes32.parseHex(String.valueOf(file.getFileName())) instanceof Decoded.Ok<Bytes32>(Bytes32 id)) {
+                    store.room.grown(new StoredContent(
+                            id,
+                            Files.size(file),
+                            Files.getLastModifiedTime(file).toMillis()));
+                }
+            }
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+        return store;
+    }
+
+    void delete(Bytes32 capsuleId) throws IOException {
+        Path file = fileOf(capsuleId);
+        Files.deleteIfExists(file.resolveSibling(capsuleId.hex() + ContentRecovery.MANIFEST));
+        Files.deleteIfExists(file);
+        room.deleted(capsuleId);
     }
 
     ContentRoom room() {
@@ -56,12 +81,8 @@ final class ContentStore {
      */
     void write(Bytes32 capsuleId, long offset, List<byte[]> chunks) throws IOException {
         long bytes = bytesOf(chunks);
-        room.promise(bytes);
-        try {
-            write(makeFolder(capsuleId), offset, chunks);
-        } finally {
-            room.release(bytes);
-        }
+        room.extend(new StoredContent(capsuleId, offset + bytes, System.currentTimeMillis()));
+        write(makeFolder(capsuleId), offset, chunks);
     }
 
     /** Everything that was written of the capsule before this call is durable when it returns. */
@@ -149,6 +170,7 @@ final class ContentStore {
 
         private final Path file;
         private final AtomicLong promised;
+        private final AtomicLong written = new AtomicLong();
 
         private Draft(Path file, long length) {
             this.file = file;
@@ -169,7 +191,8 @@ final class ContentStore {
             try {
                 ContentStore.write(file, offset, chunks);
             } finally {
-                room.release(bytes);
+                written.addAndGet(bytes);
+                room.drafted(bytes);
             }
         }
 
@@ -181,6 +204,8 @@ final class ContentStore {
         void become(Bytes32 capsuleId) throws IOException {
             Path place = makeFolder(capsuleId);
             Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
+            room.dropDraft(written.getAndSet(0));
+            room.grown(new StoredContent(capsuleId, Files.size(place), System.currentTimeMillis()));
             entries.makeMoveDurable(place);
         }
 
@@ -188,6 +213,7 @@ final class ContentStore {
         @Override
         public void close() throws IOException {
             room.release(promised.getAndSet(0));
+            room.dropDraft(written.getAndSet(0));
             Files.deleteIfExists(file);
         }
     }

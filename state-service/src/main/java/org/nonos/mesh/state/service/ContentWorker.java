@@ -90,16 +90,25 @@ final class ContentWorker implements AutoCloseable {
         }
     }
 
+    /** At once, since somebody may wait for the room. */
+    void delete(Bytes32 capsuleId) {
+        try {
+            storage.content().delete(capsuleId);
+        } catch (IOException e) {
+            LOG.warn("a capsule's file stays: {}", DiskTrouble.sentence(e));
+        }
+    }
+
     void find(StateEffect.FindGenerations effect) {
         run(effect.transferId(), () -> {
             BitSet present = new BitSet();
-            long missingBytes = 0;
+
             for (int generation = 0; generation < effect.layout().generations(); generation++) {
                 boolean there = shards.isThere(effect.capsuleId(), effect.layout(), generation);
                 present.set(generation, there);
-                missingBytes += there ? 0 : effect.layout().bytesOf(generation);
             }
-            storage.content().room().require(missingBytes);
+            ContentRoom room = storage.content().room();
+            room.require(room.growth(effect.capsuleId(), effect.layout().length()));
             inbox.accept(new StateInput.GenerationsFound(effect.transferId(), present));
         });
     }

@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
@@ -30,13 +31,19 @@ final class CycleAdvertiser {
     private final LocalChannels channels;
     private final ReceiptService receipts;
     private final Refusals refusals;
+    private final LongSupplier roomBytes;
     private final ScheduledExecutorService timer;
     private volatile Closed last = new Closed(0, Bytes32.ZERO);
 
     private record Closed(long cycle, Bytes32 anchor) {}
 
     CycleAdvertiser(
-            LocalChannels channels, ReceiptService receipts, Refusals refusals, ScheduledExecutorService timer) {
+            LocalChannels channels,
+            ReceiptService receipts,
+            Refusals refusals,
+            LongSupplier roomBytes,
+            ScheduledExecutorService timer) {
+        this.roomBytes = roomBytes;
         this.channels = channels;
         this.receipts = receipts;
         this.refusals = refusals;
@@ -83,6 +90,7 @@ final class CycleAdvertiser {
                             }
                         }));
         SelfFacts facts = SelfFacts.newBuilder()
+                .setRoomBytes(Math.max(0, roomBytes.getAsLong()))
                 .setCycle(closed.cycle())
                 .setAnchor(anchor)
                 .setProofCommitment(ByteString.copyFrom(commitment.point()))

@@ -1,15 +1,20 @@
 package org.nonos.mesh.state.service;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.local.Watch;
+import org.nonos.mesh.local.discovery.DiscoveryGrpc;
+import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.trust.TrustScore;
 import org.nonos.mesh.local.trust.TrustVerdict;
+import org.nonos.mesh.protocol.discovery.Capability;
+import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.topology.Storers;
@@ -26,7 +31,18 @@ final class SourceSubscription implements AutoCloseable {
                         observer -> RoutingGrpc.newStub(channels.to(Layer.ROUTING))
                                 .watchStorers(Empty.getDefaultInstance(), observer),
                         view -> core.accept(storers(view))),
+                new Watch<RecordChange>(
+                        observer -> DiscoveryGrpc.newStub(channels.to(Layer.DISCOVERY))
+                                .watchSelf(Empty.getDefaultInstance(), observer),
+                        change -> seeding(change).ifPresent(core)),
                 new TrustClient(channels).scores(score -> core.accept(score(score)), () -> {}));
+    }
+
+    private static Optional<StateInput> seeding(RecordChange own) {
+        return NodeRecord.peek(own.getRecord().getSignedRecord().toByteArray())
+                .asOptional()
+                .map(record -> new StateInput.Seeding(
+                        Capability.STORE.in(record.claim().facts().capabilities())));
     }
 
     private static StateInput storers(StorersView view) {

@@ -83,6 +83,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.FindGenerations find -> content.find(find);
             case StateEffect.StoreGeneration generation -> content.store(generation);
             case StateEffect.CheckContent(Manifest manifest) -> keeper.check(manifest);
+            case StateEffect.DeleteContent(Bytes32 capsuleId) -> content.delete(capsuleId);
             case StateEffect.KeepManifest(Manifest manifest) -> keeper.keep(manifest);
             case StateEffect.ContentWaits(int capsules) -> findings.contentWaits(capsules);
             case StateEffect.SignHolder sign -> pen.accept(sign);

@@ -90,6 +90,9 @@ final class StateEngine implements AutoCloseable {
                 parts.signer(),
                 StateFindings.NO_GATEWAY);
         calls = new CoreCalls(loop);
+        ContentRoom room = parts.storage().content().room();
+        StateProperties.StorageSettings storage = parts.properties().storage();
+        room.limit(storage.quotaBytes(), storage.freeFloorBytes(), bytes -> evict(bytes, storage.evicts(), room));
         sources = new SourceSubscription(parts.channels(), this::tell);
         farStreams = new FarStreams(parts.channels(), this::tell, loop::tellSurely, timing.openMillis());
         ShardSource shards = new ShardSource(parts.storage());
@@ -109,7 +112,7 @@ final class StateEngine implements AutoCloseable {
                 limits.maxServedStreams(),
                 parts.properties().serveIdleMillis());
         prover = new ReceiptProver(parts.receipts(), this::tell);
-        advertiser = new CycleAdvertiser(parts.channels(), parts.receipts(), parts.refusals(), timer);
+        advertiser = new CycleAdvertiser(parts.channels(), parts.receipts(), parts.refusals(), room::leftBytes, timer);
         receiptHandler =
                 new ReceiptHandler(parts.receipts(), calls, parts.signer().nodeId());
         publisher = new Publisher(
@@ -128,6 +131,14 @@ final class StateEngine implements AutoCloseable {
                 parts.metrics(),
                 parts.refusals(),
                 parts.findings());
+    }
+
+    private void evict(long bytes, boolean anyCopy, ContentRoom room) {
+        try {
+            calls.<Boolean>ask(ask -> new StateInput.MakeRoom(bytes, anyCopy, room.files(), ask));
+        } catch (StatusRuntimeException heldUp) {
+            // The content is then refused for want of room.
+        }
     }
 
     /** Runs once the loop has started, and with it everything that effects are carried out by. */

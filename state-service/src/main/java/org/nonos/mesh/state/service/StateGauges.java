@@ -71,6 +71,10 @@ final class StateGauges {
                 running -> running.served().open());
         ofEngine(metrics, "mesh.state.inputs.waiting", "Inputs that wait for the core", StateEngine::waitingInputs);
         metrics.gauge(
+                "mesh.state.disk.used.bytes",
+                "Content of capsules on the disk",
+                () -> storage.content().room().usedBytes());
+        metrics.gauge(
                 "mesh.state.disk.free.bytes",
                 "Free space where chunks are stored",
                 () -> storage.content().freeBytes());

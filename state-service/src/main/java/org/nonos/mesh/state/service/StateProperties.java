@@ -13,6 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param inputQueue inputs that may wait for the core, 64 to 65536; more frames are refused
  * @param serveIdleMillis after this silence a stream of a far node is closed, 1000 to 600000
  * @param diskThreads threads that write and check content, 1 to 64
+ * @param storage how much of the disk capsules may take
  * @param limits what the layer bounds
  * @param timing when the layer does things by itself
  */
@@ -23,6 +24,7 @@ public record StateProperties(
         @DefaultValue("4096") int inputQueue,
         @DefaultValue("30000") long serveIdleMillis,
         @DefaultValue("4") int diskThreads,
+        @DefaultValue StorageSettings storage,
         @DefaultValue LimitSettings limits,
         @DefaultValue TimingSettings timing) {
 
@@ -33,6 +35,25 @@ public record StateProperties(
         between("disk-threads", diskThreads, 1, 64);
         limits.toLimits();
         timing.toTiming();
+    }
+
+    /**
+     * With either of them, fetched copies give way to new content.
+     *
+     * @param quotaBytes for the content of all capsules; 0: none
+     * @param freeFloorBytes of the disk that capsules leave free; 0: just enough for the node's records
+     */
+    public record StorageSettings(
+            @DefaultValue("0") long quotaBytes,
+            @DefaultValue("0") long freeFloorBytes) {
+        public StorageSettings {
+            between("storage.quota-bytes", quotaBytes, 0, 1L << 60);
+            between("storage.free-floor-bytes", freeFloorBytes, 0, 1L << 60);
+        }
+
+        boolean evicts() {
+            return quotaBytes + freeFloorBytes > 0;
+        }
     }
 
     /** {@code mesh.state.limits.*}; reasons stand at {@link Limits}. */

@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.nonos.mesh.local.shared.Empty;
@@ -21,6 +22,7 @@ import org.nonos.mesh.local.state.FetchRequest;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.PageRequest;
+import org.nonos.mesh.local.state.PinRequest;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.ReceiptBytes;
@@ -32,13 +34,16 @@ import org.nonos.mesh.local.state.RootsView;
 import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.RunningResponse;
 import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.local.state.StorageView;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.local.state.TransfersResponse;
 import org.nonos.mesh.proof.receipt.Receipt;
+import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.CapsuleInfo;
 import org.nonos.mesh.state.FetchOptions;
+import org.nonos.mesh.state.Reply;
 import org.nonos.mesh.state.Running;
 import org.nonos.mesh.state.StateInput;
 
@@ -104,8 +109,48 @@ final class StateRpc extends StateGrpc.StateImplBase {
         reply(answer, () -> {
             Bytes32 capsuleId = id(request.getCapsuleId());
             FetchOptions options = options(request);
-            return StateViews.transfer(core().request(ask -> new StateInput.Fetch(capsuleId, options, ask)));
+            return StateViews.transfer(
+                    core().request(ask -> new StateInput.Fetch(capsuleId, options, request.getUnlisted(), ask)));
         });
+    }
+
+    @Override
+    public void cancelFetch(CapsuleRequest request, StreamObserver<Empty> answer) {
+        change(request.getCapsuleId(), StateInput.CancelFetch::new, answer);
+    }
+
+    @Override
+    public void removeCapsule(CapsuleRequest request, StreamObserver<Empty> answer) {
+        change(request.getCapsuleId(), StateInput.Remove::new, answer);
+    }
+
+    @Override
+    public void pin(PinRequest request, StreamObserver<Empty> answer) {
+        change(request.getCapsuleId(), (id, ask) -> new StateInput.Pin(id, request.getPinned(), ask), answer);
+    }
+
+    private void change(
+            ByteString capsuleId,
+            BiFunction<Bytes32, Ask<Reply<Bytes32>>, StateInput> input,
+            StreamObserver<Empty> answer) {
+        reply(answer, () -> {
+            Bytes32 id = id(capsuleId);
+            core().<Bytes32>request(ask -> input.apply(id, ask));
+            return Empty.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void storage(Empty request, StreamObserver<StorageView> answer) {
+        ContentRoom room = runtime.storage().content().room();
+        reply(
+                answer,
+                () -> StorageView.newBuilder()
+                        .setUsedBytes(room.usedBytes())
+                        .setQuotaBytes(room.quotaBytes())
+                        .setFreeBytes(room.freeBytes().orElse(0))
+                        .setFloorBytes(room.reserveBytes())
+                        .build());
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.nonos.mesh.state.service;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.File;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -72,8 +73,12 @@ final class StateRuntime implements GatewayListener, AutoCloseable {
         this.channels = channels;
         this.signer = signer;
         this.storage = storage;
-        if (storage.recordsLost()) {
+        File restored = storage.folder().path().resolve("restored").toFile();
+        if (storage.recordsLost() || restored.exists()) {
             SlotLedger.forget(mesh.cycles().cycleAt(System.currentTimeMillis()), storage.records());
+            if (restored.delete()) {
+                LOG.info("this node comes from a backup; it attests nothing anonymously in this cycle");
+            }
         }
         this.receipts = new ReceiptService(
                 mesh,

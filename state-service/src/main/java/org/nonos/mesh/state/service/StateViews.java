@@ -50,6 +50,7 @@ final class StateViews {
                 .setShardRoot(bytes(description.shardRoot()))
                 .setReadableBytes(info.readableBytes())
                 .setHeld(info.held())
+                .setPinned(info.pinned())
                 .setPublishedCycle(description.publishedCycle())
                 .setSignedManifest(ByteString.copyFrom(info.manifest().encode()))
                 .setStoredAtMillis(info.storedAtMillis());

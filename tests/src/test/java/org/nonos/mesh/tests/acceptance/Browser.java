@@ -55,23 +55,24 @@ final class Browser implements AutoCloseable {
     }
 
     /** @param profile an empty folder */
-    static Browser start(String program, Path profile) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        program,
-                        "--headless",
-                        "--no-sandbox",
-                        "--disable-gpu",
-                        "--disable-quic",
-                        "--no-first-run",
-                        "--disable-background-networking",
-                        "--disable-component-update",
-                        "--disable-sync",
-                        "--disable-dev-shm-usage",
-                        "--window-size=1400,1000",
-                        "--user-data-dir=" + profile,
-                        "--remote-debugging-port=0",
-                        "about:blank")
-                .redirectErrorStream(true)
+    static Browser start(String program, Path profile, String... flags) throws IOException, InterruptedException {
+        ProcessBuilder command = new ProcessBuilder(
+                program,
+                "--headless",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--disable-dev-shm-usage",
+                "--window-size=1400,1000",
+                "--user-data-dir=" + profile,
+                "--remote-debugging-port=0",
+                "about:blank");
+        command.command().addAll(List.of(flags));
+        Process process = command.redirectErrorStream(true)
                 .redirectOutput(profile.resolve("browser.log").toFile())
                 .start();
         Path portFile = profile.resolve("DevToolsActivePort");
@@ -132,6 +133,12 @@ final class Browser implements AutoCloseable {
         call(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
+    }
+
+    void resize(int width, int height) {
+        call(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
     void screenshot(Path file) throws IOException {

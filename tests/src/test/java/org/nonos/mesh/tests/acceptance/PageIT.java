@@ -167,7 +167,7 @@ class PageIT {
         return id;
     }
 
-    private static void shows(Browser browser, String script, String wanted) {
+    static void shows(Browser browser, String script, String wanted) {
         await(script)
                 .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(100))

@@ -71,7 +71,7 @@ class ComposeFileTest {
     @Test
     void observabilityIsAProfile() {
         for (String name : map(COMPOSE.get("services")).keySet()) {
-            boolean ours = DockerHere.SERVICES.contains(name);
+            boolean ours = DockerHere.SERVICES.contains(name) || name.equals("runtime");
             assertThat(service(name).get("profiles")).isEqualTo(ours ? null : List.of("observability"));
         }
     }
@@ -122,5 +122,13 @@ class ComposeFileTest {
     @SuppressWarnings("unchecked")
     private static Map<String, Object> map(Object value) {
         return (Map<String, Object>) value;
+    }
+
+    @Test
+    void capsulesRunWithoutKeysAndNetwork() {
+        assertThat(service("runtime"))
+                .containsEntry("network_mode", "none")
+                .containsEntry("read_only", true)
+                .containsEntry("volumes", List.of("runtime:/run/nonos-mesh-runtime"));
     }
 }

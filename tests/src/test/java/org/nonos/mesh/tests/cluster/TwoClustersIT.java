@@ -1,6 +1,7 @@
 package org.nonos.mesh.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.demo.DemoProgram;
 import org.nonos.mesh.tests.observability.Observability;
 import org.nonos.mesh.tests.observability.Observability.Query;
 import org.testcontainers.DockerClientFactory;
@@ -230,6 +232,34 @@ class TwoClustersIT {
         for (NodeClient client : List.of(blueClient, greenClient)) {
             assertThat(layerStates(client).values()).containsOnly("up");
         }
+    }
+
+    @Test
+    @Order(8)
+    void aProgramRunsInAContainerWithoutKeysAndNetwork() throws Exception {
+        InspectContainerResponse runtime = blue.inspect("runtime");
+        assertThat(runtime.getHostConfig().getNetworkMode()).isEqualTo("none");
+        assertThat(runtime.getMounts())
+                .singleElement()
+                .matches(mount -> mount.getName().contains("runtime"));
+        String runs = "capsules/"
+                + blueClient
+                        .publish(Files.write(folder.resolve("hello.wasm"), DemoProgram.module()), "hello.wasm", "1")
+                        .path("capsule")
+                        .path("capsuleId")
+                        .asString("")
+                + "/runs";
+        String run =
+                "runs/" + blueClient.postBytes(runs, new byte[0]).path("runId").asString("");
+        blueClient.get(run + "?wait=true");
+        try (InputStream output = blueClient.bytes(run + "/output")) {
+            assertThat(output).hasContent(DemoProgram.GREETING);
+        }
+
+        blue.kill("runtime");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThatThrownBy(() -> blueClient.postBytes(runs, new byte[0]))
+                        .hasMessageContaining("called runtime"));
     }
 
     private static List<String> findings(NodeClient client, String layer) {

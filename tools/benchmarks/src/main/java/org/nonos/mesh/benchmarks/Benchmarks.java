@@ -2,6 +2,7 @@ package org.nonos.mesh.benchmarks;
 
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.benchmarks.capsule.CapsuleRuns;
 import org.nonos.mesh.benchmarks.flood.Flood;
 import org.nonos.mesh.benchmarks.groth16.BesideSnarkjs;
 import org.nonos.mesh.benchmarks.micro.Micro;
@@ -38,7 +39,8 @@ public final class Benchmarks implements Callable<Integer> {
             "flood",
             "rotation",
             "reconcile",
-            "records");
+            "records",
+            "runs");
 
     /** They start no nodes. */
     private static final Set<String> IN_THIS_PROCESS = Set.of("micro", "groth16", "reconcile", "records");
@@ -48,7 +50,7 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "transfer, legs, circuits, held, startup, onion, flood, groth16, micro, or all of these; rotation,"
-                            + " reconcile, records")
+                            + " reconcile, records, runs")
     Set<String> names = Set.of();
 
     @Option(
@@ -133,6 +135,9 @@ public final class Benchmarks implements Callable<Integer> {
         }
         if (names.contains("reconcile")) {
             tables.append(Reconcile.run(records).markdown());
+        }
+        if (names.contains("runs")) {
+            tables.append(CapsuleRuns.run());
         }
         if (names.contains("records")) {
             tables.append(OpenRecords.run(records).markdown());

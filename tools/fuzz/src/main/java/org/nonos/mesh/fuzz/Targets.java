@@ -9,6 +9,7 @@ public final class Targets {
     private static final List<Target<?>> ALL = Stream.of(
                     DiscoveryTargets.all(),
                     RecordTargets.all(),
+                    CapsuleTargets.all(),
                     AddressTargets.all(),
                     OnionTargets.all(),
                     ProofTargets.all(),

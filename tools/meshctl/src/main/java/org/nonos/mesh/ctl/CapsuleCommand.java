@@ -2,6 +2,7 @@ package org.nonos.mesh.ctl;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.file.FolderCapsule;
 import org.nonos.mesh.ctl.file.Source;
 import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.view.ProgressBar;
@@ -25,15 +27,28 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Publishing, listing and fetching capsules. */
+/** Publishing, listing, fetching and keeping capsules. */
 @Command(
         name = "capsule",
         mixinStandardHelpOptions = true,
-        description = "Publishes, lists and fetches capsules.",
-        subcommands = {CapsuleCommand.Publish.class, CapsuleCommand.List.class, CapsuleCommand.Fetch.class})
+        description = "Publishes, fetches, keeps and runs capsules.",
+        subcommands = {
+            CapsuleCommand.Publish.class,
+            CapsuleCommand.List.class,
+            CapsuleCommand.Fetch.class,
+            RunCommand.class,
+            CheckCommand.class,
+            ServiceCommands.Start.class,
+            ServiceCommands.Stop.class,
+            ServiceCommands.Ps.class,
+            ServiceCommands.Logs.class
+        })
 final class CapsuleCommand {
 
-    @Command(name = "publish", mixinStandardHelpOptions = true, description = "Publishes a file as a capsule.")
+    @Command(
+            name = "publish",
+            mixinStandardHelpOptions = true,
+            description = "Publishes a file or a folder as a capsule.")
     static final class Publish implements Callable<Integer> {
 
         @Mixin
@@ -41,7 +56,8 @@ final class CapsuleCommand {
 
         @Parameters(
                 paramLabel = "FILE",
-                description = "the file to publish; - reads standard input to its end, and pipes are read likewise")
+                description =
+                        "the file or folder to publish; - reads standard input to its end, and pipes are read likewise")
         Path file = Path.of("");
 
         @Option(
@@ -64,7 +80,7 @@ final class CapsuleCommand {
 
         @Override
         public Integer call() {
-            String label = name == null ? nameOf(file) : name;
+            String label = name == null ? nameOf(file) : Files.isDirectory(file) ? name + FolderCapsule.ENDING : name;
             CapsuleDescription.textProblem(label, version).ifPresent(problem -> {
                 throw new CtlFailure(ExitCode.USAGE, problem + " Give it another with --name or --version-label.");
             });
@@ -84,7 +100,7 @@ final class CapsuleCommand {
 
         private JsonNode publish(NodeClient client, String label) {
             TransferBar bar = new TransferBar(System.err, Terminal.isInteractive() && !node.json, "publishing");
-            try (Source source = Source.open(file, bar)) {
+            try (Source source = Source.open(Files.isDirectory(file) ? FolderCapsule.pack(file, bar) : file, bar)) {
                 bar.expect(source.length());
                 return publish(client, source, label);
             } catch (IOException e) {
@@ -110,7 +126,10 @@ final class CapsuleCommand {
                     || file.startsWith("/dev/fd")
                     || file.startsWith("/proc/self/fd")
                     || file.equals(Path.of("/dev/stdin"));
-            String whole = isOpenFile ? "" : String.valueOf(file.getFileName());
+            String whole = isOpenFile
+                    ? ""
+                    : file.toAbsolutePath().normalize().getFileName()
+                            + (Files.isDirectory(file) ? FolderCapsule.ENDING : "");
             String fitting = CapsuleDescription.nameOfFile(whole);
             if (!fitting.equals(whole)) {
                 System.err.println("naming the capsule \"" + fitting + "\"; --name gives it another name");
@@ -140,7 +159,9 @@ final class CapsuleCommand {
                 capsule.path("name").asString(""),
                 capsule.path("version").asString(""),
                 Sizes.bytes(capsule.path("length").asLong(0)),
-                capsule.path("held").asBoolean(false) ? "yes" : "no",
+                capsule.path("held").asBoolean(false)
+                        ? capsule.path("pinned").asBoolean(false) ? "pinned" : "yes"
+                        : "no",
                 String.valueOf(capsule.path("holders").size())
             };
         }
@@ -162,7 +183,7 @@ final class CapsuleCommand {
                 names = {"-o", "--output"},
                 paramLabel = "FILE",
                 description = "also write its bytes to this file, which is there whole or not at all; - is standard"
-                        + " output")
+                        + " output. A published folder comes back as a folder, unless FILE ends in .zip")
         @Nullable
         Path output;
 
@@ -204,14 +225,6 @@ final class CapsuleCommand {
             return ExitCode.OK;
         }
 
-        private static String id(String typed) {
-            return TypedId.parse(typed)
-                    .asOptional()
-                    .map(Bytes32::hex)
-                    .orElseThrow(() -> new CtlFailure(
-                            ExitCode.USAGE, "\"" + typed + "\" is no capsule id; one has 64 hexadecimal digits"));
-        }
-
         private static String summary(JsonNode transfer) {
             return CapsuleFetch.isHeld(transfer)
                     ? "this node holds the capsule already"
@@ -224,7 +237,11 @@ final class CapsuleCommand {
             TransferBar bar = new TransferBar(System.err, terminal, "writing  ");
             try (Download download = client.download("capsules/" + id + "/content")) {
                 bar.expect(download.length());
-                target.save(download, bar);
+                if (download.endsWith(FolderCapsule.ENDING)) {
+                    target.saveFolder(download, bar);
+                } else {
+                    target.save(download, bar);
+                }
             } finally {
                 bar.clear();
             }
@@ -240,5 +257,44 @@ final class CapsuleCommand {
             }
             return wanted.isEmpty() ? "" : "?" + String.join("&", wanted);
         }
+    }
+
+    @Command(name = "remove", mixinStandardHelpOptions = true, description = "Deletes this node's copy.")
+    int remove(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+        return node.change(
+                "removed from this node; others keep their copies", client -> client.delete("capsules/" + id(capsule)));
+    }
+
+    @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Ends a fetch; what came is kept.")
+    int cancel(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+        return node.change(
+                "cancelled; mesh capsule remove deletes what came",
+                client -> client.delete("capsules/" + id(capsule) + "/fetch"));
+    }
+
+    @Command(name = "pin", mixinStandardHelpOptions = true, description = "Keeps a capsule however short room is.")
+    int pin(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+        return node.change("pinned", client -> client.put("capsules/" + id(capsule) + "/pin", "{}"));
+    }
+
+    @Command(name = "unpin", mixinStandardHelpOptions = true, description = "Lets it give way again.")
+    int unpin(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+        return node.change("unpinned", client -> client.delete("capsules/" + id(capsule) + "/pin"));
+    }
+
+    static String id(String typed) {
+        return TypedId.parse(typed)
+                .asOptional()
+                .map(Bytes32::hex)
+                .orElseThrow(() -> new CtlFailure(
+                        ExitCode.USAGE, "\"" + typed + "\" is no capsule id; one has 64 hexadecimal digits"));
     }
 }

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferProgress;
 import tools.jackson.databind.JsonNode;
 
@@ -33,6 +34,14 @@ final class CapsuleFetch {
     JsonNode run(String query, int waitSeconds, ProgressBar bar) {
         JsonNode started = start(query, waitSeconds);
         return isHeld(started) ? started : TransferProgress.follow(client, started, bar);
+    }
+
+    /** For a capsule that is to be run: the copy is offered to nobody. Answers its id. */
+    static String unlisted(NodeClient client, String typed) {
+        String id = CapsuleCommand.id(typed);
+        new CapsuleFetch(client, id, System.err)
+                .run("?unlisted=true", 15, new ProgressBar(System.err, Terminal.isInteractive(), "fetching "));
+        return id;
     }
 
     /** Whether there was nothing to fetch. */

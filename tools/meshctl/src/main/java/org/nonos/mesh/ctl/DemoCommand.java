@@ -10,6 +10,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.demo.CeremonyDemo;
 import org.nonos.mesh.ctl.demo.Demo;
 import org.nonos.mesh.ctl.demo.DemoMesh;
+import org.nonos.mesh.ctl.demo.DemoProgram;
 import org.nonos.mesh.ctl.view.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,7 +31,7 @@ final class DemoCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "what to publish (default: the node's own program file)")
+            description = "what to publish (default: a program, packed with 60 MB of data)")
     @Nullable
     Path file;
 
@@ -66,7 +67,8 @@ final class DemoCommand implements Callable<Integer> {
             Runtime.getRuntime().addShutdownHook(stopper);
             held = ceremony
                     ? new CeremonyDemo(mesh, System.out, Terminal.isInteractive(), depth).run(toPublish)
-                    : new Demo(mesh, System.out, Terminal.isInteractive()).run(toPublish);
+                    : new Demo(mesh, System.out, Terminal.isInteractive())
+                            .run(file == null ? DemoProgram.pack(home) : file, file == null);
             if (!held) {
                 mesh.keepLogs();
                 System.out.println("The nodes' logs are kept in " + home);

@@ -17,5 +17,10 @@ public final class ExitCode {
     /** A data folder or setting is wrong. */
     public static final int CONFIG = 78;
 
+    /** A check came to no verdict. */
+    public static final int CANNOT_TELL = 75;
+    /** A program did not end by itself. */
+    public static final int STOPPED = 125;
+
     private ExitCode() {}
 }

@@ -26,7 +26,7 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            defaultValue = "${env:MESH_DATA_DIR:-${sys:user.home}/.nonos-mesh}",
+            defaultValue = NodeFolder.USUAL,
             description = "the data folder (default: ${DEFAULT-VALUE})")
     Path data = Path.of(".");
 

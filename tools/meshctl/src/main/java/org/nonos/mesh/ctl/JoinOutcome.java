@@ -17,6 +17,10 @@ final class JoinOutcome {
 
     /** @throws CtlFailure where no link comes about. A node of an earlier release does not tell, and is not waited for */
     static void await(NodeClient client, JsonNode invited) throws InterruptedException {
+        await(client, invited, "no link yet; the node goes on trying.");
+    }
+
+    static void await(NodeClient client, JsonNode invited, String otherwise) throws InterruptedException {
         if (!invited.has("link")) {
             return;
         }
@@ -31,7 +35,7 @@ final class JoinOutcome {
             if (state.equals("failed") && ++failed == FAILED_LOOKS || look == MOST_LOOKS) {
                 throw new CtlFailure(
                         ExitCode.FAILED,
-                        ("no link yet; the node goes on trying. "
+                        (otherwise + " "
                                         + link.path("sentence").asString("") + " "
                                         + link.path("remedy").asString(""))
                                 .strip());

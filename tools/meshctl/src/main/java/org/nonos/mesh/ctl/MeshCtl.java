@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -34,6 +35,13 @@ import picocli.CommandLine.Command;
             EventCommand.class,
             InviteCommand.class,
             JoinCommand.class,
+            PageCommand.class,
+            ConfigCommand.class,
+            BackupCommands.Write.class,
+            BackupCommands.Restore.class,
+            BackupCommands.Identity.class,
+            AutoComplete.GenerateCompletion.class,
+            ManualCommand.class,
             TrainCommand.class
         },
         footer = {

@@ -1,12 +1,21 @@
 package org.nonos.mesh.ctl;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Pages;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.protocol.text.SavedText;
+import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Option;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.StreamWriteFeature;
@@ -24,7 +33,7 @@ public final class NodeOptions {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            defaultValue = "${env:MESH_DATA_DIR:-${sys:user.home}/.nonos-mesh}",
+            defaultValue = NodeFolder.USUAL,
             description = "the node's data folder, where its admin token lies (default: ${DEFAULT-VALUE})")
     Path data = Path.of(".");
 
@@ -35,11 +44,42 @@ public final class NodeOptions {
             description = "the node's admin address (default: what the node wrote into its data folder)")
     String url = "";
 
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "holds the token, for a node in a container or far away; goes with --url")
+    @Nullable
+    Path tokenFile;
+
     @Option(names = "--json", description = "print the node's answer as JSON")
     boolean json;
 
     NodeClient connect() {
-        return NodeClient.ofDataFolder(data, url);
+        return tokenFile == null
+                ? NodeClient.ofDataFolder(data, url)
+                : new NodeClient(url.isEmpty() ? NodeClient.DEFAULT_URL : url, token(tokenFile));
+    }
+
+    private static String token(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return SavedText.decode(in.readNBytes(4_096))
+                    .asOptional()
+                    .map(TypedText::word)
+                    .filter(it -> it.matches("[!-~]+"))
+                    .orElseThrow(() -> new CtlFailure(
+                            ExitCode.DENIED, file + " holds no token; copy gateway/admin-token of the node into it"));
+        } catch (IOException e) {
+            throw FileTrouble.reading(file, e);
+        }
+    }
+
+    /** For a change that has no answer of its own. */
+    int change(String done, Consumer<NodeClient> call) {
+        try (NodeClient client = connect()) {
+            call.accept(client);
+            show(System.out, client.json(), _ -> System.out.println(done));
+        }
+        return ExitCode.OK;
     }
 
     /** Prints the answer as JSON when asked to, else as the view does. */

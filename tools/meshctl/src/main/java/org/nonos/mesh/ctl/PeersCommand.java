@@ -7,6 +7,7 @@ import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Lists the nodes that this node knows. */
@@ -14,13 +15,13 @@ import tools.jackson.databind.JsonNode;
 final class PeersCommand implements Callable<Integer> {
 
     @Mixin
-    NodeOptions node = new NodeOptions();
+    NodeOptions listing = new NodeOptions();
 
     @Override
     public Integer call() {
-        try (NodeClient client = node.connect()) {
+        try (NodeClient client = listing.connect()) {
             Table peers = new Table("NODE", "LINK", "RTT", "PQ", "TRUST", "HEARD BY", "ENDPOINTS");
-            node.showAll(
+            listing.showAll(
                     System.out,
                     client,
                     "peers",
@@ -51,5 +52,53 @@ final class PeersCommand implements Callable<Integer> {
                             .map(e -> e.asString(""))
                             .toList())
         };
+    }
+
+    @Command(name = "add", mixinStandardHelpOptions = true, description = "Dials a node, and waits for the link.")
+    int add(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "NODE", description = "its onion address") String other,
+            @Parameters(paramLabel = "ENDPOINT", description = "HOST or HOST:PORT") String endpoint)
+            throws InterruptedException {
+        try (NodeClient client = node.connect()) {
+            client.put(link(other), client.json().put("endpoint", endpoint).toString());
+            JoinOutcome.await(client, client.json().put("link", link(other)), "no link.");
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(name = "drop", mixinStandardHelpOptions = true, description = "Closes a link; either node may dial again.")
+    int drop(
+            @Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
+        return node.change("dropped", client -> client.delete(link(other)));
+    }
+
+    @Command(name = "ban", mixinStandardHelpOptions = true, description = "Has no link with a node any more.")
+    int ban(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
+        return node.change("banned", client -> client.put("bans/" + NodeClient.encode(other.strip()), "{}"));
+    }
+
+    @Command(name = "unban", mixinStandardHelpOptions = true, description = "Ends a ban.")
+    int unban(
+            @Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
+        return node.change("unbanned", client -> client.delete("bans/" + NodeClient.encode(other.strip())));
+    }
+
+    @Command(
+            name = "bans",
+            mixinStandardHelpOptions = true,
+            description = "Lists the nodes that the operator has banned.")
+    int bans(@Mixin NodeOptions node) {
+        try (NodeClient client = node.connect()) {
+            node.show(
+                    System.out,
+                    client.get("bans"),
+                    all -> all.findValuesAsString("onionAddress").forEach(System.out::println));
+        }
+        return ExitCode.OK;
+    }
+
+    private static String link(String other) {
+        return "peers/" + NodeClient.encode(other.strip()) + "/link";
     }
 }

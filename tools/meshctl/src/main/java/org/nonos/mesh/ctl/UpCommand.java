@@ -10,8 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeMemory;
 import org.nonos.mesh.ctl.run.NodeProcess;
+import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.protocol.text.Spelling;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
@@ -26,7 +28,7 @@ final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            defaultValue = "${env:MESH_DATA_DIR:-${sys:user.home}/.nonos-mesh}",
+            defaultValue = NodeFolder.USUAL,
             description = "the node's data folder (default: ${DEFAULT-VALUE})")
     Path data = Path.of(".");
 
@@ -125,7 +127,7 @@ final class UpCommand implements Callable<Integer> {
         try (NodeClient client = NodeClient.ofDataFolder(data, "")) {
             System.out.println(
                     "node  " + client.get("status").path("onionAddress").asString(""));
-            System.out.println("page  " + client.loginUrl());
+            System.out.println("page  " + client.pageHint(Terminal.isInteractive()));
             if (invitation != null) {
                 JsonNode invited = client.postRepeatable(
                         "invitations/accept", new ObjectMapper().writeValueAsString(Map.of("uri", invitation)));

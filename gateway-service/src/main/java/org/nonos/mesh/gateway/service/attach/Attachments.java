@@ -29,12 +29,17 @@ public final class Attachments implements LinkListener {
     private final Consumer<String> refusals;
     private volatile long clockOffsetMillis;
 
-    public Attachments(Consumer<String> refusals) {
+    private final Runnable layerIsBack;
+
+    /** @param layerIsBack so that calls to it need not sit out the pause after their last failure */
+    public Attachments(Consumer<String> refusals, Runnable layerIsBack) {
+        this.layerIsBack = layerIsBack;
         this.refusals = refusals;
     }
 
     /** The welcome and the standing links come first; no change of a link falls between them and what follows. */
     void attach(Layer layer, LayerSubscription<LayerDown> attachment, IdentityView identity, Links links) {
+        layerIsBack.run();
         links.snapshot(standing -> {
             attachment.must(LayerDown.newBuilder()
                     .setWelcome(Welcome.newBuilder()

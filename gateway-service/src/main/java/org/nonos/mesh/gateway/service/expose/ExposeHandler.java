@@ -3,8 +3,11 @@ package org.nonos.mesh.gateway.service.expose;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.ServiceLimits;
 import org.nonos.mesh.gateway.service.forwarding.MeshStream;
@@ -27,6 +30,9 @@ public final class ExposeHandler implements StreamServices {
     private final LocalTarget targets;
     private final OnionServices hidden;
     private final RandomGenerator random;
+
+    /** Of capsules, whose local ports are others after each start. */
+    private final Map<String, ExposedService> unstored = new ConcurrentHashMap<>();
 
     /**
      * What an operator is shown of a service.
@@ -58,13 +64,14 @@ public final class ExposeHandler implements StreamServices {
         return store.all().stream().map(this::view).toList();
     }
 
-    private View view(ExposedService service) {
+    /** How it stands now. */
+    public View view(ExposedService service) {
         return service.atNode() ? new View(service, self.onionAddress().text(), 0, 0) : hidden.view(service);
     }
 
     /** Refused with a code and a sentence for the operator. */
     public synchronized Decoded<View> add(boolean atNode, int port, int targetPort, List<Bytes32> clients) {
-        List<ExposedService> known = store.all();
+        List<ExposedService> known = served();
         if (known.size() >= limits.maxServices()) {
             return Decoded.refused("too-many-services", "This node exposes as many services as it may.");
         }
@@ -98,8 +105,33 @@ public final class ExposeHandler implements StreamServices {
 
     public synchronized boolean remove(String id) {
         boolean known = store.remove(id);
-        hidden.remove(id);
+        if (known) {
+            hidden.remove(id);
+        }
         return known;
+    }
+
+    private List<ExposedService> served() {
+        return Stream.concat(store.all().stream(), unstored.values().stream()).toList();
+    }
+
+    /** Whether a service other than that of this id has the port at the node's own address. */
+    public boolean isTaken(int port, String id) {
+        return served().stream()
+                .anyMatch(other ->
+                        other.atNode() && other.port() == port && !other.id().equals(id));
+    }
+
+    /** For as long as this process runs, or until {@link #withdraw}; {@link #all} does not list it. */
+    public synchronized void addUnstored(ExposedService service) {
+        unstored.put(service.id(), service);
+        hidden.host(service);
+    }
+
+    /** Of {@link #addUnstored}. */
+    public synchronized void withdraw(String id) {
+        unstored.remove(id);
+        hidden.remove(id);
     }
 
     public int connections() {
@@ -108,7 +140,7 @@ public final class ExposeHandler implements StreamServices {
 
     @Override
     public @Nullable Consumer<MeshStream> find(String service) {
-        for (ExposedService exposed : store.all()) {
+        for (ExposedService exposed : served()) {
             if (exposed.atNode() && service.equals(ServiceGreeting.nodeService(exposed.port()))) {
                 return stream -> targets.open(stream, exposed.id(), exposed.targetPort());
             }

@@ -3,7 +3,6 @@ package org.nonos.mesh.gateway.service.expose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -12,7 +11,6 @@ import java.util.Map;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
-import org.nonos.mesh.kit.store.StoreTrouble;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rendezvous.ExposedService;
@@ -30,13 +28,12 @@ final class ExposedServiceStore {
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Path folder;
     private final Path file;
     private final Map<String, ExposedService> services = new LinkedHashMap<>();
 
     /** @throws OperatorError when there is a file that cannot be read */
     ExposedServiceStore(Path folder) {
-        this.folder = folder;
+
         this.file = folder.resolve(FILE);
         if (Files.exists(file)) {
             try {
@@ -113,15 +110,6 @@ final class ExposedServiceStore {
             entry.put("clients", service.clients().stream().map(Bytes32::hex).toList());
             entries.add(entry);
         }
-        Path fresh = file.resolveSibling(FILE + ".new");
-        try {
-            Files.deleteIfExists(fresh);
-            DataFolder.createPrivateFile(fresh, JSON.writeValueAsBytes(entries));
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            DataFolder.syncFolder(folder);
-        } catch (IOException e) {
-            StoreTrouble trouble = StoreTrouble.of(e, file);
-            throw new StoreException("cannot write " + file + ": " + trouble.sentence(), trouble, e);
-        }
+        DataFolder.replacePrivateFile(file, JSON.writeValueAsBytes(entries));
     }
 }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.link;
 
 import java.net.InetAddress;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.ConnectionTable;
@@ -13,6 +14,7 @@ public final class Admission {
     private final LongSupplier clock;
     private final ConnectionTable connections;
     private final PenaltyTable penalties;
+    private Set<NodeId> bannedByOperator = Set.of();
 
     public Admission(GatewayLimits limits, LongSupplier clock) {
         this.clock = clock;
@@ -38,7 +40,15 @@ public final class Admission {
     }
 
     public synchronized boolean isBanned(NodeId peer) {
-        return penalties.isBanned(peer, clock.getAsLong());
+        return bannedByOperator.contains(peer) || penalties.isBanned(peer, clock.getAsLong());
+    }
+
+    synchronized void bannedByOperator(Set<NodeId> peers) {
+        bannedByOperator = Set.copyOf(peers);
+    }
+
+    synchronized void forgive(NodeId peer) {
+        penalties.forgive(peer);
     }
 
     public synchronized int penaltyOf(NodeId peer) {

@@ -13,11 +13,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.ServiceLimits;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
@@ -42,6 +44,7 @@ public final class SocksServer implements AutoCloseable {
     public static final InetAddress ADDRESS = InetAddress.ofLiteral("127.0.0.1");
 
     private static final String SUFFIX = ".mesh";
+    private static final int HTTP_PORT = 80;
     private static final int BACKLOG = 64;
     private static final int MOST_BYTES_PASSED_OVER = 64 * 1024;
     private static final long LINGER_MILLIS = 1_000;
@@ -49,6 +52,7 @@ public final class SocksServer implements AutoCloseable {
     private final int port;
     private final ServiceLimits limits;
     private final Reach reach;
+    private final Function<String, OptionalInt> servedHere;
     private final EventLoop loop;
     private final Consumer<String> refusals;
     private final StrayRequests strays;
@@ -70,6 +74,7 @@ public final class SocksServer implements AutoCloseable {
 
     /**
      * @param port TCP; 0 takes a free one
+     * @param servedHere the port of this machine that answers for a name, if one does
      * @param loop on which it listens, and which carries the bytes of connections
      * @param strays hears of requests that people should mend
      */
@@ -77,12 +82,14 @@ public final class SocksServer implements AutoCloseable {
             int port,
             ServiceLimits limits,
             Reach reach,
+            Function<String, OptionalInt> servedHere,
             EventLoop loop,
             Consumer<String> refusals,
             StrayRequests strays) {
         this.port = port;
         this.limits = limits;
         this.reach = reach;
+        this.servedHere = servedHere;
         this.loop = loop;
         this.refusals = refusals;
         this.strays = strays;
@@ -176,6 +183,11 @@ public final class SocksServer implements AutoCloseable {
         if (!host.endsWith(SUFFIX)) {
             throw new SocksRequest.Refused(
                     SocksRefusal.OUTSIDE, request.host(), SocksReply.NOT_ALLOWED.encode(request.version()));
+        }
+        OptionalInt here = request.port() == HTTP_PORT ? servedHere.apply(host) : OptionalInt.empty();
+        if (here.isPresent()) {
+            LocalPipe.run(connection, here.getAsInt(), SocksReply.SUCCEEDED.encode(request.version()));
+            return;
         }
         StreamEnd stream;
         try {

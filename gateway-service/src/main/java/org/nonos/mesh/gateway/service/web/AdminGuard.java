@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpCookie;
@@ -25,6 +26,13 @@ import reactor.core.publisher.Mono;
 public final class AdminGuard implements WebFilter, Ordered {
 
     private static final Set<HttpMethod> SAFE = Set.of(HttpMethod.GET, HttpMethod.HEAD);
+    // Both name what is let through, since paths have other spellings: /%61pi is /api to the router.
+    private static final Pattern OPEN = Pattern.compile("/(livez|readyz|actuator/(prometheus|health(/[a-z]+)?))");
+    private static final Pattern PAGE = Pattern.compile("/(login|[a-z]+\\.(html|js|css|svg|ico))?");
+
+    /** No other origin's page can send it: a browser would ask first, and this node allows none. */
+    private static final String OWN_PAGE_HEADER = "X-Mesh-Page";
+
     private static final String BEARER = "Bearer ";
     private static final String CONTENT_POLICY = "default-src 'self'; style-src 'self' 'unsafe-inline';"
             + " img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
@@ -63,11 +71,11 @@ public final class AdminGuard implements WebFilter, Ordered {
     }
 
     private static boolean isOpen(String path) {
-        return path.equals("/livez") || path.equals("/readyz") || path.startsWith("/actuator/");
+        return OPEN.matcher(path).matches();
     }
 
     private static boolean needsToken(String path) {
-        return path.startsWith("/api") || path.startsWith("/v3");
+        return !PAGE.matcher(path).matches();
     }
 
     private @Nullable Problem judge(ServerHttpRequest request, String path) {
@@ -83,16 +91,23 @@ public final class AdminGuard implements WebFilter, Ordered {
             return null;
         }
         String bearer = request.getHeaders().getFirst(HttpHeaders.AUTHORIZATION);
-        if (bearer != null) {
-            boolean good = bearer.startsWith(BEARER)
-                    && token.matches(bearer.substring(BEARER.length()).strip());
-            return good ? null : unauthorised();
-        }
         HttpCookie cookie = request.getCookies().getFirst(cookieName(request));
-        if (cookie == null || !token.matches(cookie.getValue())) {
+        String shown = cookie == null ? "" : cookie.getValue();
+        if (bearer != null) {
+            shown = bearer.startsWith(BEARER)
+                    ? bearer.substring(BEARER.length()).strip()
+                    : "";
+        }
+        if (!token.mayRead(shown)) {
             return unauthorised();
         }
-        return isForeign(request)
+        if (!token.matches(shown) && !SAFE.contains(request.getMethod())) {
+            return new Problem(
+                    HttpStatus.FORBIDDEN,
+                    "read-only-token",
+                    "This token may only look; a change takes the one in admin-token.");
+        }
+        return bearer == null && isForeign(request)
                 ? new Problem(HttpStatus.FORBIDDEN, "other-origin", "Another web site may not change this node.")
                 : null;
     }
@@ -106,7 +121,9 @@ public final class AdminGuard implements WebFilter, Ordered {
 
     private static boolean isForeign(ServerHttpRequest request) {
         String origin = request.getHeaders().getOrigin();
-        if (origin == null || SAFE.contains(request.getMethod())) {
+        if (origin == null
+                || request.getHeaders().containsHeader(OWN_PAGE_HEADER)
+                || SAFE.contains(request.getMethod())) {
             return false;
         }
         try {
@@ -138,6 +155,8 @@ public final class AdminGuard implements WebFilter, Ordered {
         headers.set("Content-Security-Policy", CONTENT_POLICY);
         if (needsToken(path) || path.startsWith("/login")) {
             headers.setCacheControl("no-store");
+            // Or nginx holds events back, and writes capsules to its disk.
+            headers.set("X-Accel-Buffering", "no");
         }
     }
 

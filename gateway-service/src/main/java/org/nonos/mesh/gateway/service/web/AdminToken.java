@@ -23,14 +23,19 @@ public final class AdminToken {
     private static final int MIN_CHARS = 32;
 
     private final byte[] token;
+    private final byte[] readToken;
 
-    private AdminToken(String token) {
+    private AdminToken(String token, String readToken) {
         this.token = token.getBytes(StandardCharsets.US_ASCII);
+        this.readToken = readToken.getBytes(StandardCharsets.US_ASCII);
     }
 
     /** @throws OperatorError when the file is open to others, too short, or cannot be used */
     public static AdminToken open(Path folder, SecureRandom random) {
-        Path file = folder.resolve(FILE);
+        return new AdminToken(read(folder.resolve(FILE), random), read(folder.resolve("read-token"), random));
+    }
+
+    private static String read(Path file, SecureRandom random) {
         try {
             if (!Files.exists(file)) {
                 byte[] bytes = new byte[RANDOM_BYTES];
@@ -47,7 +52,7 @@ public final class AdminToken {
                         file + " must hold " + MIN_CHARS
                                 + " to 256 visible characters; delete it to have a new one made");
             }
-            return new AdminToken(text);
+            return text;
         } catch (IOException e) {
             throw DataFolder.unusable(file + " cannot be used", e, file);
         }
@@ -67,6 +72,11 @@ public final class AdminToken {
     /** In constant time for texts of one length. */
     boolean matches(String shown) {
         return MessageDigest.isEqual(token, shown.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Whether it is this token, or the one that may only look. */
+    boolean mayRead(String shown) {
+        return matches(shown) || MessageDigest.isEqual(readToken, shown.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

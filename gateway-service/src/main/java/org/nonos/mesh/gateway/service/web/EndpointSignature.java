@@ -15,8 +15,9 @@ import org.springframework.web.method.HandlerMethod;
  * What an endpoint takes, as its method's signature says.
  *
  * @param parameters of the query, by name
+ * @param lists those of them that may be given several times
  */
-record EndpointSignature(List<String> parameters, boolean readsBody) {
+record EndpointSignature(List<String> parameters, List<String> lists, boolean readsBody) {
 
     static EndpointSignature of(HandlerMethod method) {
         MethodParameter[] all = method.getMethodParameters();
@@ -27,7 +28,12 @@ record EndpointSignature(List<String> parameters, boolean readsBody) {
         boolean readsBody = Arrays.stream(all)
                 .anyMatch(each -> each.hasParameterAnnotation(RequestBody.class)
                         || each.getParameterType().equals(ServerHttpRequest.class));
-        return new EndpointSignature(named, readsBody);
+        List<String> lists = Arrays.stream(all)
+                .filter(each -> each.hasParameterAnnotation(RequestParam.class)
+                        && each.getParameterType().equals(List.class))
+                .map(EndpointSignature::name)
+                .toList();
+        return new EndpointSignature(named, lists, readsBody);
     }
 
     private static String name(MethodParameter parameter) {
@@ -41,7 +47,7 @@ record EndpointSignature(List<String> parameters, boolean readsBody) {
             if (!parameters.contains(name)) {
                 throw Names.unknown("parameter", name, parameters);
             }
-            if (given.getValue().size() > 1) {
+            if (given.getValue().size() > 1 && !lists.contains(name)) {
                 throw Problem.badRequest("bad-request", name + " is given more than once.");
             }
             String value = given.getValue().getFirst();

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Reads the JSON of every request, in the encoding that it plainly has. A field that the request does not have is refused
  * by name: passed over, a slip in {@code clients} would open a service to everyone.
  */
-final class JsonBodies implements HttpMessageReader<Object> {
+public final class JsonBodies implements HttpMessageReader<Object> {
 
     private static final int MAX_BYTES = 256 * 1024;
 
@@ -66,7 +66,12 @@ final class JsonBodies implements HttpMessageReader<Object> {
 
     /** Empty when there is no body. */
     static Mono<byte[]> bytes(ReactiveHttpInputMessage message) {
-        return DataBufferUtils.join(message.getBody(), MAX_BYTES)
+        return bytes(message, MAX_BYTES, "A request's JSON has at most 256 KiB.");
+    }
+
+    /** Likewise, of any body. */
+    public static Mono<byte[]> bytes(ReactiveHttpInputMessage message, int mostBytes, String tooLong) {
+        return DataBufferUtils.join(message.getBody(), mostBytes)
                 .map(buffer -> {
                     byte[] bytes = new byte[buffer.readableByteCount()];
                     buffer.read(bytes);
@@ -75,8 +80,7 @@ final class JsonBodies implements HttpMessageReader<Object> {
                 })
                 .onErrorMap(
                         DataBufferLimitException.class,
-                        e -> new Problem(
-                                HttpStatus.CONTENT_TOO_LARGE, "too-large", "A request's JSON has at most 256 KiB."));
+                        e -> new Problem(HttpStatus.CONTENT_TOO_LARGE, "too-large", tooLong));
     }
 
     private static String text(byte[] body) {

@@ -28,19 +28,20 @@ public class LoginController {
     ResponseEntity<Void> login(
             @RequestParam(name = "token", defaultValue = "") String shown, ServerHttpRequest request) {
         String plain = shown.strip();
-        if (!token.matches(plain)) {
+        if (!token.mayRead(plain)) {
             throw new Problem(
                     HttpStatus.UNAUTHORIZED, "token-missing-or-wrong", "That is not this node's admin token.");
         }
+        // No path, and a relative location: behind a proxy the page may be in a sub-path.
         ResponseCookie cookie = ResponseCookie.from(AdminGuard.cookieName(request), plain)
                 .httpOnly(true)
                 .sameSite("Strict")
-                .path("/")
+                .secure("https".equals(request.getHeaders().getFirst("X-Forwarded-Proto")))
                 .maxAge(COOKIE_LIFE)
                 .build();
         return ResponseEntity.status(HttpStatus.SEE_OTHER)
                 .header("Set-Cookie", cookie.toString())
-                .location(URI.create("/"))
+                .location(URI.create("./"))
                 .build();
     }
 }

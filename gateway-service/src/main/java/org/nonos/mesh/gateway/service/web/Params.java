@@ -29,6 +29,11 @@ public final class Params {
                 .orElseThrow(() -> Problem.badRequest("bad-id", "The id of a " + what + " is 64 hexadecimal digits."));
     }
 
+    /** As {@link #id}. */
+    public static Bytes32 capsule(String text) {
+        return Bytes32.of(id(text, "capsule").toByteArray());
+    }
+
     /** A shorter id or other digits that are shown in lower case and without space, however they were pasted. */
     public static String word(String text) {
         return TypedText.word(text).toLowerCase(Locale.ROOT);

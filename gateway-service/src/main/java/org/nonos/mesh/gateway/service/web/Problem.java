@@ -34,18 +34,23 @@ public final class Problem extends RuntimeException {
     }
 
     /** A layer is there, but did not get to it. */
-    static Problem busy(String detail) {
+    public static Problem busy(String detail) {
         return new Problem(HttpStatus.SERVICE_UNAVAILABLE, BUSY, detail, 1);
     }
 
     /** A layer cannot be reached, or it ended while it was asked. */
-    static Problem away(String detail) {
+    public static Problem away(String detail) {
         return new Problem(HttpStatus.SERVICE_UNAVAILABLE, "layer-unavailable", detail);
     }
 
     /** The caller's mistake: 400. */
     public static Problem badRequest(String code, String detail) {
         return new Problem(HttpStatus.BAD_REQUEST, code, detail);
+    }
+
+    /** It cannot be done as things stand: 409. */
+    public static Problem conflict(String code, String detail) {
+        return new Problem(HttpStatus.CONFLICT, code, detail);
     }
 
     /** There is no such thing: 404. */
@@ -61,7 +66,8 @@ public final class Problem extends RuntimeException {
                 : failure;
     }
 
-    HttpStatus status() {
+    /** Of HTTP. */
+    public HttpStatus status() {
         return status;
     }
 

@@ -52,7 +52,7 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
 
     static Mono<Void> write(ServerWebExchange exchange, Problem problem) {
         Map<String, Object> body = new LinkedHashMap<>();
-        body.put("type", "about:blank");
+        body.put("type", "urn:nonos-mesh:problem:" + problem.code());
         body.put("title", problem.status().getReasonPhrase());
         body.put("status", problem.status().value());
         body.put("code", problem.code());
@@ -60,6 +60,9 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(problem.status());
         response.getHeaders().setContentType(MediaType.APPLICATION_PROBLEM_JSON);
+        if (problem.status() == HttpStatus.UNAUTHORIZED) {
+            response.getHeaders().set(HttpHeaders.WWW_AUTHENTICATE, "Bearer realm=\"mesh\"");
+        }
         if (problem.retryAfterSeconds() > 0) {
             response.getHeaders().set(HttpHeaders.RETRY_AFTER, String.valueOf(problem.retryAfterSeconds()));
         }

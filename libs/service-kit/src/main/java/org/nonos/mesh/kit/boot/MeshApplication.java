@@ -105,7 +105,7 @@ public final class MeshApplication {
         defaults.put("logging.level.org.springframework.boot.diagnostics", "off");
         // It warns at every start that the API is documented; that is meant so, behind the admin token.
         defaults.put("logging.level.org.springdoc", "error");
-        defaults.put("logging.pattern.console", "%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%n");
+        defaults.put("logging.pattern.console", "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %msg%n");
         return defaults;
     }
 }

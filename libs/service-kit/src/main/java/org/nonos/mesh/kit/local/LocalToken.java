@@ -22,6 +22,7 @@ import java.util.HexFormat;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreTrouble;
+import org.slf4j.LoggerFactory;
 
 /** The secret that the services of one node show each other, so that no other local process can ask them for signatures. */
 public final class LocalToken {
@@ -44,7 +45,7 @@ public final class LocalToken {
         return new LocalToken(HexFormat.of().formatHex(bytes));
     }
 
-    /** Reads the file; the gateway's process creates it, the others wait for it up to a minute. */
+    /** Reads the file; the gateway's process creates it, the others wait for it. */
     public static LocalToken fromFile(Path file, boolean create) {
         try {
             if (create && !Files.exists(file)) {
@@ -81,9 +82,9 @@ public final class LocalToken {
                 }
             }
             if (System.currentTimeMillis() > deadline) {
-                throw new OperatorError(
-                        "local-token-missing",
-                        "no local token in " + file + " after a minute; start the gateway service, which makes it");
+                LoggerFactory.getLogger(LocalToken.class)
+                        .warn("still no local token in {}; start the gateway service, which makes it", file);
+                deadline += WAIT_MILLIS;
             }
             try {
                 Thread.sleep(200);

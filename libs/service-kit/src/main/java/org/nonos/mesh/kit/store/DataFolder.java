@@ -10,6 +10,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -48,6 +49,12 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
                         "the data folder " + path + " is in use by another node; stop it, or set mesh.data-dir");
             }
             signWithProcess(channel);
+            try {
+                DataFormat.claim(path);
+            } catch (IOException | OperatorError e) {
+                channel.close();
+                throw e;
+            }
             return new DataFolder(path, lock);
         } catch (IOException e) {
             throw unusable("the data folder " + path + " cannot be used", e, path);
@@ -106,6 +113,24 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
         Path parent = file.getParent();
         if (parent != null) {
             syncFolder(parent);
+        }
+    }
+
+    /**
+     * Gives a private file this content, durably: a crash leaves the old one or the new one.
+     *
+     * @throws StoreException when it cannot be written
+     */
+    public static void replacePrivateFile(Path file, byte[] content) {
+        Path fresh = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            Files.deleteIfExists(fresh);
+            createPrivateFile(fresh, content);
+            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            syncFolder(file.resolveSibling("."));
+        } catch (IOException e) {
+            StoreTrouble trouble = StoreTrouble.of(e, file);
+            throw new StoreException("cannot write " + file + ": " + trouble.sentence(), trouble, e);
         }
     }
 

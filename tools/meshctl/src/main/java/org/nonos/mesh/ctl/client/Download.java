@@ -15,6 +15,7 @@ public final class Download implements AutoCloseable {
     private final URI node;
     private final InputStream in;
     private final long length;
+    private final String disposition;
     private final Duration patience;
     private volatile long waitingSinceNanos;
     private volatile boolean waiting;
@@ -23,7 +24,8 @@ public final class Download implements AutoCloseable {
     private long done;
 
     /** @param length in bytes, -1 where the node does not tell */
-    Download(URI node, InputStream in, long length, Duration patience) {
+    Download(URI node, InputStream in, long length, Duration patience, String disposition) {
+        this.disposition = disposition;
         this.node = node;
         this.in = in;
         this.length = length;
@@ -88,5 +90,10 @@ public final class Download implements AutoCloseable {
         } catch (IOException e) {
             // Whatever was needed of it has been read.
         }
+    }
+
+    /** Whether the node names it as a file with this ending, of ASCII. */
+    public boolean endsWith(String ending) {
+        return disposition.endsWith(ending);
     }
 }

@@ -82,6 +82,11 @@ public final class NodeClient implements AutoCloseable {
         return url() + "login?token=" + token;
     }
 
+    /** {@link #loginUrl} on a terminal; what goes anywhere else may end in a log. */
+    public String pageHint(boolean terminal) {
+        return terminal ? loginUrl() : url() + " (mesh page prints the address that signs in)";
+    }
+
     /** Waits for a layer that is busy. */
     public JsonNode get(String path) {
         return patience.with(() -> json(request(path, TIMEOUT).GET().build()));
@@ -97,6 +102,14 @@ public final class NodeClient implements AutoCloseable {
     /** A request that does no harm when it is made twice; waits for a layer that is busy. */
     public JsonNode postRepeatable(String path, String jsonBody) {
         return patience.with(() -> post(path, jsonBody));
+    }
+
+    /** For what may take minutes; waits while the node is busy. */
+    public JsonNode postBytes(String path, byte[] body) {
+        return patience.with(() -> json(request(path, TRANSFER_TIMEOUT)
+                .header("Content-Type", "application/octet-stream")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                .build()));
     }
 
     /** An empty object, to be filled as a request's body. */
@@ -165,7 +178,12 @@ public final class NodeClient implements AutoCloseable {
     public Download download(String path) {
         HttpResponse<InputStream> response = response(path);
         long length = response.headers().firstValueAsLong("Content-Length").orElse(-1);
-        return new Download(url(), response.body(), length, Download.PATIENCE);
+        return new Download(
+                url(),
+                response.body(),
+                length,
+                Download.PATIENCE,
+                response.headers().firstValue("Content-Disposition").orElse(""));
     }
 
     private HttpResponse<InputStream> response(String path) {
@@ -278,7 +296,8 @@ public final class NodeClient implements AutoCloseable {
         return new CtlFailure(ExitCode.FAILED, "interrupted");
     }
 
-    private static String encode(String text) {
+    /** For a query, or a part of a path. */
+    public static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 

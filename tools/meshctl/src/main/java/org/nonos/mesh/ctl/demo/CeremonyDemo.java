@@ -9,6 +9,7 @@ import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Terminal;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -46,9 +47,9 @@ public final class CeremonyDemo {
     public boolean run(Path file) throws IOException, InterruptedException {
         try {
             start();
-            String capsuleId = publish(file);
+            publish(file);
             String keyId = ceremony();
-            attest(capsuleId, keyId);
+            attest(keyId);
             return true;
         } catch (CtlFailure e) {
             out.println("  FAILED: " + e.getMessage());
@@ -63,7 +64,7 @@ public final class CeremonyDemo {
         }
         waiting.until("ready   ", mesh.nodes().size(), "nodes", () -> count(DemoNode::isReady));
         waiting.until("ring    ", mesh.nodes().size(), "nodes in one ring of all", () -> count(this::isInRingOfAll));
-        out.println("  page    " + mesh.node(1).client().loginUrl());
+        out.println("  page    " + mesh.node(1).client().pageHint(Terminal.isInteractive()));
     }
 
     private boolean isInRingOfAll(DemoNode node) {
@@ -71,13 +72,12 @@ public final class CeremonyDemo {
         return ring != null && ring.path("members").asInt(0) == mesh.nodes().size();
     }
 
-    private String publish(Path file) throws IOException, InterruptedException {
+    private void publish(Path file) throws IOException, InterruptedException {
         title("Node 1 publishes " + file.getFileName() + "; no key yet, so its receipt is one of the ring system");
         JsonNode published = mesh.node(1).client().publish(file, String.valueOf(file.getFileName()), "1");
         String id = published.path("capsule").path("capsuleId").asString("");
         out.println("  receipt  " + published.path("receipt").path("system").asString(""));
         waiting.until("manifest", mesh.nodes().size(), "nodes", () -> count(node -> isHere(node, "capsules/" + id)));
-        return id;
     }
 
     private String ceremony() throws InterruptedException {
@@ -129,10 +129,13 @@ public final class CeremonyDemo {
         return node.client().get("ceremony/" + id);
     }
 
-    private void attest(String capsuleId, String keyId) throws InterruptedException {
-        title("Node 2 attests that it executed the capsule, as a member of the ring's tree, with that key");
+    private void attest(String keyId) throws IOException, InterruptedException {
+        title("Node 2 repeats a run of node 3 and attests it, as a member of the ring's tree, with that key");
         ReceiptSteps steps = new ReceiptSteps(mesh, out);
-        JsonNode receipt = steps.prove(mesh.node(2), capsuleId);
+        RunSteps runs = new RunSteps(out, waiting);
+        JsonNode receipt = steps.prove(
+                mesh.node(2),
+                runs.runAndCheck(runs.publishProgram(mesh.node(1), mesh.node(3)), mesh.node(3), mesh.node(2)));
         require(
                 receipt.path("system").asString("").equals(SYSTEM),
                 "the receipt is of " + receipt.path("system").asString(""));

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferProgress;
 import tools.jackson.databind.JsonNode;
 
@@ -37,8 +38,11 @@ public final class Demo {
         this.waiting = new Waiting(out, terminal);
     }
 
-    /** @return whether every step held */
-    public boolean run(Path file) throws IOException, InterruptedException {
+    /**
+     * @param isProgram whether the file is that of {@link DemoProgram}
+     * @return whether every step held
+     */
+    public boolean run(Path file, boolean isProgram) throws IOException, InterruptedException {
         try {
             start();
             discover();
@@ -47,7 +51,13 @@ public final class Demo {
             gossip(capsuleId, published.path("receipt").path("receiptId").asString(""));
             fetch(capsuleId, file);
             agree();
-            attest(capsuleId);
+            title("Node 5 runs " + (isProgram ? "what it fetched" : "a program of node 1")
+                    + " in a sandbox and attests it; node 2 checks the receipt by running it again");
+            RunSteps steps = new RunSteps(out, waiting);
+            attest(steps.runAndCheck(
+                    isProgram ? capsuleId : steps.publishProgram(mesh.node(1), mesh.node(5)),
+                    mesh.node(5),
+                    mesh.node(2)));
             killAndReturn();
             return true;
         } catch (CtlFailure e) {
@@ -68,7 +78,7 @@ public final class Demo {
             names.put(address, "node " + node.number());
             out.println("  node " + node.number() + "  " + address + "  pid " + node.pid());
         }
-        out.println("  page    " + mesh.node(1).client().loginUrl());
+        out.println("  page    " + mesh.node(1).client().pageHint(Terminal.isInteractive()));
     }
 
     private void discover() throws InterruptedException {
@@ -117,7 +127,7 @@ public final class Demo {
 
     private void attest(String capsuleId) throws InterruptedException {
         int size = mesh.nodes().size();
-        title("Zero knowledge: node 2 attests that it executed the capsule, as one of the mesh's operators");
+        title("Zero knowledge: node 2 attests the same run, as one of the mesh's operators");
         await("ring    ", 1, "node in a ring", ignored -> ReceiptSteps.chosenRing(mesh.node(2)) == null ? 0 : 1);
         ReceiptSteps steps = new ReceiptSteps(mesh, out);
         JsonNode receipt = steps.prove(mesh.node(2), capsuleId);

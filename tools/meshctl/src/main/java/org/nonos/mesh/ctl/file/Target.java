@@ -87,6 +87,23 @@ public final class Target {
         }
     }
 
+    /** Unpacked, unless a stream or a ZIP file is wanted. */
+    public void saveFolder(Download download, LongConsumer progress) {
+        if (isStream() || path.toString().endsWith(".zip")) {
+            save(download, progress);
+            return;
+        }
+        Path packed = path.resolveSibling(".mesh-" + UUID.randomUUID() + ".zip");
+        packed.toFile().deleteOnExit();
+        new Target(packed).save(download, progress);
+        try {
+            Archive.unpack(packed, path, false, progress);
+            Files.delete(packed);
+        } catch (IOException e) {
+            throw FileTrouble.writing(path, e);
+        }
+    }
+
     private String fate() {
         return path + (Files.exists(path) ? " is as it was" : " was not written");
     }

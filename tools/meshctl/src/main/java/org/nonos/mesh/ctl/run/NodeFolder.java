@@ -13,6 +13,9 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 /** A node's data folder, made for its owner alone. */
 public final class NodeFolder {
 
+    /** The default of --data. The node itself reads the second variable. */
+    public static final String USUAL = "${env:MESH_DATA_DIR:-${env:MESH_DATADIR:-${sys:user.home}/.nonos-mesh}}";
+
     private NodeFolder() {}
 
     /** @throws CtlFailure with status 78 and a sentence when there can be no such folder */

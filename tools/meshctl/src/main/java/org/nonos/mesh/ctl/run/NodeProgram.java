@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ record NodeProgram(Path jar, @Nullable Path cache) {
         Path jar = packaged.toRealPath();
         Path folder = folderOf(jar);
         Path unpacked = folder.resolve(jar.getFileName());
-        if (!isNewer(folder.resolve(PREPARED), jar) || !Files.isReadable(unpacked)) {
+        if (!(unpacked.equals(jar) || isNewer(folder.resolve(PREPARED), jar)) || !Files.isReadable(unpacked)) {
             return new NodeProgram(jar, null);
         }
         Path cache = folder.resolve(CACHE);
@@ -79,8 +80,11 @@ record NodeProgram(Path jar, @Nullable Path cache) {
         return command;
     }
 
+    /** A package has the unpacked jar alone. */
     private static Path folderOf(Path jar) {
-        return jar.resolveSibling("app");
+        return Files.isDirectory(jar.resolveSibling("lib"))
+                ? Objects.requireNonNull(jar.getParent())
+                : jar.resolveSibling("app");
     }
 
     /** Builds give the jar a fixed time of modification, so the time of its last status change is asked. */

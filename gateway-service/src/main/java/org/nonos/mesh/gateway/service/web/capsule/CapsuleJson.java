@@ -20,7 +20,8 @@ record CapsuleJson(
         long readableBytes,
         long publishedCycle,
         List<String> holders,
-        long storedAtMillis) {
+        long storedAtMillis,
+        boolean pinned) {
 
     static CapsuleJson of(CapsuleView capsule) {
         return new CapsuleJson(
@@ -38,6 +39,7 @@ record CapsuleJson(
                 capsule.getReadableBytes(),
                 capsule.getPublishedCycle(),
                 capsule.getHoldersList().stream().map(Params::onion).toList(),
-                capsule.getStoredAtMillis());
+                capsule.getStoredAtMillis(),
+                capsule.getPinned());
     }
 }

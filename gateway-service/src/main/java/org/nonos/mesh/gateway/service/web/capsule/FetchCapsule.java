@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
         summary = "starts a fetch, or answers with the one that runs; 409 `conflict` where the node has the capsule"
                 + " already. legs: 1 to 4 circuits; 0 (default): 3 for 4+2, 4 for 6+2. profile: `frugal` (default:"
                 + " parities only where chunks are late or lost) or `fast` (parities with the chunks). Both apply"
-                + " to a new fetch only")
+                + " to a new fetch only. unlisted: the copy is offered to nobody")
 final class FetchCapsule {
 
     private static final int MAX_LEGS = 4;
@@ -34,7 +34,8 @@ final class FetchCapsule {
     Mono<TransferJson> fetch(
             @PathVariable String id,
             @RequestParam(defaultValue = "0") int legs,
-            @RequestParam(defaultValue = "frugal") String profile) {
+            @RequestParam(defaultValue = "frugal") String profile,
+            @RequestParam(defaultValue = "false") boolean unlisted) {
         if (legs < 0 || legs > MAX_LEGS) {
             throw Problem.badRequest(
                     "bad-legs", "legs must be 1 to " + MAX_LEGS + ", or 0 for what the capsule's coding is made for.");
@@ -45,6 +46,7 @@ final class FetchCapsule {
         FetchRequest request = FetchRequest.newBuilder()
                 .setCapsuleId(Params.id(id, "capsule"))
                 .setLegs(legs)
+                .setUnlisted(unlisted)
                 .setProfile(profile.equals("fast") ? FetchProfile.FAST : FetchProfile.FRUGAL)
                 .build();
         return layers.state(StateGrpc.StateStub::fetch, request, LayerCalls.LONG)

@@ -63,7 +63,9 @@ final class ShowLink {
                         "In a hotel or train, sign in with a browser first. Otherwise check both clocks.");
             case OTHER_REALM -> failed("It is in another realm.", "Give both nodes the same mesh.realm.");
             case BANNED ->
-                failed("It is banned here for breaking the protocol.", "Wait a few minutes; the log says what it did.");
+                failed(
+                        "It is banned here, by the operator or for breaking the protocol.",
+                        "mesh peers unban ends that.");
             default -> failed("The last dial ended with " + reason.code() + ".", "It is dialled again by itself.");
         };
     }

@@ -1,5 +1,8 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
+import com.google.zxing.BarcodeFormat;
+import com.google.zxing.WriterException;
+import com.google.zxing.qrcode.QRCodeWriter;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -26,7 +29,19 @@ final class MakeInvitation {
     @ResponseStatus(HttpStatus.CREATED)
     Mono<InvitationJson> invite() {
         return layers.discovery(DiscoveryGrpc.DiscoveryStub::invite, Empty.getDefaultInstance(), LayerCalls.LONG)
-                .map(invitation -> new InvitationJson(invitation.getUri(), warning(invitation.getUri())));
+                .map(invitation -> new InvitationJson(
+                        invitation.getUri(), warning(invitation.getUri()), qrCode(invitation.getUri())));
+    }
+
+    private static @Nullable String qrCode(String uri) {
+        try {
+            return new QRCodeWriter()
+                    .encode(uri, BarcodeFormat.QR_CODE, 0, 0)
+                    .toString("1", "0")
+                    .strip();
+        } catch (WriterException tooLong) {
+            return null;
+        }
     }
 
     private static @Nullable String warning(String uri) {

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web.receipt;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.runtime.RecordService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Params;
@@ -9,6 +10,7 @@ import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -24,8 +26,10 @@ final class MakeReceipt {
     private static final double MICROS_PER_MILLI = 1_000;
 
     private final LayerCalls layers;
+    private final RecordService records;
 
-    MakeReceipt(LayerCalls layers) {
+    MakeReceipt(LayerCalls layers, RecordService records) {
+        this.records = records;
         this.layers = layers;
     }
 
@@ -45,6 +49,9 @@ final class MakeReceipt {
                 .setCapsuleId(Params.id(Objects.requireNonNullElse(asked.capsuleId(), ""), "capsule"))
                 .setKind(Objects.requireNonNullElse(asked.kind(), ""))
                 .build();
+        if (request.getKind().equals(RecordService.EXECUTED)) {
+            records.requireRun(Bytes32.of(request.getCapsuleId().toByteArray()));
+        }
         return layers.state(StateGrpc.StateStub::makeReceipt, request, LayerCalls.LONG)
                 .onErrorMap(Problem.UNKNOWN_CAPSULE)
                 .map(MadeReceiptJson::of);

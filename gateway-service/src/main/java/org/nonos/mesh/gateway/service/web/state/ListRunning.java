@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.state;
 
+import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Page;
@@ -8,12 +9,14 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "what the local runtime reports as running; 200 on a page by default")
+@ApiEndpoint(summary = "what this node runs, and what an outside runtime reports; 200 on a page by default")
 final class ListRunning {
 
     private final LayerCalls layers;
+    private final RunningTree tree;
 
-    ListRunning(LayerCalls layers) {
+    ListRunning(LayerCalls layers, RunningTree tree) {
+        this.tree = tree;
         this.layers = layers;
     }
 
@@ -21,6 +24,6 @@ final class ListRunning {
     Mono<Page<RunningJson>> allRunning(
             @RequestParam(defaultValue = "200") int limit, @RequestParam(defaultValue = "") String cursor) {
         String after = Params.idCursor(cursor);
-        return RunningJson.all(layers).map(all -> Page.of(all, RunningJson::capsuleId, limit, after));
+        return RunningJson.all(layers, tree).map(all -> Page.of(all, RunningJson::capsuleId, limit, after));
     }
 }

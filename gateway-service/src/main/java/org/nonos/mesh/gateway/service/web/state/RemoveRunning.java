@@ -1,6 +1,9 @@
 package org.nonos.mesh.gateway.service.web.state;
 
+import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
+import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.gateway.service.web.Problem;
@@ -12,12 +15,16 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the local runtime reports that it no longer runs this capsule")
+@ApiEndpoint(summary = "stops the capsule, or takes the report of it back")
 final class RemoveRunning {
 
     private final LayerCalls layers;
+    private final HostedCapsules hosted;
+    private final RunTable runs;
 
-    RemoveRunning(LayerCalls layers) {
+    RemoveRunning(LayerCalls layers, HostedCapsules hosted, RunTable runs) {
+        this.hosted = hosted;
+        this.runs = runs;
         this.layers = layers;
     }
 
@@ -27,8 +34,10 @@ final class RemoveRunning {
         CapsuleRequest request = CapsuleRequest.newBuilder()
                 .setCapsuleId(Params.id(id, "capsule"))
                 .build();
-        return layers.state(StateGrpc.StateStub::removeRunning, request, LayerCalls.LONG)
+        Mono<Void> unreport = layers.state(StateGrpc.StateStub::removeRunning, request, LayerCalls.LONG)
                 .onErrorMap(Problem.unknown(RunningJson.NOT_RUNNING, RunningJson.NONE_RUNS))
                 .then();
+        return Blocking.call(() -> hosted.stop(Params.capsule(id)) || runs.stop(Params.capsule(id)))
+                .flatMap(stopped -> stopped ? Mono.empty() : unreport);
     }
 }

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the local runtime reports that it runs this capsule")
+@ApiEndpoint(summary = "an outside runtime reports that it runs this capsule; that gives no right to a receipt")
 final class ReportRunning {
 
     private final LayerCalls layers;

@@ -1,7 +1,10 @@
 package org.nonos.mesh.gateway.service.web.state;
 
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.local.shared.Empty;
@@ -9,23 +12,53 @@ import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
 import reactor.core.publisher.Mono;
 
-/** A capsule that the local runtime says it runs. */
-record RunningJson(String capsuleId, String digest, long sinceMillis) {
+/** A capsule that this node runs, or that an outside runtime says it runs. */
+record RunningJson(
+        String capsuleId,
+        String digest,
+        long sinceMillis,
+        boolean reported,
+        String kind,
+        String address,
+        int localPort) {
 
     static final String NOT_RUNNING = "not-running";
     static final String NONE_RUNS = "The runtime reports no such capsule running.";
 
     static RunningJson of(RunningCapsule running) {
         return new RunningJson(
-                Params.hex(running.getCapsuleId()), Params.hex(running.getDigest()), running.getSinceMillis());
+                Params.hex(running.getCapsuleId()),
+                Params.hex(running.getDigest()),
+                running.getSinceMillis(),
+                true,
+                "",
+                "",
+                0);
+    }
+
+    static RunningJson of(RunningTree.Activity it, RunningTree tree) {
+        return new RunningJson(
+                it.capsuleId().hex(),
+                tree.digestOf(it.capsuleId()).hex(),
+                it.sinceMillis(),
+                false,
+                it.kind(),
+                it.address(),
+                it.localPort());
     }
 
     /** In the order of their ids. */
-    static Mono<List<RunningJson>> all(LayerCalls layers) {
+    static Mono<List<RunningJson>> all(LayerCalls layers, RunningTree tree) {
         return layers.state(StateGrpc.StateStub::running, Empty.getDefaultInstance(), LayerCalls.QUICK)
-                .map(answer -> answer.getCapsulesList().stream()
-                        .map(RunningJson::of)
-                        .sorted(Comparator.comparing(RunningJson::capsuleId))
-                        .toList());
+                .map(answer -> {
+                    Map<String, RunningJson> all = new TreeMap<>();
+                    Stream.concat(
+                                    answer.getCapsulesList().stream()
+                                            .filter(it -> !tree.isOwn(it))
+                                            .map(RunningJson::of),
+                                    tree.activities().values().stream().map(it -> of(it, tree)))
+                            .forEach(it -> all.put(it.capsuleId(), it));
+                    return List.copyOf(all.values());
+                });
     }
 }

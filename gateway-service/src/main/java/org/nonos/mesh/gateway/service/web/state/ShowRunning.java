@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.state;
 
+import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Params;
@@ -12,15 +13,17 @@ import reactor.core.publisher.Mono;
 final class ShowRunning {
 
     private final LayerCalls layers;
+    private final RunningTree tree;
 
-    ShowRunning(LayerCalls layers) {
+    ShowRunning(LayerCalls layers, RunningTree tree) {
+        this.tree = tree;
         this.layers = layers;
     }
 
     @GetMapping("/runtime/capsules/{id}")
     Mono<RunningJson> running(@PathVariable String id) {
         String wanted = Params.hex(Params.id(id, "capsule"));
-        return RunningJson.all(layers)
+        return RunningJson.all(layers, tree)
                 .map(all -> all.stream()
                         .filter(capsule -> capsule.capsuleId().equals(wanted))
                         .findFirst()

@@ -1,0 +1,83 @@
+package org.nonos.mesh.gateway.service.link;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.text.SavedText;
+
+/** The nodes with which the operator wants no link: one onion address a line in the gateway's file {@code bans}. */
+public final class BanStore {
+    /** As many as an operator may ban. */
+    public static final int MOST = 4_096;
+
+    private final Path file;
+    private final Links links;
+    private Set<NodeId> banned = new TreeSet<>();
+
+    /** @throws OperatorError when the file cannot be read */
+    public BanStore(Path folder, Links links) {
+        this.file = folder.resolve("bans");
+        this.links = links;
+        try {
+            String text = Files.exists(file)
+                    ? SavedText.decode(Files.readAllBytes(file)).asOptional().orElseThrow(this::damaged)
+                    : "";
+            text.lines()
+                    .filter(line -> !line.isBlank())
+                    .forEach(line -> banned.add(NodeId.parse(line).asOptional().orElseThrow(this::damaged)));
+        } catch (IOException e) {
+            throw DataFolder.unusable(file + " cannot be read", e, file);
+        }
+        links.admission().bannedByOperator(banned);
+    }
+
+    private OperatorError damaged() {
+        return new OperatorError("bans-damaged", file + " must hold one onion address a line; mend or delete it");
+    }
+
+    /** In the order of their ids. */
+    public synchronized List<NodeId> all() {
+        return List.copyOf(banned);
+    }
+
+    /** Durable when it returns; false where there are too many. */
+    public synchronized boolean ban(NodeId peer) {
+        Set<NodeId> next = new TreeSet<>(banned);
+        next.add(peer);
+        if (next.size() > MOST) {
+            return false;
+        }
+        keep(next);
+        links.find(peer).ifPresent(link -> link.close(LinkEnd.BANNED));
+        return true;
+    }
+
+    /** Also ends a ban that the peer has earned by itself. */
+    public synchronized void unban(NodeId peer) {
+        Set<NodeId> next = new TreeSet<>(banned);
+        next.remove(peer);
+        keep(next);
+        links.admission().forgive(peer);
+    }
+
+    private void keep(Set<NodeId> next) {
+        DataFolder.replacePrivateFile(
+                file,
+                next.stream()
+                        .map(peer -> peer.onionAddress().text() + "\n")
+                        .collect(Collectors.joining())
+                        .getBytes(UTF_8));
+        banned = next;
+        links.admission().bannedByOperator(next);
+    }
+}

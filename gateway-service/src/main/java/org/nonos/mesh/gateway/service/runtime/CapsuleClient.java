@@ -1,0 +1,163 @@
+package org.nonos.mesh.gateway.service.runtime;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.kit.store.DiskRoom;
+import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.state.CapsuleRequest;
+import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.ContentPart;
+import org.nonos.mesh.local.state.ContentRequest;
+import org.nonos.mesh.local.state.FetchRequest;
+import org.nonos.mesh.local.state.PinRequest;
+import org.nonos.mesh.local.state.PublishHeader;
+import org.nonos.mesh.local.state.PublishPart;
+import org.nonos.mesh.local.state.PublishedCapsule;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.local.state.TransferView;
+import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.springframework.http.HttpStatus;
+import reactor.core.publisher.Mono;
+
+/** The state layer, as the runtime needs it. Calls block, and fail with a gRPC status or a {@link Problem}. */
+final class CapsuleClient {
+    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final int PART_BYTES = 65_536;
+
+    private final LayerCalls layers;
+
+    CapsuleClient(LayerCalls layers) {
+        this.layers = layers;
+    }
+
+    StateGrpc.StateBlockingStub state() {
+        return StateGrpc.newBlockingStub(layers.channel(Layer.STATE)).withDeadlineAfter(LayerCalls.LONG);
+    }
+
+    static ByteString bytes(Bytes32 id) {
+        return ByteString.copyFrom(id.toArray());
+    }
+
+    static Bytes32 id(ByteString bytes) {
+        return Bytes32.of(bytes.toByteArray());
+    }
+
+    static CapsuleRequest about(Bytes32 id) {
+        return CapsuleRequest.newBuilder().setCapsuleId(bytes(id)).build();
+    }
+
+    /**
+     * Fetches it if need be, which verifies its receipts and hashes. The copy is unlisted: any web page can have a browser ask for a
+     * capsule, and an offer of it would name the visitor's node.
+     */
+    CapsuleView hold(Bytes32 id, long mostBytes) {
+        Optional<CapsuleView> known = find(id);
+        known.ifPresent(it -> refuseLonger(it.getLength(), mostBytes));
+        if (known.isPresent() && known.get().getHeld()) {
+            return known.get();
+        }
+        TransferView fetch = state().fetch(FetchRequest.newBuilder()
+                .setCapsuleId(bytes(id))
+                .setUnlisted(true)
+                .build());
+        if (fetch.getTotalBytes() > mostBytes) {
+            state().cancelFetch(about(id));
+        }
+        refuseLonger(fetch.getTotalBytes(), mostBytes);
+        while (fetch.getState().equals("running")) {
+            LockSupport.parkNanos(LOOK.toNanos());
+            fetch = transfer(fetch.getTransferId());
+        }
+        if (!fetch.getState().equals("done")) {
+            throw new Problem(HttpStatus.CONFLICT, "capsule-not-held", fetch.getFailure());
+        }
+        return state().capsule(about(id));
+    }
+
+    Optional<CapsuleView> find(Bytes32 id) {
+        try {
+            return Optional.of(state().capsule(about(id)));
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private TransferView transfer(String id) {
+        return state().transfers(Empty.getDefaultInstance()).getTransfersList().stream()
+                .filter(it -> it.getTransferId().equals(id))
+                .findFirst()
+                .orElse(TransferView.getDefaultInstance());
+    }
+
+    private static void refuseLonger(long length, long most) {
+        if (length > most) {
+            throw SandboxPool.notRunnable("it has " + DiskRoom.text(length) + ", more than " + DiskRoom.text(most));
+        }
+    }
+
+    /** Of a held capsule; each chunk is checked against its hash as it is read. */
+    void copy(Bytes32 id, OutputStream to) throws IOException {
+        try {
+            for (Iterator<ContentPart> parts = content(id); parts.hasNext(); ) {
+                parts.next().getData().writeTo(to);
+            }
+        } catch (StatusRuntimeException e) {
+            throw new IOException(e.getStatus().getDescription(), e);
+        }
+    }
+
+    byte[] read(Bytes32 id, int mostBytes) {
+        ByteBuffer all = ByteBuffer.allocate((int) hold(id, mostBytes).getLength());
+        content(id).forEachRemaining(part -> part.getData().copyTo(all));
+        return all.array();
+    }
+
+    private Iterator<ContentPart> content(Bytes32 id) {
+        return state().content(
+                        ContentRequest.newBuilder().setCapsuleId(bytes(id)).build());
+    }
+
+    Bytes32 publish(String name, byte[] content) {
+        PublishHeader header = PublishHeader.newBuilder()
+                .setName(name)
+                .setVersion("1")
+                .setLength(content.length)
+                .build();
+        Mono<PublishedCapsule> published = layers.state(
+                (stub, first, answer) -> {
+                    StreamObserver<PublishPart> parts = stub.publishCapsule(answer);
+                    parts.onNext(first);
+                    for (int at = 0; at < content.length; at += PART_BYTES) {
+                        parts.onNext(PublishPart.newBuilder()
+                                .setData(ByteString.copyFrom(content, at, Math.min(PART_BYTES, content.length - at)))
+                                .build());
+                    }
+                    parts.onCompleted();
+                },
+                PublishPart.newBuilder().setHeader(header).build(),
+                LayerCalls.LONG);
+        return id(published.blockOptional().orElseThrow().getCapsule().getCapsuleId());
+    }
+
+    void pin(Bytes32 id, boolean pinned) {
+        state().pin(PinRequest.newBuilder()
+                .setCapsuleId(bytes(id))
+                .setPinned(pinned)
+                .build());
+    }
+}

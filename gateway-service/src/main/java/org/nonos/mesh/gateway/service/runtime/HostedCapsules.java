@@ -1,0 +1,184 @@
+package org.nonos.mesh.gateway.service.runtime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.nonos.mesh.capsule.CapsuleKind;
+import org.nonos.mesh.capsule.SandboxMessage;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.rendezvous.ExposedService;
+import reactor.netty.DisposableServer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+
+/**
+ * The sites and web capsules that this node serves, kept in the gateway's {@code capsules.json}. An address belongs to a publisher's
+ * name for a capsule, so a new version takes the place of the old one and the address stays.
+ */
+public final class HostedCapsules implements AutoCloseable {
+    private static final int MOST = 8;
+    private static final int PORT = 80;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** @param pinnedBefore by the operator; otherwise the pin goes with the service */
+    record Stored(String serviceId, String capsuleId, String kind, boolean atNode, boolean pinnedBefore) {
+        Bytes32 capsule() {
+            return Bytes32.parseHex(capsuleId).asOptional().orElseThrow();
+        }
+    }
+
+    private record Serving(
+            Stored stored, ExposedService service, DisposableServer listener, CapsuleLog log, long sinceMillis) {}
+
+    private final Path file;
+    private final CapsuleClient capsules;
+    private final SandboxPool sandboxes;
+    private final CapsuleServer server;
+    private final ExposeHandler exposed;
+    private final Map<String, Serving> byService = new ConcurrentHashMap<>();
+
+    /** @throws OperatorError when the file cannot be read */
+    HostedCapsules(
+            Path folder, CapsuleClient capsules, SandboxPool sandboxes, CapsuleServer server, ExposeHandler exposed) {
+        this.file = folder.resolve("capsules.json");
+        this.capsules = capsules;
+        this.sandboxes = sandboxes;
+        this.server = server;
+        this.exposed = exposed;
+        try {
+            if (Files.exists(file)) {
+                List.of(JSON.readValue(file, Stored[].class)).forEach(this::serve);
+            }
+        } catch (JacksonException | NoSuchElementException e) {
+            throw new OperatorError(
+                    "capsules-file-damaged",
+                    file + " cannot be read; restore it, or delete it and start the capsules again",
+                    e);
+        }
+    }
+
+    private void serve(Stored stored) {
+        CapsuleLog log = new CapsuleLog();
+        DisposableServer listener = server.host(stored.capsule(), log);
+        ExposedService service =
+                new ExposedService(stored.serviceId(), stored.atNode(), PORT, listener.port(), List.of());
+        exposed.addUnstored(service);
+        byService.put(stored.serviceId(), new Serving(stored, service, listener, log, System.currentTimeMillis()));
+    }
+
+    /** Blocks; durable when it returns. */
+    public void start(Bytes32 id, boolean atNode, String allowed) {
+        SandboxMessage.Opened opened = sandboxes.describe(id).blockOptional().orElseThrow();
+        if (opened.kind() == CapsuleKind.PROGRAM) {
+            throw SandboxPool.notRunnable(
+                    "it is a program, for mesh capsule run; one that answers requests says \"as\": \"web\" in capsule.json");
+        }
+        Permissions.require(opened, allowed);
+        CapsuleView capsule = capsules.hold(id, SandboxMessage.MOST_CAPSULE_BYTES);
+        String serviceId = Hashes.domain(
+                        "capsule-service",
+                        capsule.getPublisher().toByteArray(),
+                        capsule.getName().getBytes(UTF_8))
+                .hex()
+                .substring(0, 16);
+        replace(new Stored(
+                serviceId,
+                id.hex(),
+                opened.kind().id(),
+                atNode,
+                find(id).map(it -> it.stored().pinnedBefore()).orElse(capsule.getPinned())));
+    }
+
+    private synchronized void replace(Stored next) {
+        Serving before = byService.get(next.serviceId());
+        if (before != null && before.stored().equals(next)) {
+            return;
+        }
+        if (before == null && byService.size() >= MOST) {
+            throw Problem.badRequest("too-many-services", "This node serves " + MOST + " capsules already; stop one.");
+        }
+        if (next.atNode() && exposed.isTaken(PORT, next.serviceId())) {
+            throw Problem.badRequest("port-in-use", "Port 80 of this node's address is taken already.");
+        }
+        capsules.pin(next.capsule(), true);
+        keep(next.serviceId(), Stream.of(next));
+        if (before != null) {
+            withdraw(before);
+        }
+        serve(next);
+        if (before != null && !before.stored().capsuleId().equals(next.capsuleId())) {
+            release(before.stored());
+        }
+    }
+
+    /** Blocks; false where it is not served. */
+    public synchronized boolean stop(Bytes32 id) {
+        Optional<Serving> serving = find(id);
+        serving.ifPresent(it -> {
+            keep(it.stored().serviceId(), Stream.of());
+            withdraw(it);
+            release(it.stored());
+        });
+        return serving.isPresent();
+    }
+
+    private void keep(String without, Stream<Stored> with) {
+        Stream<Stored> others = byService.values().stream()
+                .map(Serving::stored)
+                .filter(it -> !it.serviceId().equals(without));
+        DataFolder.replacePrivateFile(
+                file, JSON.writeValueAsBytes(Stream.concat(others, with).toList()));
+    }
+
+    private void withdraw(Serving it) {
+        byService.remove(it.service().id());
+        exposed.withdraw(it.service().id());
+        it.listener().dispose();
+    }
+
+    private void release(Stored stored) {
+        sandboxes.kill(stored.capsule());
+        if (!stored.pinnedBefore()) {
+            capsules.pin(stored.capsule(), false);
+        }
+    }
+
+    private Optional<Serving> find(Bytes32 id) {
+        return byService.values().stream()
+                .filter(it -> it.stored().capsule().equals(id))
+                .findFirst();
+    }
+
+    /** Empty where it is not served. */
+    public Optional<byte[]> log(Bytes32 id) {
+        return find(id).map(it -> it.log().bytes());
+    }
+
+    Stream<RunningTree.Activity> activities() {
+        return byService.values().stream()
+                .map(it -> new RunningTree.Activity(
+                        it.stored().capsule(),
+                        it.stored().kind(),
+                        it.sinceMillis(),
+                        exposed.view(it.service()).address(),
+                        it.listener().port()));
+    }
+
+    @Override
+    public void close() {
+        byService.values().forEach(it -> it.listener().dispose());
+    }
+}

@@ -1,0 +1,37 @@
+package org.nonos.mesh.gateway.service.runtime;
+
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.capsule.SandboxMessage;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** What a capsule may have of the real world, once the operator has seen that it asks for it. */
+final class Permissions {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private Permissions() {}
+
+    /** @param allowed words with commas between them */
+    static void require(SandboxMessage.Opened capsule, String allowed) {
+        if (!List.of(allowed.toLowerCase(Locale.ROOT).split("[,\\s]+")).containsAll(capsule.asks())) {
+            String asks = String.join(",", capsule.asks());
+            throw Problem.conflict(
+                    "needs-permission",
+                    "The capsule asks for: " + asks + ". It gets no receipt then. Agree with --allow " + asks
+                            + " (?allow=" + asks + ").");
+        }
+    }
+
+    /** The time in whole seconds: a finer one would show this machine's drift. */
+    static Invocation grant(SandboxMessage.Opened capsule, Invocation plain, long nowMillis) {
+        byte[] seed = new byte[Bytes32.LENGTH];
+        if (capsule.asksRandom()) {
+            RANDOM.nextBytes(seed);
+        }
+        return plain.at(capsule.asksClock() ? TimeUnit.SECONDS.toNanos(nowMillis / 1_000) : 0, Bytes32.of(seed));
+    }
+}

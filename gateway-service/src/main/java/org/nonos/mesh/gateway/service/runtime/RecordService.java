@@ -1,0 +1,148 @@
+package org.nonos.mesh.gateway.service.runtime;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.capsule.RunDigest;
+import org.nonos.mesh.capsule.RunRecord;
+import org.nonos.mesh.capsule.SandboxMessage;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.web.ProblemHandler;
+import org.nonos.mesh.local.state.MadeReceipt;
+import org.nonos.mesh.local.state.MakeReceiptRequest;
+import org.nonos.mesh.local.state.ReceiptRequest;
+import org.nonos.mesh.local.state.ReceiptView;
+import org.nonos.mesh.protocol.bound.NewestMap;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** Publishes the records of this node's runs, and checks those of others by running them again. Calls block. */
+public final class RecordService {
+    /** The kind of receipt that names a run record. */
+    public static final String EXECUTED = "executed";
+
+    private static final int MOST_REMEMBERED = 1_024;
+
+    private final CapsuleClient capsules;
+    private final RunTable runs;
+    private final Set<Bytes32> ranHere =
+            Collections.synchronizedSet(Collections.newSetFromMap(new NewestMap<>(MOST_REMEMBERED)));
+
+    /** @param verdict same, differs or cannot-tell */
+    public record RerunJson(String verdict, String sentence, String recordId) {}
+
+    RecordService(CapsuleClient capsules, RunTable runs) {
+        this.capsules = capsules;
+        this.runs = runs;
+    }
+
+    /** Publishes arguments and input, and attests. */
+    public MadeReceipt attest(ProgramRun run) {
+        unfit(run).ifPresent(why -> {
+            throw Problem.conflict("not-run", "This run gets no receipt: " + why + ".");
+        });
+        byte[] input = run.asked().input();
+        boolean inline = input.length <= RunRecord.MOST_INLINE_BYTES;
+        RunRecord record = new RunRecord(
+                run.program(),
+                run.asked().invocation(),
+                inline
+                        ? Bytes32.ZERO
+                        : capsules.publish("input/" + run.program().hex(), input),
+                inline ? input : new byte[0],
+                run.ended().orElseThrow().digest());
+        Bytes32 id = capsules.publish(RunRecord.NAME_PREFIX + run.program().hex(), record.encode());
+        ranHere.add(id);
+        return capsules.state()
+                .makeReceipt(MakeReceiptRequest.newBuilder()
+                        .setCapsuleId(CapsuleClient.bytes(id))
+                        .setKind(EXECUTED)
+                        .build());
+    }
+
+    private static Optional<String> unfit(ProgramRun run) {
+        if (!run.result().isDone()) {
+            return Optional.of("it has not ended");
+        }
+        if (!run.opened().asks().isEmpty()) {
+            return Optional.of("the program asks for the real "
+                    + String.join(" and ", run.opened().asks()));
+        }
+        return run.opened().compiled()
+                ? run.failure()
+                : Optional.of("a function of the program is too large to be compiled");
+    }
+
+    /** @throws Problem unless this node has made that record, or has come to the same, since its start */
+    public void requireRun(Bytes32 recordId) {
+        if (!ranHere.contains(recordId)) {
+            throw Problem.conflict(
+                    "not-run",
+                    "This node attests only a run record that it has run: use mesh capsule run --receipt, or mesh capsule check first.");
+        }
+    }
+
+    /** Nobody is blamed for a difference: an engine may be wrong. */
+    public RerunJson check(ByteString receiptId) {
+        ReceiptView receipt = capsules.state()
+                .receipt(ReceiptRequest.newBuilder().setReceiptId(receiptId).build());
+        Bytes32 id = CapsuleClient.id(receipt.getCapsuleId());
+        if (!receipt.getKind().equals(EXECUTED)) {
+            return cannotTell(id, "The receipt says " + receipt.getKind() + ", not executed.");
+        }
+        try {
+            return record(id)
+                    .map(record -> compare(id, record))
+                    .orElseGet(
+                            () -> cannotTell(
+                                    id,
+                                    "The receipt names no run record that this release reads; those of earlier releases name a capsule alone."));
+        } catch (Problem | StatusRuntimeException e) {
+            return cannotTell(id, String.valueOf(ProblemHandler.of(e).getMessage()));
+        }
+    }
+
+    private Optional<RunRecord> record(Bytes32 id) {
+        boolean mayBeOne = capsules.find(id)
+                .map(it -> it.getName().startsWith(RunRecord.NAME_PREFIX))
+                .orElse(true);
+        return mayBeOne
+                ? RunRecord.decode(capsules.read(id, RunRecord.MOST_BYTES)).asOptional()
+                : Optional.empty();
+    }
+
+    private RerunJson compare(Bytes32 id, RunRecord record) {
+        byte[] input = record.inputCapsule().equals(Bytes32.ZERO)
+                ? record.input()
+                : capsules.read(record.inputCapsule(), Invocation.MOST_INPUT_BYTES);
+        ProgramRun run = runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, false));
+        if (unfit(run).isPresent()) {
+            return cannotTell(id, "The run here does not count: " + unfit(run).get() + ".");
+        }
+        RunDigest own = run.ended().orElseThrow().digest();
+        if (own.equals(record.digest())) {
+            ranHere.add(id);
+            return new RerunJson(
+                    "same",
+                    "Program " + record.program().hex() + " came to the recorded output, exit code " + own.exitCode()
+                            + " and memory in " + own.steps() + " steps.",
+                    id.hex());
+        }
+        ProgramRun second = runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, true));
+        String opinion = second.failure()
+                .map(why -> "The interpreter gave no second opinion: " + why + ".")
+                .orElseGet(() -> second.ended().orElseThrow().digest().equals(own)
+                        ? "The interpreter agrees with this node."
+                        : "The interpreter disagrees with the compiled run here, so this node's engine is at fault.");
+        return new RerunJson(
+                "differs",
+                "Not as recorded: " + String.join(", ", own.differences(record.digest())) + ". " + opinion,
+                id.hex());
+    }
+
+    private static RerunJson cannotTell(Bytes32 id, String why) {
+        return new RerunJson("cannot-tell", why, id.hex());
+    }
+}

@@ -1,0 +1,81 @@
+package org.nonos.mesh.gateway.service.runtime;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.capsule.sandbox.RunnerPipe;
+import org.nonos.mesh.gateway.service.expose.ExposeHandler;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.kit.local.LocalChannels;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import reactor.core.Disposable;
+
+/** Wires the running of capsules. No process starts before one is asked for. */
+@Configuration(proxyBeanMethods = false)
+public class RuntimeConfiguration {
+
+    @Bean
+    CapsuleClient gatewayCapsules(LocalChannels channels) {
+        return new CapsuleClient(new LayerCalls(channels));
+    }
+
+    @Bean
+    SandboxPool gatewaySandboxes(
+            CapsuleClient capsules, RunnerPipe.Origin runners, Findings gatewayFindings, MeterRegistry registry) {
+        SandboxPool pool = new SandboxPool(capsules, runners, gatewayFindings);
+        Gauge.builder("mesh.gateway.sandboxes", pool, SandboxPool::size)
+                .description("Processes that hold a capsule")
+                .register(registry);
+        return pool;
+    }
+
+    @Bean
+    RunTable gatewayRuns(SandboxPool sandboxes, LocalChannels channels, MeterRegistry registry) {
+        return new RunTable(sandboxes, channels.clock(), registry);
+    }
+
+    @Bean
+    RecordService gatewayRunRecords(CapsuleClient capsules, RunTable runs) {
+        return new RecordService(capsules, runs);
+    }
+
+    @Bean
+    CapsuleServer gatewayCapsuleServer(SandboxPool sandboxes, LocalChannels channels, MeterRegistry registry) {
+        return new CapsuleServer(sandboxes, channels.clock(), registry);
+    }
+
+    @Bean
+    SiteViewer gatewayViewer(CapsuleServer server) {
+        return new SiteViewer(server);
+    }
+
+    @Bean
+    HostedCapsules gatewayHostedCapsules(
+            IdentityCustody identity,
+            CapsuleClient capsules,
+            SandboxPool sandboxes,
+            CapsuleServer server,
+            ExposeHandler exposed) {
+        return new HostedCapsules(identity.folder().path(), capsules, sandboxes, server, exposed);
+    }
+
+    @Bean
+    RunningTree gatewayRunningTree(
+            IdentityCustody identity, CapsuleClient capsules, RunTable runs, HostedCapsules hosted) {
+        return new RunningTree(capsules, runs, hosted, identity.key().deriveSecret("running-tree"));
+    }
+
+    @Bean(destroyMethod = "dispose")
+    Disposable gatewayRuntimeUpkeep(RunningTree tree, SandboxPool sandboxes) {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofVirtual().name("mesh-gateway-runtime").factory());
+        timer.scheduleWithFixedDelay(tree::follow, 1, 1, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(sandboxes::sweep, 1, 1, TimeUnit.MINUTES);
+        return timer::shutdownNow;
+    }
+}

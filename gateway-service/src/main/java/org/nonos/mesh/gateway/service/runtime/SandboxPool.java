@@ -1,0 +1,171 @@
+package org.nonos.mesh.gateway.service.runtime;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.nonos.mesh.capsule.SandboxMessage;
+import org.nonos.mesh.capsule.sandbox.RunnerPipe;
+import org.nonos.mesh.capsule.sandbox.Sandbox;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.kit.health.Finding;
+import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import reactor.core.publisher.Mono;
+
+/** A sandbox for each capsule in use. One is kept for a while, since starting and compiling take far longer than most runs. */
+public final class SandboxPool implements AutoCloseable {
+    private static final int MOST = 10;
+    private static final Duration PREPARING = Duration.ofSeconds(30);
+    private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private static final Finding UNAVAILABLE = Finding.warning(
+            "GATEWAY-RUNTIME-UNAVAILABLE",
+            "No process could be started to run a capsule in.",
+            "In containers, see whether the one called runtime is up; elsewhere, see the log.");
+    private static final Finding UNCONFINED = Finding.info(
+            "GATEWAY-RUNTIME-UNCONFINED",
+            "On this system only the WebAssembly engine stands between a capsule and what its process may read.",
+            "Run capsules of strangers on Linux on x86-64, or in containers.");
+
+    private record Ready(Sandbox sandbox, SandboxMessage.Opened opened) {}
+
+    private static final class Slot {
+        final CompletableFuture<Ready> ready;
+        int users;
+        long usedAtNanos;
+
+        Slot(CompletableFuture<Ready> ready) {
+            this.ready = ready;
+        }
+
+        boolean isOver() {
+            return ready.isDone()
+                    && (ready.isCompletedExceptionally()
+                            || !ready.join().sandbox().isAlive());
+        }
+    }
+
+    private final CapsuleClient capsules;
+    private final RunnerPipe.Origin runners;
+    private final Findings findings;
+    private final Map<Bytes32, Slot> slots = new HashMap<>();
+
+    SandboxPool(CapsuleClient capsules, RunnerPipe.Origin runners, Findings findings) {
+        this.capsules = capsules;
+        this.runners = runners;
+        this.findings = findings;
+    }
+
+    static Problem notRunnable(String why) {
+        return new Problem(HttpStatus.UNPROCESSABLE_CONTENT, "not-runnable", "The capsule cannot be run: " + why + ".");
+    }
+
+    /** What it is and asks for; fetches it if need be, and runs none of it. */
+    public Mono<SandboxMessage.Opened> describe(Bytes32 id) {
+        return with(id, ready -> CompletableFuture.completedFuture(ready.opened()));
+    }
+
+    Mono<SandboxMessage> ask(Bytes32 id, SandboxMessage question, Duration patience) {
+        return with(id, ready -> ready.sandbox().ask(question, patience));
+    }
+
+    /** What was begun goes on when its subscriber leaves. */
+    private <T> Mono<T> with(Bytes32 id, Function<Ready, CompletableFuture<T>> work) {
+        return Mono.fromFuture(
+                () -> {
+                    Slot slot = take(id);
+                    return slot.ready.thenCompose(work).whenComplete((_, _) -> giveBack(slot));
+                },
+                true);
+    }
+
+    private synchronized Slot take(Bytes32 id) {
+        slots.values().removeIf(Slot::isOver);
+        if (!slots.containsKey(id) && slots.size() >= MOST) {
+            kill(idle().min(Comparator.comparingLong(it -> it.getValue().usedAtNanos))
+                    .orElseThrow(() -> Problem.busy(MOST + " capsules are at work already; try again."))
+                    .getKey());
+        }
+        Slot slot = slots.computeIfAbsent(
+                id, _ -> new Slot(CompletableFuture.supplyAsync(() -> open(id), Thread::startVirtualThread)));
+        slot.users++;
+        return slot;
+    }
+
+    private synchronized void giveBack(Slot slot) {
+        slot.users--;
+        slot.usedAtNanos = System.nanoTime();
+    }
+
+    private Stream<Map.Entry<Bytes32, Slot>> idle() {
+        return slots.entrySet().stream().filter(it -> it.getValue().users == 0);
+    }
+
+    private Ready open(Bytes32 id) {
+        int length = (int) capsules.hold(id, SandboxMessage.MOST_CAPSULE_BYTES).getLength();
+        Sandbox sandbox = new Sandbox(start());
+        SandboxMessage answer = sandbox.open(length, runner -> capsules.copy(id, runner), PREPARING)
+                .join();
+        if (answer instanceof SandboxMessage.Opened opened) {
+            findings.when(!opened.confined(), UNCONFINED);
+            return new Ready(sandbox, opened);
+        }
+        sandbox.close();
+        throw notRunnable(failure(answer));
+    }
+
+    /** Why a run or a question did not end well, as a clause; empty for a run that ended by itself. */
+    static String failure(SandboxMessage answer) {
+        return switch (answer) {
+            case SandboxMessage.Ended ended -> ended.trap();
+            case SandboxMessage.Failed(String reason) when !reason.isEmpty() -> reason;
+            default -> "its process answered something else";
+        };
+    }
+
+    private RunnerPipe start() {
+        try {
+            RunnerPipe pipe = runners.start();
+            findings.clear(UNAVAILABLE.code());
+            return pipe;
+        } catch (IOException e) {
+            LoggerFactory.getLogger(SandboxPool.class).warn("no runner starts: {}", e.getMessage());
+            findings.raise(UNAVAILABLE);
+            throw Problem.away(UNAVAILABLE.sentence() + " " + UNAVAILABLE.remedy());
+        }
+    }
+
+    /** With all that runs in it. */
+    synchronized void kill(Bytes32 id) {
+        Slot slot = slots.remove(id);
+        if (slot != null) {
+            slot.ready.thenAcceptAsync(ready -> ready.sandbox().close(), Thread::startVirtualThread);
+        }
+    }
+
+    synchronized void sweep() {
+        slots.values().removeIf(Slot::isOver);
+        idle().filter(it -> System.nanoTime() - it.getValue().usedAtNanos > IDLE_NANOS)
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::kill);
+    }
+
+    synchronized int size() {
+        return slots.size();
+    }
+
+    @Override
+    public synchronized void close() {
+        List.copyOf(slots.keySet()).forEach(this::kill);
+    }
+}

@@ -1,0 +1,20 @@
+package org.nonos.mesh.gateway.service.web;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
+
+/** For endpoints whose work waits for a disk or a process: it gets a virtual thread, and ends even if the client goes. */
+public final class Blocking {
+    private Blocking() {}
+
+    /** Begins when it is subscribed to. */
+    public static <T> Mono<T> call(Supplier<T> work) {
+        return Mono.fromFuture(() -> CompletableFuture.supplyAsync(work, Thread::startVirtualThread));
+    }
+
+    /** Likewise. */
+    public static Mono<Void> run(Runnable work) {
+        return Mono.fromFuture(() -> CompletableFuture.runAsync(work, Thread::startVirtualThread));
+    }
+}

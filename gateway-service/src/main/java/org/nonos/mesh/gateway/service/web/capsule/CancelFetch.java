@@ -1,0 +1,36 @@
+package org.nonos.mesh.gateway.service.web.capsule;
+
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.local.state.CapsuleRequest;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "ends the fetch; what came is kept for the next")
+final class CancelFetch {
+
+    private final LayerCalls layers;
+
+    CancelFetch(LayerCalls layers) {
+        this.layers = layers;
+    }
+
+    @DeleteMapping("/capsules/{id}/fetch")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> cancelFetch(@PathVariable String id) {
+        return layers.state(
+                        StateGrpc.StateStub::cancelFetch,
+                        CapsuleRequest.newBuilder()
+                                .setCapsuleId(Params.id(id, "capsule"))
+                                .build(),
+                        LayerCalls.LONG)
+                .onErrorMap(Problem.unknown("no-such-transfer", "No fetch of this capsule runs."))
+                .then();
+    }
+}

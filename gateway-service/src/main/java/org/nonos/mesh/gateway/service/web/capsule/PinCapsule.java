@@ -1,0 +1,37 @@
+package org.nonos.mesh.gateway.service.web.capsule;
+
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.local.state.PinRequest;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "keeps a held capsule however short room is")
+final class PinCapsule {
+
+    private final LayerCalls layers;
+
+    PinCapsule(LayerCalls layers) {
+        this.layers = layers;
+    }
+
+    @PutMapping("/capsules/{id}/pin")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> pinCapsule(@PathVariable String id) {
+        return layers.state(
+                        StateGrpc.StateStub::pin,
+                        PinRequest.newBuilder()
+                                .setPinned(true)
+                                .setCapsuleId(Params.id(id, "capsule"))
+                                .build(),
+                        LayerCalls.LONG)
+                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .then();
+    }
+}

@@ -1,0 +1,38 @@
+package org.nonos.mesh.gateway.service.web.capsule;
+
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.local.state.CapsuleRequest;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "deletes this node's copy; other nodes keep theirs. 409 `conflict` while it is pinned or being fetched")
+final class RemoveCapsule {
+
+    private final LayerCalls layers;
+
+    RemoveCapsule(LayerCalls layers) {
+        this.layers = layers;
+    }
+
+    @DeleteMapping("/capsules/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> removeCapsule(@PathVariable String id) {
+        return layers.state(
+                        StateGrpc.StateStub::removeCapsule,
+                        CapsuleRequest.newBuilder()
+                                .setCapsuleId(Params.id(id, "capsule"))
+                                .build(),
+                        LayerCalls.LONG)
+                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .then();
+    }
+}

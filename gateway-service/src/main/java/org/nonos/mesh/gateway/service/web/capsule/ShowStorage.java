@@ -1,0 +1,27 @@
+package org.nonos.mesh.gateway.service.web.capsule;
+
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.springframework.web.bind.annotation.GetMapping;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "what capsules take of the disk, and may take")
+final class ShowStorage {
+
+    private final LayerCalls layers;
+
+    ShowStorage(LayerCalls layers) {
+        this.layers = layers;
+    }
+
+    record StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes) {}
+
+    @GetMapping("/storage")
+    Mono<StorageJson> storage() {
+        return layers.state(StateGrpc.StateStub::storage, Empty.getDefaultInstance(), LayerCalls.PATIENT)
+                .map(it ->
+                        new StorageJson(it.getUsedBytes(), it.getQuotaBytes(), it.getFreeBytes(), it.getFloorBytes()));
+    }
+}

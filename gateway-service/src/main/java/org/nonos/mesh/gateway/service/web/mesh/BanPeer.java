@@ -1,0 +1,35 @@
+package org.nonos.mesh.gateway.service.web.mesh;
+
+import org.nonos.mesh.gateway.service.link.BanStore;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "no link with that node from now on, also after a restart")
+final class BanPeer {
+
+    private final BanStore bans;
+
+    BanPeer(BanStore bans) {
+        this.bans = bans;
+    }
+
+    @PutMapping("/bans/{node}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> ban(@PathVariable String node) {
+        return Blocking.run(() -> {
+            if (!bans.ban(Params.node(node))) {
+                throw new Problem(
+                        HttpStatus.INSUFFICIENT_STORAGE,
+                        "resource-exhausted",
+                        "At most " + BanStore.MOST + " nodes can be banned; unban some.");
+            }
+        });
+    }
+}

@@ -1,0 +1,29 @@
+package org.nonos.mesh.gateway.service.web.mesh;
+
+import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.protocol.link.LinkEnd;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.ResponseStatus;
+
+@ApiEndpoint(summary = "closes the link; either node may dial again")
+final class DropPeer {
+
+    private final Links links;
+
+    DropPeer(Links links) {
+        this.links = links;
+    }
+
+    @DeleteMapping("/peers/{node}/link")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void drop(@PathVariable String node) {
+        links.find(Params.node(node))
+                .orElseThrow(() -> Problem.notFound("not-found", "There is no link with that node."))
+                .close(LinkEnd.SHUTTING_DOWN);
+    }
+}

@@ -1,0 +1,20 @@
+package org.nonos.mesh.gateway.service.web.node;
+
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Page;
+import org.springframework.web.bind.annotation.GetMapping;
+
+@ApiEndpoint(summary = "byte counts of the last hour, every 5 s, on one page")
+final class ShowTraffic {
+
+    private final TrafficHistory history;
+
+    ShowTraffic(TrafficHistory history) {
+        this.history = history;
+    }
+
+    @GetMapping("/traffic")
+    Page<TrafficHistory.TrafficJson> traffic() {
+        return Page.of(history.all());
+    }
+}

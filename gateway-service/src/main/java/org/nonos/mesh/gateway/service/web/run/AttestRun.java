@@ -1,0 +1,32 @@
+package org.nonos.mesh.gateway.service.web.run;
+
+import org.nonos.mesh.gateway.service.runtime.RecordService;
+import org.nonos.mesh.gateway.service.runtime.RunTable;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.receipt.ReceiptJson;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "publishes the run's record, with arguments and input, and attests it; the receipt's capsuleId is the record")
+final class AttestRun {
+
+    private final RunTable runs;
+    private final RecordService records;
+
+    AttestRun(RunTable runs, RecordService records) {
+        this.runs = runs;
+        this.records = records;
+    }
+
+    @PostMapping("/runs/{id}/receipt")
+    @ResponseStatus(HttpStatus.CREATED)
+    Mono<ReceiptJson> attest(@PathVariable String id) {
+        return Blocking.call(() -> ReceiptJson.of(records.attest(runs.find(id)).getReceipt()));
+    }
+}

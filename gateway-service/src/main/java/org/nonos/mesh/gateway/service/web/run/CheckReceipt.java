@@ -1,0 +1,24 @@
+package org.nonos.mesh.gateway.service.web.run;
+
+import org.nonos.mesh.gateway.service.runtime.RecordService;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "runs again what an executed receipt names, and compares; may take minutes")
+final class CheckReceipt {
+
+    private final RecordService records;
+
+    CheckReceipt(RecordService records) {
+        this.records = records;
+    }
+
+    @PostMapping("/receipts/{id}/rerun")
+    Mono<RecordService.RerunJson> check(@PathVariable String id) {
+        return Blocking.call(() -> records.check(Params.id(id, "receipt")));
+    }
+}

@@ -1,0 +1,30 @@
+package org.nonos.mesh.gateway.service.web.run;
+
+import java.util.List;
+import org.nonos.mesh.gateway.service.runtime.SandboxPool;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "what a capsule is and asks for; fetches it if need be, and runs none of it")
+final class InspectCapsule {
+
+    private final SandboxPool sandboxes;
+
+    InspectCapsule(SandboxPool sandboxes) {
+        this.sandboxes = sandboxes;
+    }
+
+    record RunnableJson(String kind, List<String> asks, int memoryMib) {}
+
+    @PostMapping("/capsules/{id}/inspection")
+    Mono<RunnableJson> inspect(@PathVariable String id) {
+        return sandboxes
+                .describe(Params.capsule(id))
+                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .map(it -> new RunnableJson(it.kind().id(), it.asks(), it.memoryMib()));
+    }
+}

@@ -1,0 +1,21 @@
+package org.nonos.mesh.gateway.service.web.run;
+
+import org.nonos.mesh.gateway.service.runtime.RunTable;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Page;
+import org.springframework.web.bind.annotation.GetMapping;
+
+@ApiEndpoint(summary = "the last runs, the newest first, on one page")
+final class ListRuns {
+
+    private final RunTable runs;
+
+    ListRuns(RunTable runs) {
+        this.runs = runs;
+    }
+
+    @GetMapping("/runs")
+    Page<RunJson> list() {
+        return Page.of(runs.all().stream().map(RunJson::of).toList());
+    }
+}

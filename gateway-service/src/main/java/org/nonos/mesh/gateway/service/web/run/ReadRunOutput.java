@@ -1,0 +1,32 @@
+package org.nonos.mesh.gateway.service.web.run;
+
+import org.nonos.mesh.gateway.service.runtime.ProgramRun;
+import org.nonos.mesh.gateway.service.runtime.RunTable;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+
+@ApiEndpoint(summary = "its standard output, or with `errors=true` its standard error; 409 `conflict` while it runs")
+final class ReadRunOutput {
+
+    private final RunTable runs;
+
+    ReadRunOutput(RunTable runs) {
+        this.runs = runs;
+    }
+
+    @GetMapping("/runs/{id}/output")
+    ResponseEntity<byte[]> output(@PathVariable String id, @RequestParam(defaultValue = "false") boolean errors) {
+        ProgramRun run = runs.find(id);
+        if (!run.result().isDone()) {
+            throw Problem.conflict("conflict", "The run has not ended.");
+        }
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_OCTET_STREAM)
+                .body(run.ended().map(it -> errors ? it.errors() : it.output()).orElse(new byte[0]));
+    }
+}

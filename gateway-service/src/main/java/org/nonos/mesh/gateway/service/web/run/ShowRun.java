@@ -1,0 +1,30 @@
+package org.nonos.mesh.gateway.service.web.run;
+
+import java.time.Duration;
+import org.nonos.mesh.gateway.service.runtime.ProgramRun;
+import org.nonos.mesh.gateway.service.runtime.RunTable;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "one run; with `wait=true` once it is over, or after 10 s")
+final class ShowRun {
+
+    private final RunTable runs;
+
+    ShowRun(RunTable runs) {
+        this.runs = runs;
+    }
+
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+
+    @GetMapping("/runs/{id}")
+    Mono<RunJson> one(@PathVariable String id, @RequestParam(defaultValue = "false") boolean wait) {
+        ProgramRun run = runs.find(id);
+        return Mono.fromFuture(run.result(), true)
+                .take(wait ? LONGEST_WAIT : Duration.ZERO)
+                .then(Mono.fromSupplier(() -> RunJson.of(run)));
+    }
+}

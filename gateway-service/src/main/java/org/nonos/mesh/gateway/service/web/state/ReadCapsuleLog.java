@@ -1,0 +1,29 @@
+package org.nonos.mesh.gateway.service.web.state;
+
+import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+
+@ApiEndpoint(summary = "what a served capsule wrote to standard error, and why requests failed; the last MiB at most")
+final class ReadCapsuleLog {
+
+    private final HostedCapsules hosted;
+
+    ReadCapsuleLog(HostedCapsules hosted) {
+        this.hosted = hosted;
+    }
+
+    @GetMapping("/runtime/capsules/{id}/logs")
+    ResponseEntity<byte[]> log(@PathVariable String id) {
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_OCTET_STREAM)
+                .body(hosted.log(Params.capsule(id))
+                        .orElseThrow(
+                                () -> Problem.notFound(RunningJson.NOT_RUNNING, "This node serves no such capsule.")));
+    }
+}

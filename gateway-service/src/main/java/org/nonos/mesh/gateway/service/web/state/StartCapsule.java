@@ -1,0 +1,42 @@
+package org.nonos.mesh.gateway.service.web.state;
+
+import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
+import org.nonos.mesh.gateway.service.runtime.RunningTree;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "serves a site or web capsule at an onion address, also after a restart; atNode: at this node's own address")
+final class StartCapsule {
+
+    private final HostedCapsules hosted;
+    private final RunningTree tree;
+
+    StartCapsule(HostedCapsules hosted, RunningTree tree) {
+        this.hosted = hosted;
+        this.tree = tree;
+    }
+
+    @PostMapping("/capsules/{id}/service")
+    @ResponseStatus(HttpStatus.CREATED)
+    Mono<RunningJson> start(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "false") boolean atNode,
+            @RequestParam(defaultValue = "") String allow) {
+        Bytes32 capsule = Params.capsule(id);
+        return Blocking.run(() -> hosted.start(capsule, atNode, allow))
+                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .then(Mono.defer(() -> Mono.justOrEmpty(tree.activities().get(capsule))))
+                .map(it -> RunningJson.of(it, tree));
+    }
+}

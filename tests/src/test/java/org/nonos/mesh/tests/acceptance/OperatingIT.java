@@ -1,0 +1,245 @@
+package org.nonos.mesh.tests.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.nonos.mesh.tests.acceptance.Typed.mesh;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.nonos.mesh.capsule.TestModules;
+import org.nonos.mesh.ctl.demo.DemoNode;
+import org.nonos.mesh.ctl.run.FreePorts;
+import org.nonos.mesh.kit.store.DataFolder;
+import tools.jackson.databind.JsonNode;
+
+/** What an operator does over the years, on two real nodes. The second has a quota of 1 MB. */
+class OperatingIT {
+    private static TestMesh nodes;
+    private static DemoNode first;
+    private static DemoNode second;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void begin() throws IOException {
+        nodes = TestMesh.start(2, number -> number == 2 ? List.of("--mesh.state.storage.quota-bytes=1 MB") : List.of());
+        nodes.awaitLinked();
+        first = nodes.node(1);
+        second = nodes.node(2);
+    }
+
+    @AfterAll
+    static void end() throws IOException {
+        nodes.tellLogs();
+        nodes.close();
+    }
+
+    private static String publish(DemoNode node, int bytes, String name) throws IOException {
+        JsonNode published = TestMesh.publish(node, new byte[bytes], name);
+        String id = published.path("capsule").path("capsuleId").asString("");
+        nodes.awaitEverywhere(id, published.path("receipt").path("receiptId").asString(""));
+        return id;
+    }
+
+    private static boolean holds(DemoNode node, String id) {
+        return node.client().get("capsules/" + id).path("held").asBoolean(false);
+    }
+
+    @Test
+    void theOldestUnpinnedCopyGivesWayAndNothingGoesInVain() throws Exception {
+        List<String> ids = new ArrayList<>(List.of(publish(second, 220_000, "own")));
+        for (String name : List.of("pinned", "old", "young", "new")) {
+            ids.add(publish(first, 220_000, name));
+            TestMesh.fetch(second, ids.getLast());
+            second.client().put("capsules/" + ids.get(1) + "/pin", "{}");
+        }
+        assertThat(TestMesh.fetch(second, publish(first, 700_000, "too large"))
+                        .path("failure")
+                        .asString(""))
+                .contains("quota of 1.0 MB");
+        assertThat(ids).map(id -> holds(second, id)).containsExactly(true, true, false, true, true);
+        assertThat(mesh(second.folder(), "capsule", "remove", ids.get(1)).err()).contains("unpin it first");
+        mesh(second.folder(), "capsule", "unpin", ids.get(1)).done();
+        ids.forEach(id -> second.client().delete("capsules/" + id));
+        assertThat(second.client().get("storage").path("usedBytes").asLong(-1)).isZero();
+        assertThat(second.folder().resolve("state/content/" + ids.get(1).substring(0, 2) + "/" + ids.get(1)))
+                .doesNotExist();
+    }
+
+    @Test
+    void aFolderComesBackAsItWas() throws Exception {
+        Path sent = folder.resolve("sent");
+        Files.createDirectories(sent.resolve("nothing/in it"));
+        for (String name : List.of("-rf", " two  spaces ", "new\nline", ".hidden", "x".repeat(255))) {
+            Files.createFile(sent.resolve(name));
+        }
+        for (int i = 0; i < 2_000; i++) {
+            Files.writeString(sent.resolve("small" + i), "file " + i);
+        }
+        Typed.other("chmod", "+x", sent.resolve("small7")).done();
+        String id = mesh(first.folder(), "capsule", "publish", sent).id();
+        mesh(second.folder(), "capsule", "fetch", id, "-o", folder.resolve("back"))
+                .done();
+        Typed.other("diff", "-r", sent, folder.resolve("back")).done();
+        assertThat(folder.resolve("back/small7")).isExecutable();
+        assertThat(TestMesh.content(
+                        first,
+                        mesh(first.folder(), "capsule", "publish", folder.resolve("back"))
+                                .id()))
+                .isEqualTo(TestMesh.content(first, id));
+        String hostile = TestMesh.publish(first, TestModules.zip(Map.of("../outside", new byte[1])), "x.folder.zip")
+                .path("capsule")
+                .path("capsuleId")
+                .asString("");
+        assertThat(mesh(first.folder(), "capsule", "fetch", hostile, "-o", folder.resolve("x"))
+                        .err())
+                .contains("lies outside");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("sent", "back");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"backup, restore, true", "identity export, identity import, false"})
+    void whatWasSavedFromARunningNodeIsThatNodeAgain(String save, String bring, boolean withContent) throws Exception {
+        String address = TestMesh.address(first);
+        String before = publish(first, 100_000, "before " + save);
+        Object[] restore = (bring + " " + folder.resolve("saved")).split(" ");
+        mesh(first.folder(), (Object[]) (save + " " + folder.resolve("saved")).split(" "))
+                .done();
+        publish(first, 100, "after " + save);
+        assertThat(mesh(first.folder(), restore).err()).contains("not empty");
+        first.stop();
+        Files.move(first.folder(), folder.resolve("lost"));
+        mesh(first.folder(), restore).done();
+        first.start();
+        await().atMost(TestMesh.LIMIT).until(first::isReady);
+        nodes.awaitLinked();
+        nodes.awaitAgreement();
+        assertThat(TestMesh.address(first)).isEqualTo(address);
+        assertThat(holds(first, before)).isEqualTo(withContent);
+        assertThat(TestMesh.fetch(second, withContent ? before : publish(first, 9, "anew"))
+                        .path("state")
+                        .asString(""))
+                .isEqualTo("done");
+        assertThat(second.client().get("trust").toString()).doesNotContain("distrusted");
+    }
+
+    @Test
+    void aBanEndsTheLinkUntilItIsLifted() throws Exception {
+        String other = TestMesh.address(second);
+        mesh(first.folder(), "peers", "ban", other).done();
+        await().until(() -> TestMesh.linkedPeers(first).isEmpty());
+        String endpoint = "127.0.0.1:" + nodes.linkPorts().get(1);
+        assertThat(mesh(first.folder(), "peers", "add", other, endpoint).err()).contains("banned");
+        assertThat(first.folder().resolve("gateway/bans")).hasContent(other);
+        mesh(first.folder(), "config", "log", "DEBUG", "--layer", "gateway").done();
+        mesh(first.folder(), "peers", "unban", other).done();
+        mesh(first.folder(), "peers", "add", other, endpoint).done();
+        assertThat(TestMesh.log(first)).containsPattern("\\d{4}-\\d\\d-\\d\\dT.* DEBUG LinkTable");
+    }
+
+    @Test
+    void theReadTokenOnlyLooksAndNoSpellingGetsPastTheGuard() throws Exception {
+        String token = "--token-file=" + first.folder().resolve("gateway/read-token");
+        String url = first.client().url().toString();
+        assertThat(mesh(folder, "status", token, "--url", url).done()).contains(TestMesh.address(first));
+        assertThat(mesh(folder, "invite", token, "--url", url).status()).isEqualTo(77);
+        for (String path : List.of(
+                "%61pi/v1/status",
+                "api;x/v1/status", "%763/api-docs", "actuator/", "actuator/health/../../api/v1/status")) {
+            assertThat(Typed.other("curl", "-si", "--noproxy", "*", "--path-as-is", url + path)
+                            .done())
+                    .as(path)
+                    .startsWith("HTTP/1.1 401")
+                    .containsIgnoringCase("WWW-Authenticate: Bearer");
+        }
+    }
+
+    @Test
+    void settingsAreCheckedWithoutAStartAndANewerFolderIsRefused() throws Exception {
+        mesh(first.folder(), "config", "check").done();
+        Files.writeString(folder.resolve("mesh.properties"), "mesh.gateway.link-port=70000");
+        assertThat(mesh(folder, "config", "check"))
+                .matches(it -> it.status() == 78 && it.err().contains("link-port"));
+        DataFolder.open(folder.resolve("layer")).close();
+        Files.writeString(folder.resolve("layer/format"), "4\n");
+        assertThatThrownBy(() -> DataFolder.open(folder.resolve("layer"))).hasMessageContaining("later release");
+    }
+
+    @Test
+    void thePageWorksBehindNginxWithTlsInASubPath() throws Exception {
+        assumeTrue(
+                Browser.program().isPresent()
+                        && Files.exists(Path.of("/usr/sbin/nginx"))
+                        && Files.exists(Path.of("/usr/bin/zbarimg")),
+                "skipped without Chromium, nginx and zbar-tools");
+        TestMesh.fetch(second, publish(first, 300_000, "for the page"));
+        int port = FreePorts.tcp();
+        Process nginx = nginx(port);
+        try (Browser browser = Browser.start(
+                Browser.program().get(),
+                Files.createTempDirectory(Path.of("target").toAbsolutePath(), "browser"),
+                "--ignore-certificate-errors")) {
+            browser.open(second.client()
+                    .loginUrl()
+                    .replace(second.client().url().toString(), "https://localhost:" + port + "/mesh/"));
+            PageIT.shows(browser, "document.getElementById('events').textContent.includes('transfer-done')", "true");
+            PageIT.shows(browser, "document.getElementById('storage').textContent.includes('of 1.00 MB')", "true");
+            browser.evaluate("document.querySelector('#invite button').focus()");
+            browser.press("Enter");
+            PageIT.shows(browser, "document.getElementById('details').open", "true");
+            browser.screenshot(Path.of("target", "page-invitation.png"));
+            assertThat(Typed.other("zbarimg", "-q", "--raw", "target/page-invitation.png")
+                            .done())
+                    .isEqualTo(browser.evaluate("document.querySelector('#details code').textContent"));
+            browser.press("Escape");
+            browser.evaluate("document.querySelector('#peers button').click()");
+            PageIT.shows(browser, "document.getElementById('details').textContent.includes('Linked by')", "true");
+            browser.press("Escape");
+            browser.resize(390, 1_900);
+            browser.darken();
+            PageIT.shows(browser, "document.documentElement.scrollWidth <= 390", "true");
+            browser.screenshot(Path.of("target", "page-telephone.png"));
+            assertThat(browser.complaints()).isEmpty();
+        } finally {
+            nginx.destroy();
+            nginx.waitFor();
+        }
+    }
+
+    private Process nginx(int port) throws IOException {
+        Typed.other(
+                        "openssl",
+                        "req",
+                        "-x509",
+                        "-newkey",
+                        "rsa:2048",
+                        "-nodes",
+                        "-subj",
+                        "/CN=localhost",
+                        "-keyout",
+                        folder.resolve("key"),
+                        "-out",
+                        folder.resolve("certificate"))
+                .done();
+        String documented = Files.readString(Path.of("../packaging/nginx.conf"))
+                .replace("http://127.0.0.1:8640/", second.client().url().toString());
+        Files.writeString(
+                folder.resolve("conf"),
+                "daemon off; master_process off; pid pid; events {} http { access_log off; server { listen 127.0.0.1:%d ssl; ssl_certificate certificate; ssl_certificate_key key; %s } }"
+                        .formatted(port, documented));
+        return new ProcessBuilder("/usr/sbin/nginx", "-p", folder.toString(), "-c", "conf", "-e", "log").start();
+    }
+}

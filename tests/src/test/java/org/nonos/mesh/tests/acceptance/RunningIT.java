@@ -1,0 +1,322 @@
+package org.nonos.mesh.tests.acceptance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.nonos.mesh.capsule.TestModules.start;
+import static org.nonos.mesh.tests.acceptance.Typed.mesh;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.nonos.mesh.capsule.TestModules;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.demo.DemoNode;
+import tools.jackson.databind.JsonNode;
+
+/** Capsules that run, on two real nodes and by the commands that people type. */
+class RunningIT {
+    private static TestMesh nodes;
+    private static DemoNode first;
+    private static DemoNode second;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void begin() throws IOException {
+        nodes = TestMesh.start(2);
+        nodes.awaitLinked();
+        first = nodes.node(1);
+        second = nodes.node(2);
+    }
+
+    @AfterAll
+    static void end() throws IOException {
+        nodes.tellLogs();
+        nodes.close();
+    }
+
+    private static String publish(byte[] bytes, String name) throws IOException {
+        return TestMesh.publish(first, bytes, name)
+                .path("capsule")
+                .path("capsuleId")
+                .asString("");
+    }
+
+    private static JsonNode run(String id, String query) {
+        return first.client().postBytes("capsules/" + id + "/runs?" + query, new byte[0]);
+    }
+
+    private static String failure(JsonNode run) {
+        return await().atMost(TestMesh.LIMIT)
+                .until(
+                        () -> first.client().get("runs/" + run.path("runId").asString("") + "?wait=true"),
+                        it -> !it.path("state").asString("").equals("running"))
+                .path("failure")
+                .asString("ended by itself");
+    }
+
+    @Test
+    void aCFileRunsElsewhereAndItsReceiptIsChecked() throws Exception {
+        String program = publish(TestModules.compiled(Path.of("../examples/hello.c")), "hello.wasm");
+        Path input = Files.write(folder.resolve("input"), new byte[70_000]);
+        Typed ran = mesh(second.folder(), "capsule", "run", program, "--input", input, "--receipt", "--", "-a, b+c");
+        assertThat(ran.done()).isEqualTo("hello, -a, b+c: 70000 bytes of input");
+        assertThat(second.client().get("capsules/" + program).path("holders").toString())
+                .doesNotContain(TestMesh.address(second));
+        String record =
+                second.client().get("receipts/" + ran.id()).path("capsuleId").asString("");
+        nodes.awaitEverywhere(record, ran.id());
+        first.client().put("runtime/capsules/" + record, "{\"digest\":\"" + record + "\"}");
+        assertThat(first.client()
+                        .get("runtime/capsules/" + record)
+                        .path("reported")
+                        .asBoolean(false))
+                .isTrue();
+        for (String id : List.of(program, record)) {
+            assertThatThrownBy(() -> attest(id)).hasMessageContaining("only a run record that it has run");
+        }
+        first.client().delete("runtime/capsules/" + record);
+        assertThat(mesh(first.folder(), "capsule", "check", ran.id()).done()).startsWith("same");
+        attest(record);
+    }
+
+    private static void attest(String id) {
+        first.client().post("receipts", "{\"kind\":\"executed\",\"capsuleId\":\"" + id + "\"}");
+    }
+
+    @Test
+    void aRecordWithOneByteChangedDiffers() throws Exception {
+        byte[] module = TestModules.compiled(Path.of("../examples/hello.c"));
+        String program = publish(module, "honest.wasm");
+        JsonNode run = first.client().postBytes("capsules/" + program + "/runs?arg=a", new byte[] {1});
+        failure(run);
+        byte[] honest = TestMesh.content(
+                first,
+                first.client()
+                        .post("runs/" + run.path("runId").asString("") + "/receipt", "{}")
+                        .path("capsuleId")
+                        .asString(""));
+        assertThat(check(publish(honest, "run/copy"))).startsWith("same");
+        // By docs/spec/runs.md: the argument, the input, the output's hash, the exit code, the steps; then the program.
+        for (int at :
+                new int[] {36, honest.length - 109, honest.length - 108, honest.length - 41, honest.length - 33, 1}) {
+            byte[] changed = honest.clone();
+            changed[at] ^= 1;
+            assertThat(check(publish(changed, "run/" + at)))
+                    .as("byte " + at)
+                    .matches(at == 1 ? "cannot-tell.*" : "differs.*interpreter agrees.*");
+        }
+        assertThat(check(program)).contains("cannot-tell", "earlier releases");
+    }
+
+    private String check(String capsule) throws IOException {
+        String receipt = first.client()
+                .post("receipts/import", "{\"encoded\":\"" + Liar.executed(first, capsule, folder) + "\"}")
+                .path("receiptId")
+                .asString("");
+        JsonNode answer = first.client().postBytes("receipts/" + receipt + "/rerun", new byte[0]);
+        return answer.path("verdict").asString("") + " "
+                + answer.path("sentence").asString("");
+    }
+
+    private record Hostile(String name, String end, Supplier<String> module) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static Stream<Hostile> hostile() {
+        String memory = "(memory (export \"memory\") ";
+        String wasi =
+                "(import \"wasi_snapshot_preview1\" \"%s\" (func $f (param i32 i32 i32 i32) (result i32))) (data (i32.const 0) \"%s\")";
+        String mustFail = "(if (i32.ne %s (i32.const -1)) (then unreachable))";
+        return Stream.of(
+                new Hostile("loop by br", "steps", () -> start("(loop (br 0))")),
+                new Hostile("loop by br_if", "steps", () -> start("(loop (br_if 0 (i32.const 1)))")),
+                new Hostile("loop by br_table", "steps", () -> start("(loop (br_table 0 0 (i32.const 1)))")),
+                new Hostile(
+                        "costly steps",
+                        "longer than",
+                        () -> memory + "1024)"
+                                + start(
+                                        "(loop (memory.fill (i32.const 0) (i32.const 1) (i32.const 60000000)) (br 0))")),
+                new Hostile("recursion", "stack", () -> start("(call $start)")),
+                new Hostile(
+                        "growth for ever", "steps", () -> start("(loop (drop (memory.grow (i32.const 1))) (br 0))")),
+                new Hostile(
+                        "growth by 4 GiB",
+                        "by itself",
+                        () -> start(mustFail.formatted("(memory.grow (i32.const 65535))"))),
+                new Hostile("4 GiB at once", "pages", () -> memory + "65536)" + start("")),
+                new Hostile("a huge table", "table", () -> "(table 400000000 funcref)" + start("")),
+                new Hostile(
+                        "a growing table",
+                        "by itself",
+                        () -> "(table 1 funcref)"
+                                + start(mustFail.formatted("(table.grow 0 (ref.null func) (i32.const 2000000000))"))),
+                new Hostile("many locals", "locals", () -> start("(local" + " i64".repeat(50_000) + ")")),
+                new Hostile("many functions", "functions", () -> "(func)".repeat(60_000) + start("")),
+                new Hostile("a long function", "bytes in a function", () -> start("nop ".repeat(600_000))),
+                new Hostile(
+                        "locals times branches",
+                        "memory|longer than",
+                        () -> ("(func (local" + " i64".repeat(2_000) + ")"
+                                                + "(block (br_if 0 (i32.const 0)))".repeat(1_500) + ")")
+                                        .repeat(50)
+                                + start("")),
+                new Hostile(
+                        "output without end",
+                        "wrote more",
+                        () -> wasi.formatted("fd_write", "\\00\\00\\00\\00\\ff\\ff")
+                                + start(
+                                        "(loop (drop (call $f (i32.const 1) (i32.const 0) (i32.const 1) (i32.const 8))) (br 0))")),
+                new Hostile(
+                        "a sleep of days",
+                        "by itself",
+                        () -> wasi.formatted("poll_oneoff", "\\00".repeat(30) + "\\01")
+                                + start("(drop (call $f (i32.const 0) (i32.const 64) (i32.const 1) (i32.const 128)))")),
+                new Hostile(
+                        "its own counter",
+                        "does not declare",
+                        () -> start("(loop (global.set 0 (i64.const 9)) (br 0))")),
+                new Hostile("a start function", "start function", () -> start("") + "(start $start)"),
+                new Hostile("a foreign import", "env.system", () -> "(import \"env\" \"system\" (func))" + start("")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("hostile")
+    void eachEndsByItsLimitAndTheNodeGoesOn(Hostile it) throws Exception {
+        String id = publish(TestModules.assembled(it.module().get()), it.name());
+        String link =
+                first.client().get("peers").findValuesAsString("remoteAddress").getFirst();
+        String end;
+        try {
+            end = failure(run(id, "steps=20000000&seconds=" + (it.end().equals("longer than") ? 2 : 60)));
+        } catch (CtlFailure refusal) {
+            end = refusal.getMessage();
+        }
+        assertThat(end).containsPattern(it.end());
+        assertThat(first.client().get("peers").findValuesAsString("remoteAddress"))
+                .containsExactly(link);
+    }
+
+    @Test
+    void whatItAsksForIsShownFirstAndTheTreeHoldsItWhileItRuns() throws Exception {
+        String id = publish(
+                TestModules.zip(Map.of(
+                        "main.wasm",
+                        TestModules.assembled(start("(loop (br 0))")),
+                        "capsule.json",
+                        "{\"ask\":[\"clock\"]}".getBytes(UTF_8))),
+                "asks.zip");
+        assertThatThrownBy(() -> run(id, "")).hasMessageContaining("--allow clock");
+        awaitRunning(0);
+        JsonNode run = run(id, "allow=clock");
+        awaitRunning(1);
+        first.client().delete("runs/" + run.path("runId").asString(""));
+        assertThat(failure(run)).isEqualTo("it was stopped");
+        assertThatThrownBy(() -> first.client().post("runs/" + run.path("runId").asString("") + "/receipt", "{}"))
+                .hasMessageContaining("real clock");
+        awaitRunning(0);
+    }
+
+    private static void awaitRunning(int count) {
+        await().atMost(TestMesh.LIMIT)
+                .until(() -> first.client().get("state").path("running").asInt(-1) == count);
+    }
+
+    private static String socks() {
+        return second.client().get("services").path("socks").asString("");
+    }
+
+    private static void answers(String url, String text) {
+        await().atMost(TestMesh.LIMIT).untilAsserted(() -> assertThat(curl(url)).contains(text));
+    }
+
+    private static String curl(String... words) throws IOException {
+        return Typed.other(Stream.concat(
+                                Stream.of("curl", "-sm", "30", "--noproxy", "", "--socks5-hostname", socks()),
+                                Stream.of(words))
+                        .toArray())
+                .out();
+    }
+
+    @Test
+    void sitesAndWebCapsulesOpenInABrowserAndOutliveTheirProcesses() throws Exception {
+        assumeTrue(Browser.program().isPresent(), "skipped without Chromium");
+        Path web = Files.createDirectory(folder.resolve("web"));
+        Files.write(web.resolve("main.wasm"), TestModules.compiled(Path.of("../examples/web/main.c")));
+        Files.copy(Path.of("../examples/web/capsule.json"), web.resolve("capsule.json"));
+        String program = mesh(first.folder(), "capsule", "publish", web).id();
+        String site =
+                mesh(first.folder(), "capsule", "publish", "../examples/site").id();
+        String siteUrl = mesh(first.folder(), "capsule", "start", site).done();
+        String webUrl =
+                mesh(first.folder(), "capsule", "start", program, "--public").done();
+        answers(siteUrl, "Nobody");
+        try (Browser browser = Browser.start(
+                Browser.program().get(),
+                Files.createTempDirectory(Path.of("target").toAbsolutePath(), "browser"),
+                "--proxy-server=socks5://" + socks())) {
+            for (String url : List.of(siteUrl, "http://" + site + ".capsule.mesh/")) {
+                browser.open(url);
+                PageIT.shows(browser, "location.href + getComputedStyle(document.body).fontSize", url + "18px");
+            }
+            browser.open(webUrl + "a%20b?c=d");
+            PageIT.shows(browser, "/PATH_INFO=.a b\\sQUERY_STRING=c=d/.test(document.body.innerText)", "true");
+            browser.open(first.client().loginUrl());
+            browser.resize(1_400, 2_400);
+            PageIT.shows(browser, "document.querySelectorAll('#running tr').length", "2");
+            browser.screenshot(Path.of("target", "page-running.png"));
+        }
+        assertThat(curl(webUrl, "-b", "token=secret", "-d", "posted"))
+                .endsWith("posted")
+                .doesNotContain("secret");
+        assertThat(curl(webUrl, "-i", "-H", "Host: localhost")).startsWith("HTTP/1.1 421");
+        assertThat(mesh(first.folder(), "capsule", "logs", program).done()).contains("POST /");
+        survivesKills(webUrl);
+        String large = "large".repeat(200_000);
+        String next = publish(
+                TestModules.zip(Map.of("index.html", "next".getBytes(UTF_8), "sub/index.html", large.getBytes(UTF_8))),
+                "site.folder.zip");
+        assertThat(mesh(first.folder(), "capsule", "start", next).done()).isEqualTo(siteUrl);
+        answers(siteUrl, "next");
+        assertThat(curl(siteUrl + "sub", "-L").equals(large)).isTrue();
+        assertThat(mesh(first.folder(), "capsule", "ps").done())
+                .contains(next, program)
+                .doesNotContain(site);
+        List.of(next, program).forEach(id -> first.client().delete("runtime/capsules/" + id));
+        awaitRunning(0);
+    }
+
+    private static void survivesKills(String url) throws Exception {
+        FutureTask<String> load = new FutureTask<>(() -> curl("-Z", "--parallel-max", "4", url + "load[1-200]"));
+        Thread.startVirtualThread(load);
+        answers(url, "PATH_INFO");
+        List<ProcessHandle> runners =
+                ProcessHandle.of(first.pid()).orElseThrow().children().toList();
+        assertThat(runners).isNotEmpty().allMatch(ProcessHandle::destroyForcibly);
+        load.get();
+        await().until(() -> runners.stream().noneMatch(ProcessHandle::isAlive));
+        assertThat(curl(url + "next")).contains("PATH_INFO=/next");
+        first.kill();
+        first.start();
+        answers(url + "restarted", "PATH_INFO=/restarted");
+    }
+}

@@ -1,0 +1,61 @@
+package org.nonos.mesh.ctl;
+
+import java.util.concurrent.Callable;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** Checks an <i>executed</i> receipt. */
+@Command(
+        name = "check",
+        mixinStandardHelpOptions = true,
+        description = "Runs again what a receipt names. Status 0: same, 1: differs, 75: cannot tell.")
+final class CheckCommand implements Callable<Integer> {
+
+    /** Seconds for which a receipt may still be on its way. */
+    private static final int TRIES = 15;
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(paramLabel = "RECEIPT", description = "the receipt's id")
+    String receipt = "";
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (NodeClient client = node.connect()) {
+            System.err.println("fetching and running what it names");
+            JsonNode answer = rerun(client);
+            String verdict = answer.path("verdict").asString("");
+            node.show(System.out, answer, _ -> {
+                System.out.println(verdict.replace('-', ' ') + ": "
+                        + answer.path("sentence").asString(""));
+                if (verdict.equals("same")) {
+                    System.out.println("to attest it too: mesh receipt prove --kind executed --capsule "
+                            + answer.path("recordId").asString(""));
+                }
+            });
+            return switch (verdict) {
+                case "same" -> ExitCode.OK;
+                case "differs" -> ExitCode.FAILED;
+                default -> ExitCode.CANNOT_TELL;
+            };
+        }
+    }
+
+    private JsonNode rerun(NodeClient client) throws InterruptedException {
+        for (int tries = 1; ; tries++) {
+            try {
+                return client.postBytes("receipts/" + NodeClient.encode(receipt.strip()) + "/rerun", new byte[0]);
+            } catch (CtlFailure e) {
+                if (e.exitCode() != ExitCode.NOT_FOUND || tries == TRIES) {
+                    throw e;
+                }
+            }
+            Thread.sleep(1_000);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package org.nonos.mesh.ctl;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.NodeProcess;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A node's settings. */
+@Command(
+        name = "config",
+        mixinStandardHelpOptions = true,
+        description = "Checks settings, shows them, and changes how much is logged.")
+final class ConfigCommand {
+    @Command(
+            name = "check",
+            mixinStandardHelpOptions = true,
+            description = "Reads all settings as a start would; status 78 if one is wrong.")
+    int check(
+            @Option(
+                            names = "--data",
+                            paramLabel = "DIR",
+                            defaultValue = NodeFolder.USUAL,
+                            description = "the node's data folder (default: ${DEFAULT-VALUE})")
+                    Path data)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(NodeProcess.command());
+        command.addAll(List.of("check-settings", "--mesh.data-dir=" + data.toAbsolutePath()));
+        int status = new ProcessBuilder(command).inheritIO().start().waitFor();
+        if (status == ExitCode.OK) {
+            System.out.println("the settings are good");
+        }
+        return status;
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Lists the settings that the running node was given.")
+    int show(@Mixin NodeOptions node) {
+        try (NodeClient client = node.connect()) {
+            node.show(
+                    System.out,
+                    client.get("settings"),
+                    all -> all.path("items")
+                            .forEach(it -> System.out.println(it.path("key").asString("") + "="
+                                    + it.path("value").asString(""))));
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(name = "log", mixinStandardHelpOptions = true, description = "Sets how much the running node logs.")
+    int log(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "LEVEL", description = "error, warn, info, debug or trace") String level,
+            @Option(names = "--layer", paramLabel = "LAYER", defaultValue = "all") String layer) {
+        return node.change(
+                "set until the next start",
+                client -> client.put(
+                        "log-levels/" + NodeClient.encode(layer),
+                        client.json().put("level", level).toString()));
+    }
+}

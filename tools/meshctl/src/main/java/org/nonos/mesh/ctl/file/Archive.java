@@ -1,0 +1,127 @@
+package org.nonos.mesh.ctl.file;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import org.apache.commons.compress.archivers.zip.UnixStat;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.io.FileUtils;
+
+/** A ZIP of files and folders. It has no times and no owners, so the same files give the same bytes. */
+public final class Archive implements AutoCloseable {
+    private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 12, 0);
+    private static final int EXECUTABLE = 0100;
+
+    private final ZipArchiveOutputStream out;
+    private final LongConsumer progress;
+    private long bytes;
+
+    /** @param progress is told how many bytes are packed */
+    public Archive(Path file, LongConsumer progress) throws IOException {
+        this.out = new ZipArchiveOutputStream(file);
+        this.progress = progress;
+        // What is deflated comes out differently from one zlib to the next.
+        out.setMethod(ZipEntry.STORED);
+    }
+
+    /** Sorted; links within it are not followed. */
+    public static SortedMap<String, Path> contents(Path folder) throws IOException {
+        Path real = folder.toRealPath();
+        SortedMap<String, Path> all = new TreeMap<>();
+        try (Stream<Path> paths = Files.walk(real)) {
+            paths.skip(1).forEach(path -> all.put(real.relativize(path).toString(), path));
+        }
+        return all;
+    }
+
+    /** A folder without what is in it, or a file. */
+    public void add(String name, Path path) throws IOException {
+        boolean folder = Files.isDirectory(path);
+        try (InputStream in = folder ? InputStream.nullInputStream() : Files.newInputStream(path)) {
+            ZipArchiveEntry entry = new ZipArchiveEntry(folder ? name + "/" : name);
+            entry.setTime(TIME.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
+            entry.setSize(folder ? 0 : Files.size(path));
+            entry.setUnixMode(
+                    (folder ? UnixStat.DIR_FLAG : UnixStat.FILE_FLAG) | (Files.isExecutable(path) ? 0755 : 0644));
+            out.putArchiveEntry(entry);
+            bytes += in.transferTo(out);
+            out.closeArchiveEntry();
+            progress.accept(bytes);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        out.close();
+    }
+
+    /**
+     * Makes a new folder, which has its name only when it is whole.
+     *
+     * @param file from anyone
+     * @param secret whether only the owner may read what is in it
+     */
+    public static void unpack(Path file, Path folder, boolean secret, LongConsumer progress) throws IOException {
+        Path part = Files.createDirectory(
+                folder.toAbsolutePath().normalize().resolveSibling(".mesh-" + UUID.randomUUID() + ".part"));
+        try (ZipFile zip = ZipFile.builder().setPath(file).get()) {
+            permit(part, true, secret);
+            long done = 0;
+            for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+                done += entry.getCompressedSize();
+                Path path = part.resolve(entry.getName().replace('\0', '_')).normalize();
+                if (!path.startsWith(part)
+                        || entry.isUnixSymlink()
+                        || entry.getMethod() != ZipEntry.STORED
+                        || done > Files.size(file)) {
+                    throw new ZipException(
+                            "it was not packed by mesh: a file lies outside it, is a link or is compressed");
+                }
+                extract(zip, entry, path);
+                permit(path, entry.isDirectory() || (entry.getUnixMode() & EXECUTABLE) != 0, secret);
+                progress.accept(done);
+            }
+            Files.move(part, folder);
+        } finally {
+            FileUtils.deleteDirectory(part.toFile());
+        }
+    }
+
+    private static void extract(ZipFile zip, ZipArchiveEntry entry, Path path) throws IOException {
+        Files.createDirectories(entry.isDirectory() ? path : Objects.requireNonNull(path.getParent()));
+        if (!entry.isDirectory()) {
+            try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
+                Files.copy(in, path);
+                if (in.getChecksum().getValue() != entry.getCrc()) {
+                    throw new ZipException("a file in it is damaged");
+                }
+            }
+        }
+    }
+
+    private static void permit(Path path, boolean executable, boolean secret) throws IOException {
+        if (secret) {
+            Files.setPosixFilePermissions(
+                    path, PosixFilePermissions.fromString(executable ? "rwx------" : "rw-------"));
+        } else if (executable) {
+            path.toFile().setExecutable(true, false);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package org.nonos.mesh.ctl.file;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+
+/** A data folder as one {@link Archive}, taken while its node runs or not. */
+public final class Backup {
+    private static final String KEY = "gateway/identity.key";
+
+    /** Who the node is, and from what its services' addresses follow. */
+    private static final Set<String> IDENTITY = Set.of(
+            "mesh.properties", "passphrase", "gateway", KEY, "gateway/passphrase", "gateway/services.json", "state");
+
+    private static final Pattern PASSING = Pattern.compile(
+            "node\\.log|local-token|gateway/(admin-url|runner.*)|.*(/lock|\\.db-wal|\\.db-shm|\\.part|\\.new|\\.damaged-.*)");
+
+    private Backup() {}
+
+    /**
+     * Databases come first, each as of one moment; content is durable before a record names it, so all that they name follows.
+     *
+     * @param file for its owner alone; an earlier one stays until the new one is whole
+     */
+    public static void write(Path data, Path file, boolean identityOnly, LongConsumer progress) throws IOException {
+        if (!Files.isReadable(data.resolve(KEY))) {
+            throw new CtlFailure(
+                    ExitCode.CONFIG,
+                    data + " holds no identity that this user may read; name the node's folder with --data");
+        }
+        Path beside = file.toAbsolutePath().resolveSibling(".").toRealPath();
+        if (beside.startsWith(data.toRealPath())) {
+            throw new CtlFailure(ExitCode.USAGE, "put the backup outside the data folder");
+        }
+        Path scratch = Files.createTempDirectory(beside, ".mesh-");
+        try {
+            Path part = Files.createTempFile(scratch, "backup", "");
+            try (Archive archive = new Archive(part, progress)) {
+                if (!identityOnly) {
+                    addDatabases(data, archive, scratch.resolve("copy"));
+                }
+                addFiles(data, archive, name -> identityOnly ? IDENTITY.contains(name) : !name.endsWith(".db"));
+            }
+            try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            FileUtils.deleteDirectory(scratch.toFile());
+        }
+    }
+
+    private static void addDatabases(Path data, Archive archive, Path copy) throws IOException {
+        for (Map.Entry<String, Path> each : contents(data).entrySet()) {
+            if (each.getKey().endsWith(".db")) {
+                try (Connection database = DriverManager.getConnection(
+                                "jdbc:sqlite:" + each.getValue().toUri());
+                        PreparedStatement vacuum = database.prepareStatement("VACUUM INTO ?")) {
+                    vacuum.setString(1, copy.toString());
+                    vacuum.execute();
+                } catch (SQLException e) {
+                    throw new CtlFailure(ExitCode.FAILED, each.getValue() + " cannot be copied: " + e.getMessage());
+                }
+                archive.add(each.getKey(), copy);
+                Files.delete(copy);
+            }
+        }
+    }
+
+    private static void addFiles(Path data, Archive archive, Predicate<String> wanted) throws IOException {
+        for (Map.Entry<String, Path> each : contents(data).entrySet()) {
+            try {
+                if (wanted.test(each.getKey())) {
+                    archive.add(each.getKey(), each.getValue());
+                }
+            } catch (NoSuchFileException e) {
+                // The node has removed it meanwhile.
+            }
+        }
+    }
+
+    /** Follows links, by which content may lie on another disk, and passes over what goes while it looks. */
+    private static SortedMap<String, Path> contents(Path data) throws IOException {
+        SortedMap<String, Path> all = new TreeMap<>();
+        for (Deque<Path> folders = new ArrayDeque<>(List.of(data)); !folders.isEmpty(); ) {
+            try (Stream<Path> paths = Files.list(folders.pop())) {
+                paths.forEach(path -> {
+                    String name = data.relativize(path).toString();
+                    if (!PASSING.matcher(name).matches() && !name.equals("lost+found")) {
+                        all.put(name, path);
+                        if (Files.isDirectory(path)) {
+                            folders.push(path);
+                        }
+                    }
+                });
+            }
+        }
+        return all;
+    }
+
+    /** @param data there already, and empty: it may be a mount point, or in a folder that this user may not write */
+    public static void restore(Path file, Path data, LongConsumer progress) throws IOException {
+        if (!contents(data).isEmpty()) {
+            throw new CtlFailure(
+                    ExitCode.CONFIG,
+                    data + " is not empty; stop its node and move it away, or name another folder with --data");
+        }
+        Path whole = data.resolve("restoring");
+        try {
+            Archive.unpack(file, whole, true, progress);
+            if (!Files.exists(whole.resolve(KEY))) {
+                throw new IOException("it holds no identity");
+            }
+            // The node then uses no slot of its proof key in a cycle in which it may have done so before.
+            if (Files.isDirectory(whole.resolve("state"))) {
+                Files.writeString(whole.resolve("state/restored"), "");
+            }
+            try (Stream<Path> parts = Files.list(whole)) {
+                for (Path part : parts.toList()) {
+                    Files.move(part, data.resolve(part.getFileName()));
+                }
+            }
+        } catch (FileSystemException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    file + " cannot be restored (" + e.getMessage() + "); is it a whole file of mesh backup?");
+        } finally {
+            FileUtils.deleteDirectory(whole.toFile());
+        }
+    }
+}
