@@ -4,6 +4,7 @@ description: Nodes of a mesh without authorities. One pod is one node, with its 
 type: application
 version: 0.1.0
 appVersion: 0.1.0
+kubeVersion: ">=1.25.0-0"
 keywords: [mesh, onion-routing, peer-to-peer]
 annotations:
   licenses: Apache-2.0

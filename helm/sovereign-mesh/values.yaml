@@ -85,6 +85,12 @@ services:
       requests: {cpu: 100m, memory: 320Mi}
       limits: {memory: 640Mi}
 
+# The container that runs capsules, from the gateway's image. It mounts neither the node's volume nor its token.
+runtime:
+  resources:
+    requests: {cpu: 10m, memory: 64Mi}
+    limits: {memory: 1Gi}
+
 persistence:
   # Without it a node loses its identity and its capsules with its pod: for trials only.
   enabled: true
@@ -103,10 +109,22 @@ service:
   port: 8640
   annotations: {}
 
+clusterDomain: cluster.local
+
+# The web page of the first node. networkPolicy.adminFrom must name the ingress controller.
+ingress:
+  host: ""
+  className: ""
+  # A Secret with the certificate. Without it the token travels in clear.
+  tlsSecret: ""
+  annotations: {}
+
 # One service per node for links from outside the cluster.
 externalLinks:
   enabled: false
   type: LoadBalancer
+  # What each node tells others, in the order of the pods: the address:port that its service got.
+  endpoints: []
   annotations: {}
 
 probes:
@@ -121,7 +139,8 @@ podDisruptionBudget:
 
 networkPolicy:
   enabled: true
-  # Who may reach the admin API and the metrics: NetworkPolicyPeer objects. Empty: pods of this release only.
+  # Who may reach the admin API and the metrics: NetworkPolicyPeer objects. Empty: pods of this release only, and
+  # with serviceMonitor.enabled those that the Prometheus operator labels as Prometheus.
   adminFrom: []
   metricsFrom: []
   # Where links may go: ipBlock objects. Peers can be anywhere; a cloud's metadata address is none.
@@ -135,6 +154,10 @@ serviceMonitor:
   interval: 15s
   scrapeTimeout: 10s
   labels: {}
+  # The alerts, as a PrometheusRule with the same labels.
+  rules: false
+  # The dashboards, as a ConfigMap for Grafana's sidecar.
+  dashboards: false
 
 serviceAccount:
   create: true

@@ -82,7 +82,18 @@ state: 8645
 {{- $name := include "mesh.fullname" .root -}}
 {{- $namespace := .root.Release.Namespace -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINADDRESS" "0.0.0.0" -}}
-{{- $_ := set $settings "MESH_GATEWAY_ADMINHOSTS" (printf "$(POD_IP),%s,%s.%s,%s.%s.svc" $name $name $namespace $name $namespace) -}}
+{{- $hosts := list "$(POD_IP)" .root.Values.ingress.host -}}
+{{- range $host := list $name (printf "$(POD_NAME).%s-peers" $name) -}}
+{{- $qualified := printf "%s.%s" $host $namespace -}}
+{{- $hosts = concat $hosts (list $host $qualified (printf "%s.svc" $qualified) (printf "%s.svc.%s" $qualified $.root.Values.clusterDomain)) -}}
+{{- end -}}
+{{- $_ := set $settings "MESH_GATEWAY_ADMINHOSTS" (join "," (compact $hosts)) -}}
+{{- $_ := set $settings "MESH_GATEWAY_RUNTIMESOCKET" "/run/nonos-mesh-runtime/socket" -}}
+{{- /* All pods have one template, so each gets every endpoint, and the node picks that of its pod's name. */ -}}
+{{- range $ordinal, $endpoint := .root.Values.externalLinks.endpoints -}}
+{{- $_ := set $settings (printf "EXTERNAL_%s_%d" $name $ordinal | upper | replace "-" "_") (printf "%s," $endpoint) -}}
+{{- $_ := set $settings "MESH_GATEWAY_ADVERTISEDENDPOINTS" "${EXTERNAL_$(POD_NAME):}$(POD_IP)" -}}
+{{- end -}}
 {{- end -}}
 {{- if and (eq .service "gateway") .root.Values.identity.passphrase.existingSecret -}}
 {{- $_ := set $settings "MESH_GATEWAY_PASSPHRASEFILE" "/run/secrets/nonos-mesh/passphrase" -}}
@@ -99,4 +110,12 @@ httpGet:
   port: {{ .port }}
 periodSeconds: {{ .root.Values.probes.periodSeconds }}
 timeoutSeconds: {{ .root.Values.probes.timeoutSeconds }}
+{{- end -}}
+
+{{- define "mesh.containerSecurity" -}}
+allowPrivilegeEscalation: false
+readOnlyRootFilesystem: true
+runAsNonRoot: true
+capabilities:
+  drop: [ALL]
 {{- end -}}

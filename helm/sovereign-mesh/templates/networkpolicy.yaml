@@ -30,7 +30,8 @@ spec:
         {{- with .Values.networkPolicy.adminFrom }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-    {{- with .Values.networkPolicy.metricsFrom }}
+    {{- $prometheus := dict "namespaceSelector" dict "podSelector" (dict "matchLabels" (dict "app.kubernetes.io/name" "prometheus")) }}
+    {{- with .Values.networkPolicy.metricsFrom | default (ternary (list $prometheus) list .Values.serviceMonitor.enabled) }}
     - ports:
         - port: {{ $ports.gateway }}
           endPort: {{ $ports.state }}
@@ -44,6 +45,11 @@ spec:
           protocol: UDP
         - port: 53
           protocol: TCP
+    # Cilium lets no ipBlock match a pod.
+    - to:
+        - podSelector:
+            matchLabels:
+              {{- include "mesh.selectorLabels" . | nindent 14 }}
     {{- with .Values.networkPolicy.egressTo }}
     - to:
         {{- range . }}

@@ -59,6 +59,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
             {{- range $name, $value := fromYaml (include "mesh.settings" (dict "root" $root "service" $service "values" $values)) }}
             - name: {{ $name }}
               value: {{ $value | quote }}
@@ -83,11 +87,7 @@ spec:
           resources:
             {{- toYaml $values.resources | nindent 12 }}
           securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            runAsNonRoot: true
-            capabilities:
-              drop: [ALL]
+            {{- include "mesh.containerSecurity" . | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /var/lib/nonos-mesh
@@ -97,13 +97,33 @@ spec:
               subPath: {{ $service }}
             - name: local-api
               mountPath: /run/nonos-mesh
+            {{- if eq $service "gateway" }}
+            - name: runtime
+              mountPath: /run/nonos-mesh-runtime
+              readOnly: true
+            {{- end }}
             {{- if and (eq $service "gateway") $root.Values.identity.passphrase.existingSecret }}
             - name: passphrase
               mountPath: /run/secrets/nonos-mesh
               readOnly: true
             {{- end }}
         {{- end }}
+        - name: runtime
+          image: {{ include "mesh.image" (dict "root" $root "service" "gateway") }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command: [/opt/mesh/runtime]
+          resources:
+            {{- toYaml .Values.runtime.resources | nindent 12 }}
+          securityContext:
+            {{- include "mesh.containerSecurity" . | nindent 12 }}
+          volumeMounts:
+            - name: runtime
+              mountPath: /run/nonos-mesh-runtime
       volumes:
+        - name: runtime
+          emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
         - name: tmp
           emptyDir:
             sizeLimit: {{ .Values.tmpSize }}

@@ -33,13 +33,13 @@ class ChartRenderingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"defaults", "one-node", "everything"})
+    @ValueSource(strings = {"defaults", "one-node", "everything", "outside"})
     void everyRenderedObjectIsStrictlyWhatTheApiKnows(String valuesName) {
         List<Map<String, Object>> objects = MeshChart.render(MeshChart.values(valuesName));
 
         assertThat(objects).isNotEmpty();
         for (Map<String, Object> object : objects) {
-            if (!"ServiceMonitor".equals(object.get("kind"))) {
+            if (!"monitoring.coreos.com/v1".equals(object.get("apiVersion"))) {
                 assertThat(StrictKubernetes.parse(object).getMetadata().getNamespace())
                         .isEqualTo(MeshChart.NAMESPACE);
             }
@@ -62,7 +62,14 @@ class ChartRenderingTest {
                 StrictKubernetes.parse(only(MeshChart.render(MeshChart.values(valuesName)), "StatefulSet"));
         var pod = set.getSpec().getTemplate().getSpec();
 
-        assertThat(pod.getContainers()).extracting(Container::getName).containsExactlyElementsOf(SERVICES);
+        assertThat(pod.getContainers())
+                .extracting(Container::getName)
+                .startsWith(SERVICES.toArray(String[]::new))
+                .endsWith("runtime")
+                .hasSize(7);
+        assertThat(pod.getContainers().getLast().getVolumeMounts())
+                .extracting(mount -> mount.getName())
+                .containsExactly("runtime");
         assertThat(pod.getAutomountServiceAccountToken()).isFalse();
         assertThat(pod.getHostNetwork()).isNull();
         assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
@@ -76,6 +83,8 @@ class ChartRenderingTest {
             assertThat(security.getCapabilities().getDrop()).containsExactly("ALL");
             assertThat(security.getCapabilities().getAdd()).isEmpty();
             assertThat(container.getResources().getLimits()).containsKey("memory");
+        }
+        for (Container container : pod.getContainers().subList(0, SERVICES.size())) {
             assertThat(container.getLivenessProbe().getHttpGet().getPath()).isEqualTo("/livez");
             assertThat(container.getReadinessProbe().getHttpGet().getPath()).isEqualTo("/readyz");
             assertThat(container.getStartupProbe().getFailureThreshold()).isPositive();
@@ -237,13 +246,33 @@ class ChartRenderingTest {
                 .doesNotContain("true");
     }
 
+    @Test
+    void whatIsSwitchedOnForTheOutsideGetsThrough() {
+        List<Map<String, Object>> objects = MeshChart.render(MeshChart.values("outside"));
+        Object policy = at(only(objects, "NetworkPolicy"), "spec");
+        assertThat(at(policy, "egress", 1, "to", 0, "podSelector")).isEqualTo(at(policy, "podSelector"));
+        assertThat(at(policy, "ingress", 2, "from", 0, "podSelector", "matchLabels", "app.kubernetes.io/name"))
+                .isEqualTo("prometheus");
+        assertThat(at(only(objects, "PrometheusRule"), "spec", "groups", 0, "rules", 0, "alert"))
+                .isEqualTo("MeshServiceDown");
+        assertThat(asMap(at(only(objects, "ConfigMap"), "data"))).containsKey("overview.json");
+        Map<String, String> gateway = settings(containers("outside").get(1));
+        assertThat(gateway).containsEntry("EXTERNAL_BLUE_SOVEREIGN_MESH_1", "192.0.2.2:30001,");
+        assertThat(gateway.get("MESH_GATEWAY_ADMINHOSTS").split(","))
+                .contains(
+                        "mesh.example.org",
+                        MeshChart.FULL_NAME + ".mesh-test.svc.cluster.local",
+                        "$(POD_NAME)." + MeshChart.FULL_NAME + "-peers");
+    }
+
     private static List<Map<String, Object>> containers(String valuesName) {
         return asMaps(at(
-                only(MeshChart.render(MeshChart.values(valuesName)), "StatefulSet"),
-                "spec",
-                "template",
-                "spec",
-                "containers"));
+                        only(MeshChart.render(MeshChart.values(valuesName)), "StatefulSet"),
+                        "spec",
+                        "template",
+                        "spec",
+                        "containers"))
+                .subList(0, SERVICES.size());
     }
 
     private static Map<String, String> settings(Map<String, Object> container) {

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.Serial;
@@ -20,11 +23,22 @@ import java.util.Map;
 final class StrictKubernetes {
 
     private static final Map<String, Class<? extends HasMetadata>> TYPES = Map.of(
-            "v1/Service", Service.class,
-            "v1/ServiceAccount", ServiceAccount.class,
-            "apps/v1/StatefulSet", StatefulSet.class,
-            "networking.k8s.io/v1/NetworkPolicy", NetworkPolicy.class,
-            "policy/v1/PodDisruptionBudget", PodDisruptionBudget.class);
+            "v1/Service",
+            Service.class,
+            "v1/ConfigMap",
+            ConfigMap.class,
+            "v1/Pod",
+            Pod.class,
+            "networking.k8s.io/v1/Ingress",
+            Ingress.class,
+            "v1/ServiceAccount",
+            ServiceAccount.class,
+            "apps/v1/StatefulSet",
+            StatefulSet.class,
+            "networking.k8s.io/v1/NetworkPolicy",
+            NetworkPolicy.class,
+            "policy/v1/PodDisruptionBudget",
+            PodDisruptionBudget.class);
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
