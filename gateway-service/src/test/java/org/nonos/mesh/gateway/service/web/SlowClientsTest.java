@@ -3,6 +3,8 @@ package org.nonos.mesh.gateway.service.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.timeout.ReadTimeoutHandler;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -17,6 +19,7 @@ import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
 import org.springframework.boot.web.server.WebServer;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import reactor.core.publisher.Mono;
 import reactor.netty.NettyPipeline;
 import reactor.netty.http.server.HttpServerRequest;
 
@@ -48,6 +51,44 @@ class SlowClientsTest {
         } finally {
             server.stop();
         }
+    }
+
+    /**
+     * On a busy machine a quick client's request arrives before the server has finished with the one before, and waits as a
+     * pipelined one does. Reactor Netty 1.3.6 read nothing more after it.
+     */
+    @Test
+    void aConnectionIsReadOnAfterARequestThatHadToWait() throws Exception {
+        NettyReactiveWebServerFactory factory = new NettyReactiveWebServerFactory();
+        new AdminServer(InetAddress.getLoopbackAddress(), 0).customize(factory);
+        WebServer server = factory.getWebServer(
+                (request, response) -> request.getPath().value().equals("/slow")
+                        ? Mono.delay(Duration.ofMillis(50)).then(response.setComplete())
+                        : response.setComplete());
+        server.start();
+        try (Socket client = new Socket("127.0.0.1", server.getPort())) {
+            client.setSoTimeout(10_000);
+            BufferedReader answers =
+                    new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
+            String quick = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
+            String slow = "GET /slow HTTP/1.1\r\nHost: x\r\n\r\n";
+            client.getOutputStream().write((slow + quick).getBytes(StandardCharsets.US_ASCII));
+            assertThat(nextStatus(answers)).contains("200");
+            assertThat(nextStatus(answers)).contains("200");
+
+            client.getOutputStream().write(quick.getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(nextStatus(answers)).contains("200");
+        } finally {
+            server.stop();
+        }
+    }
+
+    private static String nextStatus(BufferedReader answers) {
+        return answers.lines()
+                .filter(line -> line.startsWith("HTTP/"))
+                .findFirst()
+                .orElse("");
     }
 
     @Test
