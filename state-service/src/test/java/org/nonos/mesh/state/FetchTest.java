@@ -260,7 +260,7 @@ class FetchTest {
     @Test
     void aFetchSitsOutFiveMinutesWithoutLinksUnlessItIsCancelled() {
         for (Node node : List.of(second, third)) {
-            node.step(new StateInput.LinksLost());
+            mesh.nodes.stream().filter(other -> other != node).forEach(other -> mesh.cut(node, other));
             node.step(fetch(capsule));
         }
         mesh.run(300_000);
