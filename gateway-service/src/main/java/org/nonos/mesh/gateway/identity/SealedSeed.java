@@ -59,6 +59,7 @@ public record SealedSeed(
     public static final int LANES = 4;
     public static final int SALT_BYTES = 16;
     public static final int NONCE_BYTES = 12;
+    private static final int LEAST_MEMORY_KIB = 8 * LANES;
     private static final int TAG_BYTES = 16;
     private static final byte[] MAGIC = {'N', 'M', 'I', 'K'};
 
@@ -72,11 +73,23 @@ public record SealedSeed(
 
     /** Seals with fresh random salt and nonce, given by the caller; for the text, or the bytes where there is none. */
     public static SealedSeed seal(byte[] seed, Passphrase passphrase, byte[] salt, byte[] nonce) {
+        return seal(seed, passphrase, MEMORY_KIB, salt, nonce);
+    }
+
+    /**
+     * Likewise, for a passphrase of 128 random bits or more. Nobody can guess that however cheap a guess is, so no start has
+     * to pay for making guesses dear.
+     */
+    public static SealedSeed sealUnstretched(byte[] seed, Passphrase random, byte[] salt, byte[] nonce) {
+        return seal(seed, random, LEAST_MEMORY_KIB, salt, nonce);
+    }
+
+    private static SealedSeed seal(byte[] seed, Passphrase passphrase, int memoryKib, byte[] salt, byte[] nonce) {
         Secret secret = passphrase.text().isOk() ? Secret.TEXT : Secret.BYTES;
-        SealedSeed open = new SealedSeed(secret, MEMORY_KIB, ITERATIONS, LANES, salt, nonce, new byte[0]);
+        SealedSeed open = new SealedSeed(secret, memoryKib, ITERATIONS, LANES, salt, nonce, new byte[0]);
         byte[] password = passphrase.text().asOptional().orElseGet(passphrase::bytes);
         return new SealedSeed(
-                secret, MEMORY_KIB, ITERATIONS, LANES, salt, nonce, open.cipher(Cipher.ENCRYPT_MODE, password, seed));
+                secret, memoryKib, ITERATIONS, LANES, salt, nonce, open.cipher(Cipher.ENCRYPT_MODE, password, seed));
     }
 
     /**

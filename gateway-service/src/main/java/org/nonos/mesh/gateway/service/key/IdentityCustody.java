@@ -42,9 +42,10 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
     public static IdentityCustody open(Path folderPath, @Nullable Path passphraseFile, SecureRandom random) {
         DataFolder folder = DataFolder.open(folderPath);
         try {
+            boolean drawn = passphraseFile == null && !Files.exists(folderPath.resolve(OWN_PASSPHRASE_FILE));
             Path named = passphraseFile != null ? passphraseFile : ownPassphrase(folderPath, random);
             try (Passphrase passphrase = PassphraseFile.read(named)) {
-                IdentityKey key = openOrCreate(folderPath.resolve(KEY_FILE), named, passphrase, random);
+                IdentityKey key = openOrCreate(folderPath.resolve(KEY_FILE), named, passphrase, drawn, random);
                 return new IdentityCustody(key, folder, passphraseFile == null);
             }
         } catch (IOException e) {
@@ -56,14 +57,16 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
         }
     }
 
-    private static IdentityKey openOrCreate(Path file, Path passphraseFile, Passphrase passphrase, SecureRandom random)
+    /** @param drawn whether the passphrase has just been drawn at random */
+    private static IdentityKey openOrCreate(
+            Path file, Path passphraseFile, Passphrase passphrase, boolean drawn, SecureRandom random)
             throws IOException {
         if (Files.exists(file)) {
             DataFolder.refuseOpenPermissions(file);
             return switch (closed(file).unseal(passphrase)) {
                 case Decoded.Ok<Unsealed>(Unsealed opened) -> {
                     if (opened.outdated()) {
-                        seal(file, opened.seed(), passphrase, random);
+                        seal(file, opened.seed(), passphrase, false, random);
                     }
                     tell(opened, file, passphraseFile, passphrase);
                     yield keyOf(opened.seed());
@@ -75,7 +78,7 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
             throw refusal(file, passphraseFile, refused);
         }
         byte[] seed = bytes(random, IdentityKey.SEED_BYTES);
-        seal(file, seed, passphrase, random);
+        seal(file, seed, passphrase, drawn, random);
         return keyOf(seed);
     }
 
@@ -106,9 +109,13 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
         }
     }
 
-    private static void seal(Path file, byte[] seed, Passphrase passphrase, SecureRandom random) throws IOException {
-        SealedSeed closed = SealedSeed.seal(
-                seed, passphrase, bytes(random, SealedSeed.SALT_BYTES), bytes(random, SealedSeed.NONCE_BYTES));
+    private static void seal(Path file, byte[] seed, Passphrase passphrase, boolean drawn, SecureRandom random)
+            throws IOException {
+        byte[] salt = bytes(random, SealedSeed.SALT_BYTES);
+        byte[] nonce = bytes(random, SealedSeed.NONCE_BYTES);
+        SealedSeed closed = drawn
+                ? SealedSeed.sealUnstretched(seed, passphrase, salt, nonce)
+                : SealedSeed.seal(seed, passphrase, salt, nonce);
         writePrivate(file, closed.encode());
     }
 

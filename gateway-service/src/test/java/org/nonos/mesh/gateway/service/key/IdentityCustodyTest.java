@@ -17,6 +17,8 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.gateway.identity.SealedSeed;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
@@ -57,6 +59,20 @@ class IdentityCustodyTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(temp.resolve("gateway"))))
                 .isEqualTo("rwx------");
         assertThat(Files.size(key)).isEqualTo(4 + 1 + 4 + 2 + 1 + 16 + 12 + Bytes32.LENGTH + 16);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"drawn, 32", "named, 65536", "laid beside the key, 65536"})
+    void onlyAPassphraseThatTheNodeHasDrawnGoesUnstretched(String passphrase, int memoryKib) throws Exception {
+        if (passphrase.startsWith("laid")) {
+            DataFolder.open(temp.resolve("gateway")).close();
+            DataFolder.createPrivateFile(temp.resolve("gateway/passphrase"), new byte[] {'w', 'e', 'a', 'k'});
+        }
+        open(passphrase.equals("named") ? passphrase("weak") : null);
+        assertThat(SealedSeed.decode(Files.readAllBytes(temp.resolve("gateway/identity.key")))
+                        .asOptional())
+                .map(SealedSeed::memoryKib)
+                .hasValue(memoryKib);
     }
 
     @Test
