@@ -122,7 +122,7 @@ class LayerTroubleTest {
     @Test
     void aLayerThatSaysWhyItCannotIsQuoted() throws Exception {
         HttpResponse<String> answer =
-                send("POST", "receipts", "{\"capsuleId\": \"" + ID + "\", \"kind\": \"executed\"}");
+                send("POST", "receipts", "{\"capsuleId\": \"" + ID + "\", \"kind\": \"published\"}");
         assertThat(detail(answer, 503, "layer-busy")).isEqualTo("The state layer did not get to an answer in time.");
         assertThat(answer.headers().firstValue("Retry-After")).isPresent();
     }

@@ -83,10 +83,14 @@ class CapsulePublishTest {
     @Test
     void whatCannotBeReadIsToldInASentence() throws IOException {
         Path empty = Files.createFile(folder.resolve("empty"));
+        Path link = Files.createSymbolicLink(folder.resolve("link"), empty);
 
         assertThat(publish(folder.toString()))
                 .isEqualTo(new Ran(
-                        66, "", "error: " + folder + " is a folder; a capsule is one file, such as a tar of it\n"));
+                        1,
+                        "",
+                        "error: " + link
+                                + " is a link or a device; put a copy in its place, or publish a tar of the folder\n"));
         assertThat(publish(empty.toString()))
                 .isEqualTo(new Ran(1, "", "error: " + empty + " is empty; a capsule has at least one byte\n"));
         assertThat(node.calls()).isEmpty();

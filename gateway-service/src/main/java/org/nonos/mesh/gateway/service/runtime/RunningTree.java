@@ -48,7 +48,7 @@ public final class RunningTree {
 
     /** False for what an outside runtime has reported. */
     public boolean isOwn(RunningCapsule entry) {
-        return CapsuleClient.id(entry.getDigest()).equals(digestOf(CapsuleClient.id(entry.getCapsuleId())));
+        return entry.getDigest().equals(CapsuleClient.bytes(digestOf(CapsuleClient.id(entry.getCapsuleId()))));
     }
 
     /** From one thread. The first time it also clears what a crash has left. */
