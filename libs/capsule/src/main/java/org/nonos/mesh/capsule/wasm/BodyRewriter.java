@@ -76,7 +76,7 @@ final class BodyRewriter {
     private void declareLocals() {
         int groups = count(in, MOST_LOCALS, "locals in a function");
         int from = in.position();
-        for (int i = 0; i < groups; i++) {
+        for (int i = 0; i < groups && !in.failed(); i++) {
             locals += count(in, MOST_LOCALS, "locals in a function");
             valueType(in);
         }

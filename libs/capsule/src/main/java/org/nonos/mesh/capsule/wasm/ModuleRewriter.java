@@ -189,7 +189,7 @@ public final class ModuleRewriter {
 
     private int valueTypes() {
         int count = count(in, MOST_PARAMETERS, "parameters or results");
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < count && !in.failed(); i++) {
             valueType(in);
         }
         return count;
