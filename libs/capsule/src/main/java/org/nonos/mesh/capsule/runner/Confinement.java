@@ -9,6 +9,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.objectweb.asm.Type;
 
 /**
  * The second wall, should engine or JVM have a hole: a seccomp filter (seccomp(2)) after which this process can open no file and no
@@ -77,10 +78,14 @@ final class Confinement {
         }
     }
 
-    /** The JVM opens jars and its security settings when it first wants them. */
+    /**
+     * The JVM opens jars and its security settings when it first wants them, and likewise the library that verifies class files
+     * as old as ASM's.
+     */
     private static void openWhatIsNeeded() {
         ClassLoader.getSystemResource("in-no-jar");
         Hashes.newSha256();
+        Type.getDescriptor(Confinement.class);
     }
 
     /** Loads are from struct seccomp_data: the call's number at 0, the architecture at 4, the first argument at 16. */
