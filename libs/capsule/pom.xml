@@ -46,6 +46,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
+            <phase>${mesh.test-jar.phase}</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -2,10 +2,14 @@ package org.nonos.mesh.capsule.runner;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
+import java.net.URL;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -83,7 +87,14 @@ final class Confinement {
      * as old as ASM's.
      */
     private static void openWhatIsNeeded() {
-        ClassLoader.getSystemResource("in-no-jar");
+        // Read as resources, jars are opened a second time; the compiler reads classes of its own so.
+        try {
+            for (URL manifest : Collections.list(ClassLoader.getSystemResources("META-INF/MANIFEST.MF"))) {
+                manifest.openStream().close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         Hashes.newSha256();
         Type.getDescriptor(Confinement.class);
     }

@@ -4,6 +4,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -34,7 +35,8 @@ public final class Runner {
     /** Takes no arguments. */
     public static void main(String[] args) throws IOException {
         try {
-            new Runner().serve(Confinement.enter(), new DataInputStream(System.in));
+            // Not System.in: its buffer asks how much there is to read, which a confined process may not.
+            new Runner().serve(Confinement.enter(), new DataInputStream(new FileInputStream(FileDescriptor.in)));
         } finally {
             Runtime.getRuntime().halt(0);
         }
