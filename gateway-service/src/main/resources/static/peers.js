@@ -48,6 +48,8 @@ export async function refreshPeers(circuits) {
 function qrCode(text) {
   const lines = text.split('\n');
   const canvas = Object.assign(made('canvas'), { width: lines.length, height: lines.length, role: 'img', ariaLabel: 'The invitation as a QR code' });
+  // Whole pixels for each square, or cameras misread them.
+  canvas.style.width = `${4 * lines.length}px`;
   const pen = canvas.getContext('2d');
   lines.forEach((line, y) => [...line].forEach((dark, x) => dark === '1' && pen.fillRect(x, y, 1, 1)));
   return canvas;
