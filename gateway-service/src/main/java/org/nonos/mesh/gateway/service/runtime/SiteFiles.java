@@ -41,7 +41,8 @@ record SiteFiles(SandboxPool sandboxes, Bytes32 site) {
         return response.sendHeaders()
                 .then()
                 .thenMany(pieces)
-                .concatMap(piece -> response.sendByteArray(Mono.just(piece)))
+                // One by one, or many would be read ahead; hidden, or each would be taken for a whole answer.
+                .concatMap(piece -> response.sendByteArray(Flux.just(piece).hide()))
                 .then();
     }
 
