@@ -11,22 +11,28 @@ WORKDIR /src
 COPY . .
 RUN docker/build-layers
 
-FROM eclipse-temurin:25-jre
+FROM eclipse-temurin:25-jre AS base
 RUN groupadd --gid 10001 mesh \
  && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/nonos-mesh --shell /usr/sbin/nologin mesh \
  && install -d -m 0700 -o 10001 -g 10001 /var/lib/nonos-mesh /run/nonos-mesh /run/nonos-mesh-runtime
-COPY docker/healthcheck docker/runtime /opt/mesh/
+COPY docker/check-mesh docker/healthcheck docker/java-options docker/runtime /opt/mesh/
 WORKDIR /opt/mesh
 
+FROM base AS cached
+COPY docker/record-caches ./
+COPY --from=build /out /out
+RUN ./record-caches
+
+FROM base
 ARG SERVICE
 RUN case "$SERVICE" in \
       gateway|discovery|trust|routing|gossip|state) ;; \
       *) echo "SERVICE is '$SERVICE'; it must be gateway, discovery, trust, routing, gossip or state." >&2; exit 1 ;; \
     esac
-COPY --from=build /out/${SERVICE}/dependencies/ ./
-COPY --from=build /out/${SERVICE}/spring-boot-loader/ ./
-COPY --from=build /out/${SERVICE}/snapshot-dependencies/ ./
-COPY --from=build /out/${SERVICE}/application/ ./
+COPY --from=cached /out/${SERVICE}/dependencies/ ./
+COPY --from=cached /out/${SERVICE}/spring-boot-loader/ ./
+COPY --from=cached /out/${SERVICE}/snapshot-dependencies/ ./
+COPY --from=cached /out/${SERVICE}/application/ ./
 
 LABEL org.opencontainers.image.title="Sovereign Mesh ${SERVICE} service" \
       org.opencontainers.image.licenses="Apache-2.0"
@@ -40,5 +46,5 @@ ENV NODE_SERVICE=${SERVICE} \
     MESH_LOCAL_TOKENFILE=/run/nonos-mesh/local-token
 
 USER 10001:10001
-HEALTHCHECK --interval=10s --timeout=5s --start-period=180s --retries=3 CMD ["/opt/mesh/healthcheck"]
-ENTRYPOINT ["java", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-jar", "app.jar"]
+HEALTHCHECK --interval=5s --timeout=5s --start-period=180s --retries=6 CMD ["/opt/mesh/healthcheck"]
+ENTRYPOINT ["java", "@java-options", "-XX:AOTCache=app.aot", "-Xlog:aot=off", "-jar", "app.jar"]

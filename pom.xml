@@ -58,7 +58,7 @@
     <endive.version>1.0.0</endive.version>
     <graalvm.version>25.0.2</graalvm.version>
     <fabric8.version>7.8.0</fabric8.version>
-    <helm-java.version>0.0.16</helm-java.version>
+    <helm-java.version>0.0.21</helm-java.version>
     <error-prone.version>2.50.0</error-prone.version>
     <jacoco.version>0.8.15</jacoco.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -81,6 +81,7 @@
     <!-- What a mesh JVM is started with: blst, SQLite and BoringSSL are native libraries; GHASH is inside the JDK. -->
     <mesh.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED</mesh.jvm.flags>
     <argLine/>
+    <mesh.test-jar.phase>package</mesh.test-jar.phase>
     <!-- Coverage reports slow the tests down; -Djacoco.skip=false makes them. -->
     <jacoco.skip>true</jacoco.skip>
   </properties>
@@ -483,6 +484,74 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- For ./mesh and the images: the programs alone. Neither tests nor checkers run, and none of their libraries is fetched. -->
+      <id>programs</id>
+      <properties>
+        <mesh.test-jar.phase>none</mesh.test-jar.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.self="override">
+                <arg>-Xlint:none</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.self="override">
+                <path>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-configuration-processor</artifactId>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>rules</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- For packaging/build: the libraries as others use them. -->
       <id>sources-and-javadoc</id>

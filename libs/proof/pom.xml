@@ -33,6 +33,7 @@
         <executions>
           <execution>
             <id>beside-snarkjs</id>
+            <phase>${mesh.test-jar.phase}</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -17,6 +17,7 @@ import org.nonos.mesh.gateway.service.web.AdminToken;
 import org.nonos.mesh.gateway.service.web.AdminUrlFile;
 import org.nonos.mesh.gateway.service.web.ApiDescription;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LateDescription;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.LoginController;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
@@ -93,6 +94,11 @@ class GatewayWebConfiguration {
     @Bean
     ApiDescription gatewayApiDescription() {
         return new ApiDescription();
+    }
+
+    @Bean
+    static LateDescription gatewayLateDescription() {
+        return new LateDescription();
     }
 
     @Bean

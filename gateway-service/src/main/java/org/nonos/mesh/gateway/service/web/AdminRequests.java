@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web;
 
 import org.springframework.boot.webflux.autoconfigure.WebFluxRegistrations;
 import org.springframework.http.codec.ServerCodecConfigurer;
+import org.springframework.validation.Validator;
 import org.springframework.web.method.HandlerTypePredicate;
 import org.springframework.web.reactive.config.PathMatchConfigurer;
 import org.springframework.web.reactive.config.WebFluxConfigurer;
@@ -18,6 +19,12 @@ public final class AdminRequests implements WebFluxConfigurer, WebFluxRegistrati
     @Override
     public void configurePathMatching(PathMatchConfigurer paths) {
         paths.addPathPrefix(ApiEndpoint.ROOT, HandlerTypePredicate.forAnnotation(ApiEndpoint.class));
+    }
+
+    /** Endpoints check what they take themselves; without this one, Spring starts Hibernate's. */
+    @Override
+    public Validator getValidator() {
+        return Validator.forInstanceOf(Object.class, (_, _) -> {});
     }
 
     @Override

@@ -84,6 +84,10 @@ public final class MeshApplication {
         defaults.put("spring.config.additional-location", "optional:" + DataFolderSettings.LOCATION);
         defaults.put("spring.main.banner-mode", "off");
         defaults.put("spring.main.web-application-type", "reactive");
+        // It comes with springdoc, and would make a validator at every start that nothing uses.
+        defaults.put(
+                "spring.autoconfigure.exclude",
+                "org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration");
         defaults.put("server.address", "127.0.0.1");
         defaults.put("server.port", BASE_HTTP_PORT + layers.getFirst().wireNumber());
         defaults.put("server.shutdown", "graceful");

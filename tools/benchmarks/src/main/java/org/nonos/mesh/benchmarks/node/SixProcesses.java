@@ -20,7 +20,7 @@ import org.nonos.mesh.benchmarks.Jars;
 import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.protocol.layer.Layer;
 
-/** One node as six processes that talk over local ports, as compose and Helm run it but without containers. */
+/** One node as six processes that talk over local ports, as compose and Helm run it but without containers and their caches. */
 final class SixProcesses implements AutoCloseable {
 
     private static final String HOST = "127.0.0.1:";

@@ -17,6 +17,7 @@ record JvmOptions(List<String> arguments, List<String> variables) {
 
     private static final Pattern COLLECTOR = Pattern.compile("-XX:[+-]Use\\w+GC");
     private static final Pattern HEAP = Pattern.compile("-Xmx.*|-XX:(?:MaxHeapSize|MaxRAM|MaxRAMPercentage)=.*");
+    private static final Pattern FIRST_HEAP = Pattern.compile("-Xms.*|-XX:(?:InitialHeapSize|InitialRAMPercentage)=.*");
 
     static JvmOptions of(Map<String, String> environment) {
         return new JvmOptions(
@@ -43,7 +44,10 @@ record JvmOptions(List<String> arguments, List<String> variables) {
         if (COLLECTOR.matcher(option).matches()) {
             return "collector";
         }
-        return HEAP.matcher(option).matches() ? "heap" : option.replaceFirst("^-XX:[+-]", "");
+        if (FIRST_HEAP.matcher(option).matches()) {
+            return "first heap";
+        }
+        return HEAP.matcher(option).matches() ? "heap" : option.replaceFirst("^-XX:[+-]?(\\w+).*", "$1");
     }
 
     private static List<String> words(String text) {

@@ -32,7 +32,16 @@ record NodeProgram(Path jar, @Nullable Path cache) {
             "-XX:+UseSerialGC",
             "-XX:+UseCompactObjectHeaders",
             // Better none than one that lacks the threads which asked for memory last.
-            "-XX:+ExitOnOutOfMemoryError");
+            "-XX:+ExitOnOutOfMemoryError",
+            // Gives back what the compilers have freed.
+            "-XX:TrimNativeHeapInterval=5000",
+            // Machine code in a cache is for the processor that recorded it, and kills the JVM on a lesser one.
+            "-XX:-AOTAdapterCaching",
+            // Moved to a random address, all of the cache becomes this process's own memory.
+            "-XX:ArchiveRelocationMode=0");
+
+    /** The heap grows with what is alive. A young generation sized by the machine's memory is filled once and kept for good. */
+    private static final long FIRST_HEAP_MIB = 48;
 
     /** The quickest way there is to start this packaged jar. */
     static NodeProgram of(Path packaged) throws IOException {
@@ -66,8 +75,10 @@ record NodeProgram(Path jar, @Nullable Path cache) {
     List<String> command(String java, long heapMib, JvmOptions own) {
         List<String> ours = new ArrayList<>(JVM_FLAGS);
         ours.add("-Xmx" + heapMib + "m");
-        List<String> command = new ArrayList<>();
-        command.add(java);
+        if (!own.decide(ours.getLast())) {
+            ours.add("-Xms" + Math.min(heapMib, FIRST_HEAP_MIB) + "m");
+        }
+        List<String> command = new ArrayList<>(List.of(java, "-XX:+UnlockDiagnosticVMOptions"));
         ours.stream().filter(flag -> !own.decide(flag)).forEach(command::add);
         if (cache != null) {
             command.add("-XX:AOTCache=" + cache);

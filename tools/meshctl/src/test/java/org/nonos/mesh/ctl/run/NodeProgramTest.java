@@ -39,6 +39,21 @@ class NodeProgramTest {
     }
 
     @Test
+    void theHeapBeginsSmallUnlessTheOperatorSizesIt() {
+        assertThat(command(Map.of())).contains("-Xms48m");
+        for (String own : List.of("-Xms100m", "-Xmx40m", "-XX:InitialRAMPercentage=5")) {
+            assertThat(command(Map.of("JDK_JAVA_OPTIONS", own))).as(own).doesNotContain("-Xms48m");
+        }
+    }
+
+    @Test
+    void aValueOfTheOperatorsCounts() {
+        assertThat(command(Map.of("JDK_JAVA_OPTIONS", "-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=1")))
+                .doesNotContain("-XX:ArchiveRelocationMode=0")
+                .contains("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
+    }
+
+    @Test
     void aSwitchTurnedOffStaysOff() {
         assertThat(command(Map.of("JDK_JAVA_OPTIONS", "-XX:-UseCompactObjectHeaders")))
                 .doesNotContain("-XX:+UseCompactObjectHeaders")
