@@ -18,6 +18,12 @@ app.kubernetes.io/name: {{ include "mesh.name" . }}
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end -}}
 
+{{/* Not the selector's labels: the pod of helm test is no node. */}}
+{{- define "mesh.testLabels" -}}
+app.kubernetes.io/name: {{ include "mesh.name" . }}-test
+app.kubernetes.io/instance: {{ .Release.Name }}
+{{- end -}}
+
 {{- define "mesh.labels" -}}
 {{ include "mesh.selectorLabels" . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}

@@ -30,6 +30,9 @@ spec:
         {{- with .Values.networkPolicy.adminFrom }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+        - podSelector:
+            matchLabels:
+              {{- include "mesh.testLabels" . | nindent 14 }}
     {{- $prometheus := dict "namespaceSelector" dict "podSelector" (dict "matchLabels" (dict "app.kubernetes.io/name" "prometheus")) }}
     {{- with .Values.networkPolicy.metricsFrom | default (ternary (list $prometheus) list .Values.serviceMonitor.enabled) }}
     - ports:

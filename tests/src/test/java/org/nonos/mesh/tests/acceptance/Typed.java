@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What came of a command that was typed at the launcher. */
-record Typed(int status, String out, String err) {
+public record Typed(int status, String out, String err) {
 
     /** For the node of this data folder. */
     static Typed mesh(Path data, Object... words) throws IOException {
@@ -20,7 +20,7 @@ record Typed(int status, String out, String err) {
         return run(command, words);
     }
 
-    static Typed other(Object... words) throws IOException {
+    public static Typed other(Object... words) throws IOException {
         return run(new ProcessBuilder(), words);
     }
 
@@ -33,7 +33,7 @@ record Typed(int status, String out, String err) {
     }
 
     /** Standard output of a command that must have succeeded. */
-    String done() {
+    public String done() {
         assertThat(status).as(toString()).isZero();
         return out.strip();
     }

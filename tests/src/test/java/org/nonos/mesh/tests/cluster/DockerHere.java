@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.nonos.mesh.tests.acceptance.Typed;
 import org.testcontainers.DockerClientFactory;
 
 /** What the cluster tests need of this machine. */
-final class DockerHere {
+public final class DockerHere {
 
     static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
     static final List<String> SERVICES = List.of("gateway", "discovery", "trust", "routing", "gossip", "state");
@@ -21,7 +22,7 @@ final class DockerHere {
     private DockerHere() {}
 
     /** Why the tests cannot run here, as a sentence; empty when they can. */
-    static Optional<String> missing() {
+    public static Optional<String> missing() {
         if (!DockerClientFactory.instance().isDockerAvailable()) {
             return Optional.of("no Docker engine answers; .ci/run installs and starts one");
         }
@@ -32,6 +33,16 @@ final class DockerHere {
                 .filter(service -> !hasJar(service))
                 .findFirst()
                 .map(service -> service + "-service has no runnable jar; run mvn verify from the top");
+    }
+
+    /** Builds them from the jars, as compose does; answers their names. */
+    public static List<String> buildImages() throws IOException {
+        String compose = hasStandaloneCompose() ? "docker-compose" : "docker compose";
+        Typed.other("sh", "-c", "cd .. && MESH_BUILD_IMAGE=" + BASE_IMAGE + " " + compose + " build 2>&1")
+                .done();
+        return SERVICES.stream()
+                .map(service -> "sovereign-mesh/" + service + ":0.1.0")
+                .toList();
     }
 
     /** docker-compose 1.29 is a program of its own, Compose v2 is docker's plugin. */

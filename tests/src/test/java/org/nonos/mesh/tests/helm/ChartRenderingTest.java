@@ -10,11 +10,15 @@ import static org.nonos.mesh.tests.helm.MeshChart.only;
 
 import com.marcnuri.helm.LintResult;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -193,15 +197,31 @@ class ChartRenderingTest {
     }
 
     @Test
-    void adminApiIsClosedToOtherPodsAndLinksAreOpen() {
-        Map<String, Object> policy = only(MeshChart.render(MeshChart.values("defaults")), "NetworkPolicy");
+    void adminApiIsClosedToOtherPodsAndLinksAreOpen(@TempDir Path scratch) throws IOException {
+        List<Map<String, Object>> objects = MeshChart.render(MeshChart.values("defaults"));
+        Map<String, Object> policy = only(objects, "NetworkPolicy");
         List<Map<String, Object>> ingress = asMaps(at(policy, "spec", "ingress"));
 
         assertThat(ingress).hasSize(2);
         assertThat(ingress.getFirst()).doesNotContainKey("from");
         assertThat(at(ingress.getFirst(), "ports", 0, "port")).isEqualTo(40511);
         assertThat(at(ingress.getLast(), "ports", 0, "port")).isEqualTo(8640);
-        assertThat(asMaps(ingress.getLast().get("from"))).hasSize(1);
+        assertThat(asMaps(ingress.getLast().get("from")))
+                .map(from -> at(from, "podSelector", "matchLabels"))
+                .containsExactly(
+                        at(only(objects, "StatefulSet"), "spec", "selector", "matchLabels"),
+                        at(MeshChart.testPod(scratch, 3), "metadata", "labels"));
+    }
+
+    @Test
+    void theTestPodAsksEveryNode(@TempDir Path scratch) throws IOException {
+        Pod pod = (Pod) StrictKubernetes.parse(MeshChart.testPod(scratch, 2));
+
+        assertThat(pod.getMetadata().getAnnotations()).containsEntry("hook", "test");
+        assertThat(pod.getSpec().getContainers().getFirst().getArgs())
+                .containsExactly(
+                        "blue-sovereign-mesh-0.blue-sovereign-mesh-peers",
+                        "blue-sovereign-mesh-1.blue-sovereign-mesh-peers");
     }
 
     @Test

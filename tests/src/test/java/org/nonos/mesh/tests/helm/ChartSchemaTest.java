@@ -28,7 +28,7 @@ class ChartSchemaTest {
                     {cycleSeconds: 1}                               | cycleSeconds
                     {image: {pullPolicy: Sometimes}}                | pullPolicy
                     {image: {tag: "a tag"}}                         | tag
-                    {config: {mesh.realm: x}}                       | config
+                    {config: {mesh.realm: x}}                       | mesh.realm
                     {config: {MESH_REALM: 5}}                       | MESH_REALM
                     {services: {gateway: {memory: 5Gi}}}            | memory
                     {services: {radio: {resources: {}}}}            | radio

@@ -2,6 +2,8 @@ package org.nonos.mesh.tests.helm;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,9 @@ final class MeshChart {
     static final String FULL_NAME = "blue-sovereign-mesh";
     static final String NAMESPACE = "mesh-test";
 
+    /** The oldest that the chart takes. */
+    static final String KUBERNETES = "v1.25.0";
+
     private MeshChart() {}
 
     static Helm helm() {
@@ -34,12 +39,28 @@ final class MeshChart {
     }
 
     static TemplateCommand template() {
-        return helm().template().withName(RELEASE).withNamespace(NAMESPACE);
+        return template(helm());
+    }
+
+    private static TemplateCommand template(Helm chart) {
+        return chart.template().withName(RELEASE).withNamespace(NAMESPACE).withKubeVersion(KUBERNETES);
     }
 
     /** Renders with a values file. Throws {@link IllegalStateException} where Helm refuses. */
     static List<Map<String, Object>> render(Path valuesFile) {
         return objects(template().withValuesFile(valuesFile).call());
+    }
+
+    /** The pod of {@code helm test}. This binding of Helm renders no hooks, so it is rendered from a copy in which it is none. */
+    static Map<String, Object> testPod(Path scratch, int replicas) throws IOException {
+        Path copy = Files.createTempDirectory(scratch, "chart");
+        for (String file :
+                List.of("Chart.yaml", "values.yaml", "templates/_helpers.tpl", "templates/tests/mesh.yaml")) {
+            Files.createDirectories(copy.resolve(file).getParent());
+            Files.writeString(
+                    copy.resolve(file), Files.readString(FOLDER.resolve(file)).replace("helm.sh/hook", "hook"));
+        }
+        return only(objects(template(new Helm(copy)).set("replicas", replicas).call()), "Pod");
     }
 
     /** Parses rendered manifests; a key that occurs twice in one mapping is an error. */

@@ -61,6 +61,11 @@ final class MockCluster implements AutoCloseable {
         Map<String, List<Kind>> byGroupVersion = KINDS.stream().collect(Collectors.groupingBy(Kind::groupVersion));
         server.expect()
                 .get()
+                .withPath("/version" + DISCOVERY_QUERY)
+                .andReturn(200, "{\"gitVersion\": \"" + MeshChart.KUBERNETES + "\"}")
+                .always();
+        server.expect()
+                .get()
                 .withPath("/api" + DISCOVERY_QUERY)
                 .andReturn(200, """
                 {"kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": []}""")
