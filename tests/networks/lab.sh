@@ -4,7 +4,18 @@
 #                          |
 #                    public, second
 #
-# Wants $folder, $here and $mesh. The addresses are not those for documentation, since miniupnpd serves none of these.
+# Wants $here, and goes with the script that reads it. The addresses are not those for documentation, since miniupnpd serves none of these.
+
+mesh=${MESH:-$here/../../mesh}
+if ! hash ip nft miniupnpd faketime sshd ssh nc curl python3 sysctl || ! unshare -n true; then
+  echo "needs root and: iproute2 nftables miniupnpd-nftables faketime openssh-server netcat-openbsd curl python3 procps" >&2
+  exit 77
+fi
+# Builds on first use, which needs the real network.
+"$mesh" prepare
+folder=$(mktemp -d -t mesh-lab-XXXXXX)
+trap remove_lab EXIT
+declare -A id
 
 prefix=${folder##*/}
 hosts=(net public second router-a router-b router-inner a b)
@@ -147,4 +158,30 @@ eventually() {
     sleep 0.5
   done
   printf '%4d s  %s\n' $((SECONDS - began)) "$1"
+}
+
+ready() { on "$1" curl -sf --noproxy '*' http://127.0.0.1:8640/readyz; }
+link() { says "$1" "peers/${id[$2]}/link" "$3"; }
+
+# A second fetch of what is held is refused.
+fetched() {
+  post "$1" "capsules/$2/fetch" '{}' || true
+  api "$1" "capsules/$2/content" | cmp - "$folder/content"
+}
+
+# crosses FROM TO
+crosses() {
+  head -c "${bytes:-100000}" /dev/urandom >"$folder/content"
+  local capsule
+  capsule=$(api "$1" "capsules?name=test&version=1" -H 'Content-Type: application/octet-stream' \
+    --data-binary "@$folder/content" | field capsuleId)
+  eventually "a capsule goes from $1 to $2" fetched "$2" "$capsule"
+}
+
+await_nodes() {
+  local host
+  for host; do
+    eventually "$host is ready" ready "$host"
+    id[$host]=$(api "$host" status | field onionAddress)
+  done
 }
