@@ -36,6 +36,13 @@ final class Podman implements AutoCloseable {
                 """.formatted(folder.resolve("networks")));
         run("network", "create", "--internal", "--disable-dns", "--subnet", SUBNET + "0/24", NETWORK)
                 .done();
+        rule("-I");
+    }
+
+    /** Beside Docker, the machine drops what crosses any bridge but Docker's. */
+    private static void rule(String change) throws IOException {
+        Typed.other("iptables", change, "FORWARD", "-s", SUBNET + "0/24", "-d", SUBNET + "0/24", "-j", "ACCEPT")
+                .done();
     }
 
     /** Of the pod with this number, from 0. */
@@ -71,5 +78,6 @@ final class Podman implements AutoCloseable {
         run("network", "rm", "--force", NETWORK);
         run("rmi", "--all", "--force");
         Typed.other("umount", folder.resolve("store/overlay"));
+        rule("-D");
     }
 }
