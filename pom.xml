@@ -68,6 +68,7 @@
     <nullaway.version>0.13.4</nullaway.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
+    <jserialcomm.version>2.11.4</jserialcomm.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
     <springdoc.version>3.0.3</springdoc.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -267,6 +268,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fazecast</groupId>
+        <artifactId>jSerialComm</artifactId>
+        <version>${jserialcomm.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.zxing</groupId>

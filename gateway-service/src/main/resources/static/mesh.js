@@ -4,6 +4,7 @@ import { List } from './list.js';
 import { action, api, byId, made, pages, size, tell } from './page.js';
 import { refreshPeers } from './peers.js';
 import { draw } from './picture.js';
+import { refreshRadio } from './radio.js';
 import { openCapsule, refreshRunning, rerunButton } from './runs.js';
 import { refreshUsage, showTransfers } from './usage.js';
 
@@ -247,7 +248,7 @@ async function refresh() {
     api('ceremony').then(now => showCeremonies(now.items)),
     api('doctor').then(now => showChecks(now.checks)),
     api('services').then(showServices),
-    refreshPeers(topology.circuits), refreshRunning(), refreshUsage()]);
+    refreshPeers(topology.circuits), refreshRadio(), refreshRunning(), refreshUsage()]);
 }
 
 function note(type, detail, atMillis) {

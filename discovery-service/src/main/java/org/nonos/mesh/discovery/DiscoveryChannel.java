@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.core.Effects;
 /**
  * A way in which nodes hear of each other. Each works without the others.
  *
- * <p>To add one, over a radio or in a file say: a class that puts the nodes it hears of into {@link Contacts}, and its line in
+ * <p>To add one: a class that puts the nodes it hears of into {@link Contacts}, and its line in
  * the list that {@link DiscoveryCore} begins with.
  */
 interface DiscoveryChannel {

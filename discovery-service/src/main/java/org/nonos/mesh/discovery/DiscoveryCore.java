@@ -52,6 +52,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
         this.channels = List.of(
                 new MemoryChannel(self, contacts, remembered),
                 new InvitationChannel(self, contacts, votes),
+                new AirChannel(self, contacts),
                 new ExchangeChannel(
                         limits,
                         self,

@@ -127,6 +127,8 @@ public sealed interface DiscoveryEffect {
 
     record Accepted(Ask<Decoded<NodeView>> to, Decoded<NodeView> answer) implements Answer<Decoded<NodeView>> {}
 
+    record HeardAnswer(Ask<Integer> to, Integer answer) implements Answer<Integer> {}
+
     record StatusAnswer(Ask<DiscoveryStatus> to, DiscoveryStatus answer) implements Answer<DiscoveryStatus> {}
 
     /** Something from outside was refused. */

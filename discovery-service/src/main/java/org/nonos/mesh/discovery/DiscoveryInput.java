@@ -83,6 +83,13 @@ public sealed interface DiscoveryInput {
     /** Takes an invitation; the answer is the inviting node. */
     record AcceptInvitation(String uri, Ask<Decoded<NodeView>> ask) implements OfChannel {}
 
+    /**
+     * Records from the air or from a file; the answer is how many were usable.
+     *
+     * @param byHand the operator brought them
+     */
+    record Heard(List<byte[]> records, boolean byHand, Ask<Integer> ask) implements OfChannel {}
+
     record AskStatus(Ask<DiscoveryStatus> ask) implements DiscoveryInput, Question {}
 
     /** @param spoken to the local network too, and not to the unicast targets alone */

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.capsule.Manifest;
-import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -145,7 +144,7 @@ final class FoundContent {
         boolean wasHeld = heldBefore.remove(capsuleId);
         StoredManifest stored = catalogue.manifest(capsuleId);
         boolean damaged = wasHeld;
-        if (stored != null && isContentOf(stored.manifest(), generations)) {
+        if (stored != null && stored.manifest().describes(generations)) {
             damaged = false;
             hold(stored.manifest(), generations, out);
             if (!wasHeld) {
@@ -157,13 +156,6 @@ final class FoundContent {
         }
         tell(out);
         return damaged;
-    }
-
-    private static boolean isContentOf(Manifest manifest, List<List<Bytes32>> generations) {
-        return generations.size() == manifest.description().layout().generations()
-                && new ShardTree(generations.stream().map(ShardTree::leaf).toList())
-                        .root()
-                        .equals(manifest.description().shardRoot());
     }
 
     private void hold(Manifest manifest, List<List<Bytes32>> generations, Effects<StateEffect> out) {

@@ -58,6 +58,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final Responder responder;
     private final StateQuestions questions;
     private final Publications publications;
+    private final Imports imports;
     private final HolderOffers offers;
     private final RunningReports running;
     private final DamagedCapsules damaged;
@@ -110,6 +111,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.responder = new Responder(catalogue, new OfferIntake(intake));
         this.questions = new StateQuestions(catalogue, cycles, transfers, exchange);
         this.publications = new Publications(catalogue, cycles, intake, time, questions);
+        this.imports = new Imports(catalogue, intake, transfers, questions);
         this.offers = new HolderOffers(self, timing.holderLeaseCycles(), catalogue, cycles, handovers);
         this.running = new RunningReports(catalogue.running());
         this.damaged = new DamagedCapsules(catalogue, transfers);
@@ -172,6 +174,8 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                     exchange.tick(nowMillis, out);
                 }
             }
+            case StateInput.ExpectImport expected -> imports.expect(expected, out);
+            case StateInput.Import imported -> imports.take(imported, nowMillis, out);
             case StateInput.Fetch fetch
             when lookups.mayFind(fetch.capsuleId()) -> lookups.findManifest(fetch, nowMillis, out);
             case StateInput.Fetch fetch -> fetch(fetch, nowMillis, out);

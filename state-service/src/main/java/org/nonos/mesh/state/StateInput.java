@@ -60,6 +60,13 @@ public sealed interface StateInput {
         }
     }
 
+    /** The records of a capsule whose content follows from outside the mesh; of unknown origin. */
+    record ExpectImport(byte[] manifest, List<byte[]> receipts, Ask<Reply<CapsuleInfo>> ask) implements StateInput {}
+
+    /** Its content is on the disk, and these shard hashes are the manifest's. */
+    record Import(Manifest manifest, List<List<Bytes32>> generations, Ask<Reply<CapsuleInfo>> ask)
+            implements StateInput {}
+
     /** Answered as soon as the transfer has begun; asked for again, it is the same one. An unknown capsule is looked up first. */
     record Fetch(Bytes32 capsuleId, FetchOptions options, boolean unlisted, Ask<Reply<TransferInfo>> ask)
             implements StateInput {
@@ -103,6 +110,9 @@ public sealed interface StateInput {
     record AskCapsule(Bytes32 capsuleId, Ask<Reply<CapsuleInfo>> ask) implements Asked {}
 
     record AskReceipts(Optional<Bytes32> after, int limit, Ask<RecordPage<ReceiptFacts>> ask) implements Asked {}
+
+    /** Those that the capsule's manifest requires. */
+    record AskRequiredReceipts(Bytes32 capsuleId, Ask<List<ReceiptFacts>> ask) implements Asked {}
 
     record AskReceipt(Bytes32 receiptId, Ask<Reply<ReceiptFacts>> ask) implements Asked {}
 

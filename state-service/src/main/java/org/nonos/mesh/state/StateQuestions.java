@@ -48,6 +48,8 @@ final class StateQuestions {
                         ask, RecordPage.of(receipts, limit, catalogue.receipts().size(), ReceiptFacts::id));
             }
             case StateInput.AskReceipt(Bytes32 id, var ask) -> new Answer<>(ask, receipt(id));
+            case StateInput.AskRequiredReceipts(Bytes32 id, var ask) ->
+                new Answer<>(ask, catalogue.receipts().requiredOf(id));
             case StateInput.AskTransfers(var ask) -> new Answer<>(ask, transfers.list());
             case StateInput.AskRunning(var ask) ->
                 new Answer<>(ask, List.copyOf(catalogue.running().all()));

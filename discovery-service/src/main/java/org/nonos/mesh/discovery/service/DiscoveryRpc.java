@@ -13,6 +13,8 @@ import org.nonos.mesh.discovery.DiscoveryInput;
 import org.nonos.mesh.discovery.DiscoveryStatus;
 import org.nonos.mesh.discovery.NodeView;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
+import org.nonos.mesh.local.discovery.HeardAnswer;
+import org.nonos.mesh.local.discovery.HeardRecords;
 import org.nonos.mesh.local.discovery.Invitation;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
@@ -21,6 +23,7 @@ import org.nonos.mesh.local.discovery.RecordsResponse;
 import org.nonos.mesh.local.discovery.SelfFacts;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
+import org.nonos.mesh.protocol.air.Cargo;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
@@ -160,6 +163,19 @@ final class DiscoveryRpc extends DiscoveryGrpc.DiscoveryImplBase {
                 response,
                 ask -> new DiscoveryInput.AcceptInvitation(request.getUri(), ask),
                 view -> reply(response, view.then(it -> Decoded.ok(RecordViews.toProto(it)))));
+    }
+
+    @Override
+    public void hear(HeardRecords request, StreamObserver<HeardAnswer> response) {
+        List<byte[]> records = request.getSignedRecordsList().stream()
+                .limit(Cargo.MAX_RECORDS)
+                .map(ByteString::toByteArray)
+                .toList();
+        this.<Integer>ask(
+                response,
+                ask -> new DiscoveryInput.Heard(records, request.getByHand(), ask),
+                usable -> reply(
+                        response, HeardAnswer.newBuilder().setUsable(usable).build()));
     }
 
     @Override

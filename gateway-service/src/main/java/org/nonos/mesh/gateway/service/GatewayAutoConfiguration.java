@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.OpenedStream;
 import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
+import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
@@ -25,6 +27,7 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
+import org.nonos.mesh.gateway.service.radio.RadioConfiguration;
 import org.nonos.mesh.gateway.service.runtime.RuntimeConfiguration;
 import org.nonos.mesh.gateway.service.web.AdminServer;
 import org.nonos.mesh.kit.boot.MeshProperties;
@@ -49,7 +52,12 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration(afterName = "org.nonos.mesh.kit.boot.KitAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "mesh.gateway.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(GatewayProperties.class)
-@Import({GatewayServicesConfiguration.class, RuntimeConfiguration.class, GatewayWebConfiguration.class})
+@Import({
+    GatewayServicesConfiguration.class,
+    RuntimeConfiguration.class,
+    RadioConfiguration.class,
+    GatewayWebConfiguration.class
+})
 public class GatewayAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayAutoConfiguration.class);
@@ -187,14 +195,16 @@ public class GatewayAutoConfiguration {
             RoutingHandler gatewayRoutingLines,
             ForwardingLoop gatewayForwarding,
             GatewaySockets gatewaySockets,
-            Findings gatewayFindings) {
+            Findings gatewayFindings,
+            List<FindingSource> sources) {
         return new GatewayStatus(
                 gatewayLinks,
                 gatewayAttachments,
                 gatewayRoutingLines,
                 gatewayForwarding,
                 gatewaySockets.beacons(),
-                gatewayFindings);
+                gatewayFindings,
+                sources);
     }
 
     @Bean

@@ -8,6 +8,7 @@ import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
+import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
@@ -23,6 +24,7 @@ final class GatewayStatus {
     private final ForwardingLoop loop;
     private final @Nullable BeaconSockets beacons;
     private final Findings findings;
+    private final List<FindingSource> sources;
 
     GatewayStatus(
             Links links,
@@ -30,7 +32,9 @@ final class GatewayStatus {
             RoutingHandler routing,
             ForwardingLoop loop,
             @Nullable BeaconSockets beacons,
-            Findings findings) {
+            Findings findings,
+            List<FindingSource> sources) {
+        this.sources = sources;
         this.links = links;
         this.attachments = attachments;
         this.routing = routing;
@@ -63,6 +67,7 @@ final class GatewayStatus {
     }
 
     private void refresh() {
+        sources.forEach(source -> source.refresh(findings));
         List<String> multicast = beacons == null ? List.of() : beacons.multicastInterfaces();
         findings.when(
                 beacons != null && multicast.isEmpty(),

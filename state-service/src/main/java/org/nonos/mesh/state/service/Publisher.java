@@ -80,15 +80,21 @@ final class Publisher implements AutoCloseable {
         if (problem.isPresent()) {
             throw Status.INVALID_ARGUMENT.withDescription(problem.get()).asRuntimeException();
         }
-        if (length > maxBytes) {
-            throw Status.INVALID_ARGUMENT
-                    .withDescription(Publication.tooLong(maxBytes))
-                    .asRuntimeException();
-        }
+
         if (receipts.problem().isPresent()) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("This node cannot make receipts: "
                             + receipts.problem().get())
+                    .asRuntimeException();
+        }
+        return draft(coding, length);
+    }
+
+    /** Takes content, this node's own or another's. */
+    Publication draft(Coding coding, long length) throws IOException {
+        if (length > maxBytes) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription(Publication.tooLong(maxBytes))
                     .asRuntimeException();
         }
         if (!places.tryAcquire()) {
@@ -108,7 +114,7 @@ final class Publisher implements AutoCloseable {
         }
     }
 
-    /** Must follow every {@link #begin}, however it ended. */
+    /** Must follow every {@link #begin} and {@link #draft}, however it ended. */
     void end(Publication publication) {
         try (publication) {
             places.release();

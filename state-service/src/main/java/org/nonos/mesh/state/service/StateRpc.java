@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -15,10 +16,12 @@ import org.nonos.mesh.local.shared.StreamData;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.CapsulesResponse;
+import org.nonos.mesh.local.state.CarriedRecords;
 import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.local.state.FetchProfile;
 import org.nonos.mesh.local.state.FetchRequest;
+import org.nonos.mesh.local.state.ImportPart;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.PageRequest;
@@ -43,6 +46,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.CapsuleInfo;
 import org.nonos.mesh.state.FetchOptions;
+import org.nonos.mesh.state.ReceiptFacts;
 import org.nonos.mesh.state.Reply;
 import org.nonos.mesh.state.Running;
 import org.nonos.mesh.state.StateInput;
@@ -67,6 +71,24 @@ final class StateRpc extends StateGrpc.StateImplBase {
             answer.onError(e);
             return new Discard<>();
         }
+    }
+
+    @Override
+    public void capsuleRecords(CapsuleRequest request, StreamObserver<CarriedRecords> answer) {
+        reply(answer, () -> {
+            Bytes32 id = id(request.getCapsuleId());
+            CarriedRecords.Builder records = CarriedRecords.newBuilder()
+                    .setSignedManifest(
+                            ByteString.copyFrom(capsule(id).manifest().encode()));
+            core().<List<ReceiptFacts>>ask(ask -> new StateInput.AskRequiredReceipts(id, ask))
+                    .forEach(receipt -> records.addReceipts(ByteString.copyFrom(receipt.encoded())));
+            return records.build();
+        });
+    }
+
+    @Override
+    public StreamObserver<ImportPart> importCapsule(StreamObserver<CapsuleView> answer) {
+        return new ImportCall(runtime::engine, answer);
     }
 
     @Override

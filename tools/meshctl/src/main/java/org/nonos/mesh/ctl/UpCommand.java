@@ -17,6 +17,7 @@ import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.protocol.text.Spelling;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -64,6 +65,9 @@ final class UpCommand implements Callable<Integer> {
             description = "for a telephone's connection: no padding, few links, no relaying or seeding")
     boolean metered;
 
+    @Mixin
+    RadioOptions radio = new RadioOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         NodeMemory.tooLittle(NodeMemory.totalMib()).ifPresent(note -> System.err.println("note: " + note));
@@ -85,6 +89,8 @@ final class UpCommand implements Callable<Integer> {
 
     private List<String> arguments() {
         Map<String, String> given = new LinkedHashMap<>();
+        given.putAll(radio.settings());
+        given.values().removeIf(String::isEmpty);
         if (metered) {
             given.put("mesh.connection.metered", "true");
         }

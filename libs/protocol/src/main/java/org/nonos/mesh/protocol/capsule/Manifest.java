@@ -1,6 +1,7 @@
 package org.nonos.mesh.protocol.capsule;
 
 import java.util.Arrays;
+import java.util.List;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.identity.Signer;
@@ -77,6 +78,14 @@ public final class Manifest {
 
     public CapsuleDescription description() {
         return description;
+    }
+
+    /** Whether these are the shard hashes of each of its generations. */
+    public boolean describes(List<List<Bytes32>> generations) {
+        return generations.size() == description.layout().generations()
+                && new ShardTree(generations.stream().map(ShardTree::leaf).toList())
+                        .root()
+                        .equals(description.shardRoot());
     }
 
     public Bytes32 capsuleId() {

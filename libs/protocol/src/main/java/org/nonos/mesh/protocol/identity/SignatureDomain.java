@@ -17,7 +17,9 @@ public enum SignatureDomain {
     SERVICE_DESCRIPTOR("service-descriptor"),
     INTRODUCTION("introduction"),
     RING("ring"),
-    ROLL_LINE("roll-line");
+    ROLL_LINE("roll-line"),
+    AIR_BEACON("air-beacon"),
+    AIR_SYMBOL("air-symbol");
 
     private final String label;
 

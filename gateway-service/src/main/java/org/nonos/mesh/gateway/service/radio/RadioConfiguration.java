@@ -1,0 +1,44 @@
+package org.nonos.mesh.gateway.service.radio;
+
+import java.security.SecureRandom;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.kit.health.Refusals;
+import org.nonos.mesh.kit.local.LocalChannels;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires the radio station. Without ports it has no thread, and serves files alone. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(RadioProperties.class)
+public class RadioConfiguration {
+
+    @Bean
+    CargoClient gatewayCargo(LocalChannels channels) {
+        return new CargoClient(new LayerCalls(channels));
+    }
+
+    @Bean
+    RadioService gatewayRadio(
+            RadioProperties properties,
+            MeshProperties mesh,
+            IdentityCustody gatewayIdentity,
+            CargoClient gatewayCargo,
+            Links gatewayLinks,
+            LocalChannels channels,
+            SecureRandom gatewayRandom,
+            Refusals gatewayRefusals) {
+        return new RadioService(
+                properties,
+                mesh.meshRealm(),
+                gatewayIdentity,
+                gatewayCargo,
+                gatewayLinks,
+                channels.clock(),
+                gatewayRandom,
+                gatewayRefusals::count);
+    }
+}

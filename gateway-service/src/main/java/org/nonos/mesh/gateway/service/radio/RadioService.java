@@ -1,0 +1,403 @@
+package org.nonos.mesh.gateway.service.radio;
+
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.radio.Carousel;
+import org.nonos.mesh.gateway.radio.Modem;
+import org.nonos.mesh.gateway.radio.OwnBeacon;
+import org.nonos.mesh.gateway.radio.PortAddress;
+import org.nonos.mesh.gateway.radio.RadioEffect;
+import org.nonos.mesh.gateway.radio.RadioSettings;
+import org.nonos.mesh.gateway.radio.Receiver;
+import org.nonos.mesh.gateway.radio.SignedSymbol;
+import org.nonos.mesh.gateway.radio.Transmitter;
+import org.nonos.mesh.gateway.service.health.FindingSource;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.kit.health.Finding;
+import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.protocol.air.AirFrame;
+import org.nonos.mesh.protocol.air.Cargo;
+import org.nonos.mesh.protocol.air.FrameFile;
+import org.nonos.mesh.protocol.air.ObjectHead;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Realm;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.http.HttpStatus;
+
+/** The station behind one lock: its ports' threads and the admin API take turns at receiver and transmitters. */
+public final class RadioService implements SmartLifecycle, RadioPort.Station, FindingSource {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RadioService.class);
+    private static final long UPKEEP_SECONDS = 30;
+
+    /** With so many, discovery finds the rest. */
+    private static final int ENOUGH_LINKS = 8;
+
+    private final RadioSettings settings;
+    private final int serialSpeed;
+    private final Realm realm;
+    private final CargoClient cargo;
+    private final Links links;
+    private final LongSupplier wallMillis;
+    private final RandomGenerator random;
+    private final Consumer<String> refusals;
+    private final RadioStore store;
+    private final OwnBeacon own;
+    private final Receiver receiver;
+    private final Deliveries deliveries;
+    private final List<RadioPort> ports = new CopyOnWriteArrayList<>();
+    private final ScheduledExecutorService upkeep = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("mesh-gateway-radio").daemon(true).factory());
+    private volatile OptionalLong clockAheadMillis = OptionalLong.empty();
+    private volatile long airtimeWaitMillis;
+    private volatile boolean running;
+
+    RadioService(
+            RadioProperties properties,
+            Realm realm,
+            IdentityCustody identity,
+            CargoClient cargo,
+            Links links,
+            LongSupplier wallMillis,
+            RandomGenerator random,
+            Consumer<String> refusals) {
+        this.settings = properties.toSettings();
+        this.serialSpeed = properties.serialSpeed();
+        this.realm = realm;
+        this.cargo = cargo;
+        this.links = links;
+        this.wallMillis = wallMillis;
+        this.random = random;
+        this.refusals = refusals;
+        this.store = new RadioStore(identity.folder().path());
+        this.own = new OwnBeacon(realm, identity.key(), settings.endpoints(), store.sequence());
+        this.receiver = new Receiver(realm, links.self());
+        this.deliveries = new Deliveries(cargo, store, this::lost);
+    }
+
+    private Clocks now() {
+        return new Clocks(wallMillis.getAsLong(), System.nanoTime() / 1_000);
+    }
+
+    @Override
+    public synchronized void start() {
+        store.restore(symbols -> receiver.restore(symbols, now().steadyMillis(), effect -> {
+            if (!(effect instanceof RadioEffect.Keep)) {
+                carryOut(effect);
+            }
+        }));
+        settings.ports().forEach(this::open);
+        running = true;
+    }
+
+    /** Until the node stops. A port that is open already stays as it is. */
+    public synchronized RadioView.PortJson open(PortAddress address) {
+        RadioPort port = ports.stream()
+                .filter(it -> it.address.equals(address))
+                .findFirst()
+                .orElseGet(() -> add(address));
+        return RadioView.PortJson.of(port, now().steadyMillis());
+    }
+
+    private RadioPort add(PortAddress address) {
+        if (ports.size() >= RadioSettings.MAX_PORTS) {
+            throw Problem.conflict(
+                    "too-many-ports", "The node has " + ports.size() + " radio ports, the most that it may.");
+        }
+        if (ports.isEmpty()) {
+            upkeep.scheduleWithFixedDelay(this::keepUp, 1, UPKEEP_SECONDS, TimeUnit.SECONDS);
+        }
+        String name = address.prefix()
+                + ports.stream()
+                        .filter(it -> it.address.kind() == address.kind())
+                        .count();
+        Modem modem = settings.modem(address);
+        Optional<Transmitter> transmitter = settings.transmit() && modem instanceof Modem.Sending sending
+                ? Optional.of(new Transmitter(
+                        sending,
+                        settings.region().orElseThrow(),
+                        own,
+                        store.airtime(name),
+                        random,
+                        now().steadyMillis()))
+                : Optional.empty();
+        RadioPort port = new RadioPort(name, address, modem, transmitter, serialSpeed);
+        ports.add(port);
+        port.start(this);
+        return port;
+    }
+
+    private void keepUp() {
+        try {
+            byte[] record = settings.transmit() ? cargo.ownRecord() : new byte[0];
+            synchronized (this) {
+                own.describe(record);
+            }
+        } catch (StatusRuntimeException | NoSuchElementException e) {
+            LOG.debug("beacons go without the newest record", e);
+        }
+        synchronized (this) {
+            receiver.expire(now().steadyMillis(), this::carryOut);
+            compareClocks();
+        }
+    }
+
+    private void compareClocks() {
+        List<String> live = ports.stream()
+                .filter(it -> it.address.kind() != PortAddress.Kind.UDP)
+                .map(it -> it.name)
+                .toList();
+        clockAheadMillis = receiver.stations().clockAheadMillis(live, now().steadyMillis());
+    }
+
+    @Override
+    public synchronized void heard(RadioPort port, byte[] frame) {
+        receiver.hear(port.name, frame, now(), this::carryOut);
+    }
+
+    @Override
+    public synchronized Optional<byte[]> toSend(RadioPort port) {
+        return port.transmitter.flatMap(transmitter -> {
+            airtimeWaitMillis = transmitters()
+                    .mapToLong(it -> it.airtime(now().steadyMillis()).waitMillis())
+                    .max()
+                    .orElse(0);
+            return transmitter.next(receiver.stations().on(port.name), now()).map(frame -> {
+                store.saveAirtime(port.name, transmitter.savedAirtime());
+                store.saveSequence(own.sequence());
+                return transmitter.modem().wrap(frame);
+            });
+        });
+    }
+
+    private Stream<Transmitter> transmitters() {
+        return ports.stream().flatMap(port -> port.transmitter.stream());
+    }
+
+    private void carryOut(RadioEffect effect) {
+        switch (effect) {
+            case RadioEffect.Keep(SignedSymbol symbol) -> store.keep(symbol);
+            case RadioEffect.Forget(ObjectHead head) -> store.forget(head);
+            case RadioEffect.Whole whole -> deliveries.later(whole);
+            case RadioEffect.Refused(String reason) -> refusals.accept("air-" + reason);
+            case RadioEffect.News(String name) -> {
+                ports.stream()
+                        .filter(it -> it.name.equals(name))
+                        .forEach(it -> it.transmitter.ifPresent(Transmitter::news));
+                compareClocks();
+            }
+            case RadioEffect.Dial(NodeId station, List<String> endpoints) -> {
+                if (links.all().size() < ENOUGH_LINKS) {
+                    links.dial(station, endpoints);
+                }
+            }
+        }
+    }
+
+    private synchronized void lost(ObjectHead head) {
+        receiver.lost(head);
+    }
+
+    /** Answers once what was whole is with its layer, and the rest on the disk. */
+    public List<RadioView.ObjectJson> receive(List<AirFrame> frames) {
+        List<RadioEffect.Whole> whole = new ArrayList<>();
+        Set<String> refused = new HashSet<>();
+        Set<ObjectHead> heads;
+        Map<ObjectHead, Integer> open = new HashMap<>();
+        synchronized (this) {
+            receiver.expire(now().steadyMillis(), this::carryOut);
+            heads = receiver.read(frames, now(), effect -> {
+                switch (effect) {
+                    case RadioEffect.Whole it -> whole.add(it);
+                    case RadioEffect.Refused(String reason) -> refused.add(reason);
+                    default -> carryOut(effect);
+                }
+            });
+            receiver.open().stream().filter(it -> heads.contains(it.head())).forEach(it -> {
+                sync(it.head());
+                open.put(it.head(), it.symbols());
+            });
+        }
+        whole.forEach(deliveries::now);
+        if (whole.isEmpty() && open.isEmpty()) {
+            throw Problem.badRequest("no-usable-frames", whyNone(refused, heads.isEmpty()));
+        }
+        return Stream.concat(
+                        whole.stream().flatMap(it -> deliveries.outcome(it.head()).stream()),
+                        open.entrySet().stream().map(it -> RadioView.ObjectJson.receiving(it.getKey(), it.getValue())))
+                .toList();
+    }
+
+    private static String whyNone(Set<String> refused, boolean onlyBeacons) {
+        if (refused.contains("wrong-realm")) {
+            return "The frames are of another realm; mesh.realm must be the sender's.";
+        }
+        if (refused.contains("bad-signature") || refused.contains("false-symbols")) {
+            return "The frames are damaged or false; ask for them again.";
+        }
+        return onlyBeacons
+                ? "There is only the sender's key among the frames; add the other codes."
+                : "The sender's key is not among the frames; on a sheet it is the first code of each page.";
+    }
+
+    private void sync(ObjectHead head) {
+        try {
+            store.sync(head);
+        } catch (IOException e) {
+            throw new Problem(
+                    HttpStatus.INSUFFICIENT_STORAGE,
+                    "disk-refuses",
+                    "The symbols cannot be kept in the data folder: " + e.getMessage());
+        }
+    }
+
+    /** @param what a {@link CargoClient#name} */
+    public Stream<byte[]> file(String what, int frameBytes, int extraPercent) {
+        Carousel carousel = carousel(what, frameBytes);
+        if ((long) carousel.head().symbols() * frameBytes * (104 + extraPercent) / 100 > FrameFile.MAX_BYTES) {
+            throw Problem.badRequest(
+                    "too-long-for-frames", "The file would be longer than a node reads; ask for fewer extra symbols.");
+        }
+        synchronized (this) {
+            Stream<byte[]> frames = own.file(carousel, extraPercent, wallMillis.getAsLong());
+            store.saveSequence(own.sequence());
+            return frames;
+        }
+    }
+
+    private Carousel carousel(String what, int frameBytes) {
+        Cargo load = cargo.load(what);
+        try {
+            return new Carousel(realm, load, frameBytes, random);
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest("too-long-for-frames", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Until the time is over or the node stops. */
+    public RadioView.BroadcastJson broadcast(String what, String portName, Duration time) {
+        if (what.equals(CargoClient.INVITATION)) {
+            throw Problem.badRequest(
+                    "not-for-the-air",
+                    "Nodes take no invitation from the air; write it to a file, or broadcast records.");
+        }
+        RadioPort port = ports.stream()
+                .filter(it -> it.name.equalsIgnoreCase(portName))
+                .findFirst()
+                .orElseThrow(
+                        () -> Problem.notFound(
+                                "no-such-port",
+                                "The node has no radio port of that name; mesh radio lists them, and mesh up --radio adds one."));
+        Transmitter transmitter = port.transmitter.orElseThrow(() -> Problem.conflict(
+                "only-listens",
+                "Port " + port.name + " only listens; a modem transmits with mesh up --region REGION --transmit."));
+        Carousel carousel = carousel(what, transmitter.modem().frameBytes());
+        synchronized (this) {
+            long nowMillis = now().steadyMillis();
+            Transmitter.Broadcast broadcast = new Transmitter.Broadcast(what, carousel, nowMillis + time.toMillis());
+            if (!transmitter.broadcast(broadcast)) {
+                throw Problem.conflict(
+                        "too-many-broadcasts",
+                        "Port " + port.name + " sends " + Transmitter.MAX_BROADCASTS
+                                + " things already; end one with mesh broadcast --stop.");
+            }
+            return RadioView.BroadcastJson.of(port.name, transmitter, broadcast, nowMillis);
+        }
+    }
+
+    /** On all ports; false where none sent it. */
+    public synchronized boolean endBroadcast(String what) {
+        return !transmitters().filter(it -> it.stop(what)).toList().isEmpty();
+    }
+
+    public synchronized RadioView.RadioJson view() {
+        long nowMillis = now().steadyMillis();
+        return new RadioView.RadioJson(
+                ports.stream()
+                        .map(port -> RadioView.PortJson.of(port, nowMillis))
+                        .toList(),
+                receiver.stations().all().stream()
+                        .filter(it -> !it.port().equals(Receiver.FILE))
+                        .map(it -> RadioView.StationJson.of(it, links.self(), nowMillis))
+                        .toList(),
+                Stream.concat(
+                                receiver.open().stream()
+                                        .map(it -> RadioView.ObjectJson.receiving(it.head(), it.symbols())),
+                                deliveries.last().stream())
+                        .toList(),
+                ports.stream()
+                        .flatMap(port -> port.transmitter.stream()
+                                .flatMap(transmitter -> transmitter.broadcasts().stream()
+                                        .map(it -> RadioView.BroadcastJson.of(port.name, transmitter, it, nowMillis))))
+                        .toList());
+    }
+
+    @Override
+    public void refresh(Findings findings) {
+        String troubles = ports.stream()
+                .filter(port -> !port.trouble().isEmpty())
+                .map(port -> "Radio port " + port.name + " (" + port.address.text() + ") does not work: "
+                        + port.trouble() + ".")
+                .collect(Collectors.joining(" "));
+        findings.when(
+                !troubles.isEmpty(),
+                Finding.warning(
+                        "GATEWAY-RADIO-PORT",
+                        troubles,
+                        "Check the device and its name; the node tries again every two seconds."));
+        findings.when(
+                airtimeWaitMillis > 0,
+                Finding.info(
+                        "GATEWAY-RADIO-AIRTIME",
+                        "The hour's airtime is used up; the radio speaks again in "
+                                + Math.ceilDiv(airtimeWaitMillis, 60_000) + " min.",
+                        "Nothing; it listens meanwhile."));
+        long aheadMinutes = clockAheadMillis.orElse(0) / 60_000;
+        long minutes = Math.abs(aheadMinutes);
+        findings.when(
+                aheadMinutes != 0,
+                Finding.warning(
+                        "GATEWAY-RADIO-CLOCK",
+                        "By the stations that it hears, this node's clock is "
+                                + (minutes > 2_880 ? minutes / 1_440 + " days " : minutes + " minutes ")
+                                + (aheadMinutes > 0 ? "behind." : "ahead."),
+                        "Set the machine's clock; the node takes no time from the air. Capsules arrive meanwhile, records do not."));
+    }
+
+    @Override
+    public void stop() {
+        running = false;
+        upkeep.shutdownNow();
+        ports.forEach(RadioPort::stop);
+        deliveries.close();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+}

@@ -1,0 +1,27 @@
+package org.nonos.mesh.gateway.service.web.radio;
+
+import org.nonos.mesh.gateway.service.radio.CargoClient;
+import org.nonos.mesh.gateway.service.radio.RadioService;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "ends it on all ports")
+record EndBroadcast(RadioService radio) {
+
+    @DeleteMapping("/radio/broadcasts/{what}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> end(@PathVariable String what) {
+        String name = CargoClient.name(what);
+        return Blocking.run(() -> {
+            if (!radio.endBroadcast(name)) {
+                throw Problem.notFound("no-such-broadcast", "No port sends that; mesh radio lists what is sent.");
+            }
+        });
+    }
+}

@@ -1,0 +1,28 @@
+package org.nonos.mesh.gateway.service.web.radio;
+
+import org.nonos.mesh.gateway.radio.PortAddress;
+import org.nonos.mesh.gateway.service.radio.RadioService;
+import org.nonos.mesh.gateway.service.radio.RadioView;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "listens for a satellite receiver's datagrams at an address like `udp:239.0.0.2:4433`, until the node stops")
+record OpenReceiver(RadioService radio) {
+
+    @PostMapping("/radio/ports")
+    Mono<RadioView.PortJson> open(@RequestParam String address) {
+        PortAddress port = PortAddress.parse(address)
+                .asOptional()
+                .filter(it -> it.kind() == PortAddress.Kind.UDP)
+                .orElseThrow(() -> Problem.badRequest(
+                        "bad-radio-port",
+                        "A receiver's address is like udp:239.0.0.2:4433; modems are named with mesh up --radio."));
+        return Blocking.call(() -> radio.open(port));
+    }
+}

@@ -1,0 +1,35 @@
+package org.nonos.mesh.gateway.service.web.radio;
+
+import java.util.List;
+import org.nonos.mesh.gateway.service.radio.RadioService;
+import org.nonos.mesh.gateway.service.radio.RadioView;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.nonos.mesh.gateway.service.web.JsonBodies;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.protocol.air.AirFrame;
+import org.nonos.mesh.protocol.air.FrameFile;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.bind.annotation.PostMapping;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "takes a file of frames, or the texts of its QR codes, of at most 24 MiB; what is not whole yet is kept for the next file")
+record ReceiveFrames(RadioService radio) {
+
+    record ReceivedJson(List<RadioView.ObjectJson> objects) {}
+
+    @PostMapping(path = "/radio/frames", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    Mono<ReceivedJson> receive(ServerHttpRequest request) {
+        return JsonBodies.bytes(request, FrameFile.MAX_BYTES, "A file of frames has 24 MiB at most.")
+                .defaultIfEmpty(new byte[0])
+                .flatMap(file -> Blocking.call(() -> switch (FrameFile.read(file)) {
+                    case Decoded.Ok<List<AirFrame>>(List<AirFrame> frames) -> new ReceivedJson(radio.receive(frames));
+                    case Decoded.Refused<List<AirFrame>>(String code, String detail) ->
+                        throw Problem.badRequest(code, "The file " + detail);
+                }));
+    }
+}

@@ -1,0 +1,17 @@
+package org.nonos.mesh.gateway.service.web.radio;
+
+import org.nonos.mesh.gateway.service.radio.RadioService;
+import org.nonos.mesh.gateway.service.radio.RadioView;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.springframework.web.bind.annotation.GetMapping;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "radio ports with their airtime, stations heard, objects received or under way, and broadcasts")
+record ShowRadio(RadioService radio) {
+
+    @GetMapping("/radio")
+    Mono<RadioView.RadioJson> show() {
+        return Blocking.call(radio::view);
+    }
+}

@@ -1,0 +1,58 @@
+package org.nonos.mesh.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+
+/**
+ * Takes in a capsule that came by radio, by satellite or in a file. It needs what a fetch needs: its manifest, the proofs that this
+ * requires, and content that hashes to it. Then it is held, and offered like any other.
+ */
+record Imports(Catalogue catalogue, RecordIntake intake, Transfers transfers, StateQuestions questions) {
+
+    void expect(StateInput.ExpectImport expected, Effects<StateEffect> out) {
+        Reply<CapsuleInfo> reply =
+                switch (Manifest.decode(expected.manifest())) {
+                    case Decoded.Ok<Manifest>(Manifest manifest) -> learn(manifest, expected.receipts(), out);
+                    case Decoded.Refused<Manifest>(String _, String detail) ->
+                        Reply.refused(Reply.Why.BAD_REQUEST, "Its manifest is not usable: " + detail + ".");
+                };
+        out.add(new StateEffect.Answer<>(expected.ask(), reply));
+    }
+
+    private Reply<CapsuleInfo> learn(Manifest manifest, List<byte[]> receipts, Effects<StateEffect> out) {
+        Bytes32 id = manifest.capsuleId();
+        // In use, it is kept however old it is.
+        catalogue.use(id);
+        intake.manifest(manifest, out);
+        receipts.forEach(receipt -> intake.receipt(receipt, true, out));
+        Reply<CapsuleInfo> reply = catalogue.receipts().isProven(manifest)
+                ? questions.capsule(id)
+                : Reply.refused(Reply.Why.BAD_REQUEST, "Its manifest requires proofs that did not come with it.");
+        catalogue.release(id);
+        return reply;
+    }
+
+    void take(StateInput.Import imported, long nowMillis, Effects<StateEffect> out) {
+        Manifest manifest = imported.manifest();
+        Bytes32 id = manifest.capsuleId();
+        if (!catalogue.holds(id)) {
+            transfers.cancel(id, nowMillis, out);
+            List<Write> writes = new ArrayList<>();
+            for (int generation = 0; generation < imported.generations().size(); generation++) {
+                writes.add(
+                        Tables.generation(id, generation, imported.generations().get(generation)));
+            }
+            catalogue.hold(id, 0, writes);
+            intake.manifest(manifest, out);
+            out.add(new StateEffect.Persist(writes));
+            out.add(new StateEffect.KeepManifest(manifest));
+            out.add(new StateEffect.Notify("capsule-received", RecordIntake.about(manifest)));
+        }
+        out.add(new StateEffect.Answer<>(imported.ask(), questions.capsule(id)));
+    }
+}

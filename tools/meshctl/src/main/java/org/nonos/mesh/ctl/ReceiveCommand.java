@@ -1,0 +1,162 @@
+package org.nonos.mesh.ctl;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.file.QrSheet;
+import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.protocol.air.AirFrame;
+import org.nonos.mesh.protocol.air.AirSymbol;
+import org.nonos.mesh.protocol.air.FrameFile;
+import org.nonos.mesh.protocol.wire.Decoded;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Takes in what came without a network. */
+@Command(
+        name = "receive",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Reads what mesh broadcast --to wrote, or listens to a satellite receiver until something is whole.",
+            "What is not whole yet is kept, and further files add to it."
+        })
+final class ReceiveCommand implements Callable<Integer> {
+
+    private static final long LOOK_MILLIS = 500;
+
+    /** A port needs a moment to open. */
+    private static final int TROUBLED_LOOKS = 6;
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FROM",
+            description =
+                    "files of frames, pictures of QR codes (PNG, JPEG), their texts, - for standard input; or udp:239.0.0.2:4433")
+    List<String> sources = List.of();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (NodeClient client = node.connect()) {
+            Map<String, JsonNode> objects = new LinkedHashMap<>();
+            for (String source : sources) {
+                for (JsonNode object : source.toLowerCase(Locale.ROOT).startsWith("udp:")
+                        ? List.of(listen(client, source))
+                        : read(client, source, objects.values())) {
+                    objects.merge(
+                            RadioCommand.text(object, "id"),
+                            object,
+                            (before, now) -> is(before, "taken") ? before : now);
+                }
+            }
+            ObjectNode answer = client.json();
+            answer.putArray("objects").addAll(objects.values());
+            node.show(
+                    System.out,
+                    answer,
+                    _ -> objects.values().forEach(object -> System.out.println(RadioCommand.outcome(object))));
+            if (objects.values().stream().anyMatch(object -> is(object, "receiving"))) {
+                throw new CtlFailure(
+                        ExitCode.FAILED, "symbols are missing; the node keeps these, and mesh receive adds any others");
+            }
+            return objects.values().stream().allMatch(object -> is(object, "taken")) ? ExitCode.OK : ExitCode.FAILED;
+        }
+    }
+
+    private static boolean is(JsonNode object, String state) {
+        return RadioCommand.text(object, "state").equals(state);
+    }
+
+    private List<JsonNode> read(NodeClient client, String source, Collection<JsonNode> before) {
+        byte[] bytes;
+        try (InputStream in = source.equals("-") ? System.in : Files.newInputStream(Path.of(source))) {
+            bytes = in.readNBytes(FrameFile.MAX_BYTES + 1);
+        } catch (IOException e) {
+            throw FileTrouble.reading(Path.of(source), e);
+        }
+        byte[] file = QrSheet.scan(source, bytes)
+                .map(text -> text.getBytes(StandardCharsets.UTF_8))
+                .orElse(bytes);
+        List<AirFrame> frames =
+                switch (FrameFile.read(file)) {
+                    case Decoded.Ok<List<AirFrame>>(List<AirFrame> read) -> read;
+                    case Decoded.Refused<List<AirFrame>>(String _, String detail) ->
+                        throw new CtlFailure(ExitCode.FAILED, source + " " + detail);
+                };
+        System.err.println(source + ": " + frames.size() + " frames");
+        Set<String> taken = before.stream()
+                .filter(it -> is(it, "taken"))
+                .map(it -> RadioCommand.text(it, "id"))
+                .collect(Collectors.toSet());
+        // The last pages of a sheet are spare, and would begin the same object again.
+        if (!taken.isEmpty()
+                && frames.stream()
+                        .allMatch(it -> !(it instanceof AirSymbol symbol)
+                                || taken.contains(symbol.head().name()))) {
+            return List.of();
+        }
+        return client.postBytes("radio/frames", file)
+                .path("objects")
+                .valueStream()
+                .toList();
+    }
+
+    private static JsonNode listen(NodeClient client, String address) throws InterruptedException {
+        Set<JsonNode> old = client.get("radio").path("objects").valueStream().collect(Collectors.toSet());
+        String name = RadioCommand.text(client.post("radio/ports?address=" + NodeClient.encode(address), ""), "name");
+        System.err.println("the node listens on " + name + " until it stops; Ctrl-C ends only this view");
+        long shown = 0;
+        ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "symbols");
+        for (int look = 1; ; look++) {
+            Thread.sleep(LOOK_MILLIS);
+            JsonNode radio = client.get("radio");
+            for (JsonNode port : radio.path("ports")) {
+                if (look >= TROUBLED_LOOKS
+                        && RadioCommand.text(port, "name").equals(name)
+                        && !RadioCommand.text(port, "trouble").isEmpty()) {
+                    throw new CtlFailure(
+                            ExitCode.FAILED, address + " does not work: " + RadioCommand.text(port, "trouble"));
+                }
+            }
+            List<JsonNode> moved = radio.path("objects")
+                    .valueStream()
+                    .filter(it -> !old.contains(it))
+                    .toList();
+            Optional<JsonNode> whole =
+                    moved.stream().filter(it -> !is(it, "receiving")).findFirst();
+            if (whole.isPresent()) {
+                bar.clear();
+                return whole.get();
+            }
+            for (JsonNode object : moved.subList(0, Math.min(1, moved.size()))) {
+                long symbols = object.path("symbols").asLong(0);
+                long needed = object.path("symbolsNeeded").asLong(1);
+                bar.update(symbols, needed, RadioCommand.outcome(object));
+                if (!Terminal.isInteractive() && shown != 10 * symbols / needed) {
+                    shown = 10 * symbols / needed;
+                    System.err.println(RadioCommand.outcome(object));
+                }
+            }
+        }
+    }
+}
