@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.Carrier;
 
 /** The nodes that are known and the links that stand, whichever channel brought them. */
 final class Contacts {
@@ -67,6 +68,12 @@ final class Contacts {
     boolean isInbound(NodeId id) {
         DialPlanner.Link link = dials.link(id);
         return link != null && link.inbound();
+    }
+
+    /** There is a link, and it does not show where the peer is. */
+    boolean isCarried(NodeId id) {
+        DialPlanner.Link link = dials.link(id);
+        return link != null && link.host().isEmpty();
     }
 
     /** There is a link, made to see whether the peer is in another part of the mesh. */
@@ -186,7 +193,7 @@ final class Contacts {
         KnownNode node = table.get(it.peer());
         String host = SourceAddress.host(it.remoteAddress());
         List<String> endpoints = new ArrayList<>();
-        if (!it.inbound()) {
+        if (!it.inbound() && !Carrier.carries(it.remoteAddress())) {
             endpoints.add(it.remoteAddress());
         }
         for (String text : it.endpoints()) {

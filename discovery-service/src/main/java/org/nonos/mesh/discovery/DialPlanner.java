@@ -47,9 +47,13 @@ final class DialPlanner {
      *
      * @param unheard no peer has brought a record of it that still holds
      */
-    record Candidate(NodeId node, String bucket, boolean unheard) {}
+    record Candidate(NodeId node, String bucket, boolean unheard, boolean onlyInOverlay) {
+        Candidate(NodeId node, String bucket, boolean unheard) {
+            this(node, bucket, unheard, false);
+        }
+    }
 
-    private record Pending(long untilMillis, String bucket, boolean probe) {}
+    private record Pending(long untilMillis, String bucket, boolean probe, boolean inOverlay) {}
 
     private final int targetLinks;
     private final RandomGenerator random;
@@ -310,7 +314,9 @@ final class DialPlanner {
     }
 
     private void begin(Candidate candidate, boolean probe, long nowMillis, List<NodeId> chosen) {
-        pending.put(candidate.node, new Pending(nowMillis + DIAL_TIMEOUT_MILLIS, candidate.bucket, probe));
+        pending.put(
+                candidate.node,
+                new Pending(nowMillis + DIAL_TIMEOUT_MILLIS, candidate.bucket, probe, candidate.onlyInOverlay));
         chosen.add(candidate.node);
         if (once.remove(candidate.node)) {
             invited.remove(candidate.node);
@@ -321,6 +327,12 @@ final class DialPlanner {
         Map<String, Integer> used = new HashMap<>();
         links.values().forEach(link -> used.merge(link.bucket, 1, Integer::sum));
         pending.values().forEach(p -> used.merge(p.bucket, 1, Integer::sum));
+        // An overlay's links are slow: beyond a third of the target they come only where no direct one can be had.
+        boolean carriedEnough = links.values().stream()
+                                .filter(link -> link.host.isEmpty())
+                                .count()
+                        + pending.values().stream().filter(Pending::inOverlay).count()
+                >= targetLinks / 3;
         int best = 0;
         long bestRank = Long.MAX_VALUE;
         for (int i = 0; i < eligible.size(); i++) {
@@ -331,6 +343,7 @@ final class DialPlanner {
             long rank = history.isHopeless()
                     ? 1L << 60
                     : (long) used.getOrDefault(candidate.bucket, 0) << 40 | (long) history.failures() << 32;
+            rank |= carriedEnough && candidate.onlyInOverlay && !history.isHopeless() ? 1L << 59 : 0;
             rank |= random.nextInt() & 0xffff_ffffL;
             if (rank < bestRank) {
                 bestRank = rank;

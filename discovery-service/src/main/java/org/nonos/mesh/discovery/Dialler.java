@@ -73,7 +73,8 @@ final class Dialler {
         List<DialPlanner.Candidate> candidates = new ArrayList<>();
         for (KnownNode node : table.all()) {
             if (node.listens()) {
-                candidates.add(new DialPlanner.Candidate(node.id, node.bucket, node.record() == null));
+                candidates.add(
+                        new DialPlanner.Candidate(node.id, node.bucket, node.record() == null, node.isOnlyInOverlay()));
             }
         }
         for (RememberedPeer peer : remembered.all()) {

@@ -102,7 +102,9 @@ final class ExchangeChannel implements DiscoveryChannel {
         }
         String host = SourceAddress.host(it.remoteAddress());
         audience.joined(peer, host, now.steadyMillis());
-        say(peer, new ExchangeMessage.Observed(host), out);
+        if (!contacts.isCarried(peer)) {
+            say(peer, new ExchangeMessage.Observed(host), out);
+        }
         NodeRecord own = self.record();
         if (own != null) {
             say(peer, exchange.greeting(own, peer, now.wallMillis()), out);
@@ -203,6 +205,10 @@ final class ExchangeChannel implements DiscoveryChannel {
     }
 
     private void observed(NodeId peer, String host, Effects<DiscoveryEffect> out) {
+        if (contacts.isCarried(peer)) {
+            // It has seen no address, so this is made up.
+            return;
+        }
         punching.seenAt(peer, host);
         if (!contacts.isInbound(peer)) {
             votes.vote(peer, host, false);

@@ -64,12 +64,13 @@ final class InvitationChannel implements DiscoveryChannel {
         if (reachable == null) {
             out.add(new Invited(ask, gatewayAway()));
         } else if (reachable.endpoints().isEmpty()) {
-            out.add(new Invited(
-                    ask,
-                    Decoded.refused(
-                            "no-address",
-                            "This node does not know an address at which others reach it; set"
-                                    + " mesh.discovery.advertised-endpoints to host:port of its link listener.")));
+            out.add(
+                    new Invited(
+                            ask,
+                            Decoded.refused(
+                                    "no-address",
+                                    "This node does not know an address at which others reach it; set"
+                                            + " mesh.discovery.advertised-endpoints to host:port of its link listener. With an overlay, wait until mesh overlay says that it is reachable.")));
         } else if (inTheWorks >= MAX_IN_THE_WORKS) {
             out.add(new Invited(ask, unsigned()));
         } else {

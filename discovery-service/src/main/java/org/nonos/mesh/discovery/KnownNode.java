@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.Beacon;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
@@ -13,6 +14,7 @@ import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -139,6 +141,11 @@ final class KnownNode {
         return proven != null || !hints.isEmpty() || !facts().endpoints().isEmpty();
     }
 
+    /** Whether no link with it can be a direct one, unless it dials. */
+    boolean isOnlyInOverlay() {
+        return !facts().endpoints().isEmpty() && facts().directEndpoints().isEmpty();
+    }
+
     void linked(boolean stands) {
         linked = stands;
     }
@@ -189,7 +196,7 @@ final class KnownNode {
         return r.facts();
     }
 
-    /** Likeliest first: where a link stood, what it says itself, what others saw, its port where it was heard from. */
+    /** Likeliest first: where a link stood, what it says itself, what others saw, its port where it was heard from, an overlay. */
     List<String> dialEndpoints() {
         Set<String> texts = new LinkedHashSet<>();
         Endpoint first = proven;
@@ -210,7 +217,14 @@ final class KnownNode {
         if (!said.isEmpty() && !sourceHost.isEmpty()) {
             texts.add(new Endpoint(sourceHost, said.getFirst().port()).text());
         }
-        return texts.stream().limit(MAX_DIAL_ENDPOINTS).toList();
+        List<String> overlay =
+                texts.stream().filter(OverlayEndpoint::isReserved).limit(2).toList();
+        return Stream.concat(
+                        texts.stream()
+                                .filter(text -> !OverlayEndpoint.isReserved(text))
+                                .limit(MAX_DIAL_ENDPOINTS - overlay.size()),
+                        overlay.stream())
+                .toList();
     }
 
     /** What to tell others of where it is: what this node has seen, or else what came with the record. */

@@ -30,8 +30,13 @@ public final class KeepAlive {
     }
 
     public KeepAlive(GatewayLimits limits, boolean inbound, long nowMillis) {
+        this(limits, limits.idleTimeoutMillis(), inbound, nowMillis);
+    }
+
+    /** @param silenceMillis in the place of the limits' own */
+    public KeepAlive(GatewayLimits limits, long silenceMillis, boolean inbound, long nowMillis) {
         this.intervalMillis = limits.pingIntervalMillis();
-        this.patienceMillis = limits.idleTimeoutMillis() - intervalMillis;
+        this.patienceMillis = silenceMillis - intervalMillis;
         this.restingMillis = (RESTING_INTERVALS + (inbound ? 2 : 0)) * intervalMillis;
         this.usedAtMillis = nowMillis;
         this.pingedAtMillis = nowMillis;

@@ -27,6 +27,9 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
+import org.nonos.mesh.gateway.service.overlay.Hiding;
+import org.nonos.mesh.gateway.service.overlay.OverlayConfiguration;
+import org.nonos.mesh.gateway.service.overlay.OverlayProperties;
 import org.nonos.mesh.gateway.service.radio.RadioConfiguration;
 import org.nonos.mesh.gateway.service.runtime.RuntimeConfiguration;
 import org.nonos.mesh.gateway.service.web.AdminServer;
@@ -47,6 +50,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /** Wires the gateway layer. */
 @AutoConfiguration(afterName = "org.nonos.mesh.kit.boot.KitAutoConfiguration")
@@ -56,6 +60,7 @@ import org.springframework.context.annotation.Import;
     GatewayServicesConfiguration.class,
     RuntimeConfiguration.class,
     RadioConfiguration.class,
+    OverlayConfiguration.class,
     GatewayWebConfiguration.class
 })
 public class GatewayAutoConfiguration {
@@ -79,9 +84,18 @@ public class GatewayAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     IdentityCustody gatewayIdentity(
-            MeshProperties mesh, GatewayProperties properties, SecureRandom gatewayRandom, Findings gatewayFindings) {
+            MeshProperties mesh,
+            GatewayProperties properties,
+            OverlayProperties overlay,
+            Environment settings,
+            SecureRandom gatewayRandom,
+            Findings gatewayFindings) {
+        Hiding.check(mesh.folder(Layer.GATEWAY), overlay.only(), settings);
         IdentityCustody custody =
                 IdentityCustody.open(mesh.folder(Layer.GATEWAY), properties.passphraseFile(), gatewayRandom);
+        if (overlay.only()) {
+            Hiding.mark(custody.folder().path());
+        }
         GatewayStatus.raiseStanding(properties, custody.passphraseBesideKey(), gatewayFindings);
         return custody;
     }
@@ -103,9 +117,10 @@ public class GatewayAutoConfiguration {
             IdentityCustody gatewayIdentity,
             SecureRandom gatewayRandom,
             Refusals gatewayRefusals,
+            OverlayProperties overlay,
             LinkFanout gatewayLinkFanout) {
         return new Links(
-                properties.linkSettings(),
+                overlay.only() ? properties.linkSettings().hiding() : properties.linkSettings(),
                 properties.limits(),
                 mesh.meshRealm(),
                 gatewayIdentity.key(),
@@ -167,9 +182,12 @@ public class GatewayAutoConfiguration {
 
     @Bean
     GatewaySockets gatewaySockets(
-            GatewayProperties properties, Attachments gatewayAttachments, Refusals gatewayRefusals) {
+            GatewayProperties properties,
+            OverlayProperties overlay,
+            Attachments gatewayAttachments,
+            Refusals gatewayRefusals) {
         return new GatewaySockets(
-                properties.beaconEnabled()
+                properties.beaconEnabled() && !overlay.only()
                         ? new BeaconSockets(
                                 properties.beaconSettings(),
                                 properties.limits(),
@@ -288,7 +306,7 @@ public class GatewayAutoConfiguration {
                         Optional.ofNullable(gatewaySockets.beacons()),
                         gatewayMappings,
                         gatewayClock,
-                        properties.loopback()),
+                        properties.loopback() || gatewayLinks.isHidden()),
                 gatewayEvents,
                 System::currentTimeMillis);
     }

@@ -76,7 +76,7 @@ final class GatewayStatus {
                         "No network interface can multicast, so nodes nearby are not found by themselves.",
                         "Set mesh.gateway.beacon-interfaces, or join a node with an invitation."));
         findings.when(
-                links.endpoints().isEmpty(),
+                links.endpoints().isEmpty() && !links.isHidden(),
                 Finding.warning(
                         "GATEWAY-NO-ENDPOINT",
                         "This node knows no address at which others could reach it.",

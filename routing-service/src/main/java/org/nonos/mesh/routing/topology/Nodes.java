@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -160,9 +162,11 @@ public final class Nodes {
         }
         if (!node.endpoints.equals(endpoints)) {
             node.endpoints = endpoints.stream().limit(MAX_ENDPOINTS).toList();
-            node.recordIsLocal = endpoints.stream().noneMatch(Endpoint::isPublic);
+            Predicate<String> beyondOneNetwork =
+                    endpoint -> Endpoint.isPublic(endpoint) || OverlayEndpoint.isReserved(endpoint);
+            node.recordIsLocal = endpoints.stream().noneMatch(beyondOneNetwork);
             node.recordSubnet = endpoints.stream()
-                    .filter(endpoint -> node.recordIsLocal || Endpoint.isPublic(endpoint))
+                    .filter(endpoint -> node.recordIsLocal || beyondOneNetwork.test(endpoint))
                     .map(Subnet::ofEndpoint)
                     .flatMap(Optional::stream)
                     .findFirst()

@@ -120,7 +120,8 @@ public final class Relay {
      * once the mesh reaches beyond one network: most homes have the same. */
     public Optional<Subnet> subnet() {
         Subnet said = recordIsLocal && beyondOneNetwork.getAsBoolean() ? null : recordSubnet;
-        return Optional.ofNullable(linkSubnet != null ? linkSubnet : line != null ? lineSubnet : said);
+        boolean seen = linkSubnet != null && (line == null || !linkSubnet.equals(Subnet.OVERLAY));
+        return Optional.ofNullable(seen ? linkSubnet : line != null ? lineSubnet : said);
     }
 
     /** Who told us of it; empty when it spoke for itself. */

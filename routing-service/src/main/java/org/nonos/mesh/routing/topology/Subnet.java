@@ -1,15 +1,23 @@
 package org.nonos.mesh.routing.topology;
 
 import java.util.Optional;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
+import org.nonos.mesh.protocol.link.Carrier;
 
 /**
  * The network that an address lies in, as far as diversity of paths goes: /16 of IPv4, /32 of IPv6. Loopback, unspecified
- * addresses and host names lie in none.
+ * addresses and host names lie in none; onion addresses lie in one.
  */
 public record Subnet(String prefix) {
 
+    /** All who hide behind an overlay, or a thousand nodes on one machine would pass as distinct. */
+    public static final Subnet OVERLAY = new Subnet("overlay");
+
     /** From "host:port" or "[v6]:port"; anything else has no subnet. Never throws. */
     public static Optional<Subnet> ofEndpoint(String endpoint) {
+        if (OverlayEndpoint.isReserved(endpoint) || Carrier.carries(endpoint)) {
+            return Optional.of(OVERLAY);
+        }
         if (endpoint.startsWith("[")) {
             int end = endpoint.indexOf(']');
             return end < 0 ? Optional.empty() : ofV6(endpoint.substring(1, end));

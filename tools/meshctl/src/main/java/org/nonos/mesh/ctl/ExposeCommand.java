@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Makes a TCP service of this machine reachable in the mesh; without a port, lists those that are. */
 @Command(
@@ -52,6 +53,11 @@ final class ExposeCommand implements Callable<Integer> {
             names = "--public",
             description = "under this node's own address: faster, but whoever knows the address knows the node")
     boolean atNode;
+
+    @Option(
+            names = "--overlay",
+            description = "also under an address in Tor or Anyone, for people who have only its client")
+    boolean overlay;
 
     @Option(
             names = "--client",
@@ -125,6 +131,9 @@ final class ExposeCommand implements Callable<Integer> {
             throw usage("--client needs the service that is meant: mesh expose PORT --client KEY for a new one,"
                     + " mesh expose --allow ID --client KEY for one that mesh expose lists");
         }
+        if (overlay && (targetPort == null || !clients.isEmpty())) {
+            throw usage("--overlay is about a new service that is open to everyone: mesh expose PORT --overlay");
+        }
         if (!clients.isEmpty() && atNode) {
             throw usage(
                     "with --public everyone who knows this node may know of the service; leave out --public or --client");
@@ -155,15 +164,24 @@ final class ExposeCommand implements Callable<Integer> {
     }
 
     private void add(NodeClient client, int target) {
+        if (overlay && client.get("overlay").path("network").asString("").isEmpty()) {
+            throw new CtlFailure(ExitCode.FAILED, OverlayCommand.NONE);
+        }
         Map<String, Object> asked = new LinkedHashMap<>();
         asked.put("targetPort", target);
         asked.put("port", port == null ? STANDARD_PORT : port);
         asked.put("atNode", atNode);
         asked.put("clients", clients);
         JsonNode added = client.post("services", JSON.writeValueAsString(asked));
+        if (overlay && added instanceof ObjectNode service) {
+            service.set("overlay", client.put("services/" + added.path("id").asString("") + "/overlay", "{}"));
+        }
         String socks = client.get("services").path("socks").asString("");
         node.show(System.out, added, answer -> {
             System.out.println(name(answer) + " reaches 127.0.0.1:" + target);
+            if (overlay) {
+                System.out.println(OverlayCommand.service(answer.path("overlay")));
+            }
             System.out.println(audience(answer));
             String address = answer.path("address").asString("");
             int named = answer.path("port").asInt(STANDARD_PORT);

@@ -38,6 +38,7 @@ import picocli.CommandLine.Command;
             RadioCommand.class,
             BroadcastCommand.class,
             ReceiveCommand.class,
+            OverlayCommand.class,
             PageCommand.class,
             ConfigCommand.class,
             BackupCommands.Write.class,

@@ -68,6 +68,9 @@ final class UpCommand implements Callable<Integer> {
     @Mixin
     RadioOptions radio = new RadioOptions();
 
+    @Mixin
+    OverlayOptions overlay = new OverlayOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         NodeMemory.tooLittle(NodeMemory.totalMib()).ifPresent(note -> System.err.println("note: " + note));
@@ -90,6 +93,7 @@ final class UpCommand implements Callable<Integer> {
     private List<String> arguments() {
         Map<String, String> given = new LinkedHashMap<>();
         given.putAll(radio.settings());
+        given.putAll(overlay.settings());
         given.values().removeIf(String::isEmpty);
         if (metered) {
             given.put("mesh.connection.metered", "true");

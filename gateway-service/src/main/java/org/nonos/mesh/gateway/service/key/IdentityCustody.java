@@ -174,4 +174,9 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
     public String toString() {
         return "IdentityCustody[" + key.nodeId() + "]";
     }
+
+    /** Whether an identity was made in that folder before. */
+    public static boolean existsIn(Path folder) {
+        return Files.exists(folder.resolve(KEY_FILE));
+    }
 }

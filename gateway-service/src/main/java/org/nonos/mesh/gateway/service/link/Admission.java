@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.admission.CarrierBudget;
 import org.nonos.mesh.gateway.admission.ConnectionTable;
 import org.nonos.mesh.gateway.admission.PenaltyTable;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -14,10 +15,12 @@ public final class Admission {
     private final LongSupplier clock;
     private final ConnectionTable connections;
     private final PenaltyTable penalties;
+    private final CarrierBudget carried;
     private Set<NodeId> bannedByOperator = Set.of();
 
     public Admission(GatewayLimits limits, LongSupplier clock) {
         this.clock = clock;
+        this.carried = new CarrierBudget(clock.getAsLong());
         this.connections = new ConnectionTable(limits, clock.getAsLong());
         this.penalties = new PenaltyTable(limits.penaltyLimit(), limits.banSeconds() * 1000L, limits.maxRemembered());
     }
@@ -32,6 +35,14 @@ public final class Admission {
 
     synchronized void release(InetAddress address) {
         connections.release(address.getAddress());
+    }
+
+    synchronized String admitCarried(boolean inbound) {
+        return carried.admit(inbound, clock.getAsLong());
+    }
+
+    synchronized void releaseCarried() {
+        carried.release();
     }
 
     /** True when the peer is now banned. */

@@ -19,7 +19,7 @@ import org.nonos.mesh.protocol.link.LinkEnd;
 
 /**
  * Tries a peer's addresses side by side, each with a head start on the next (RFC 8305 §5). The first that connects has the
- * handshake to itself, and the others come again if that fails. Lives on one event loop.
+ * handshake to itself, and the others come again if that fails. Detours are tried last, one after the other. Lives on one event loop.
  */
 final class Dial implements LinkDialer.Attempt {
 
@@ -33,6 +33,8 @@ final class Dial implements LinkDialer.Attempt {
     private final Deque<Target> untried = new ArrayDeque<>();
     private final Map<Target, ChannelFuture> connecting = new LinkedHashMap<>();
     private final Set<Target> greeting = new HashSet<>();
+    private final Deque<Detour> detours = new ArrayDeque<>();
+    private boolean onDetour;
     private LinkEnd reason = LinkEnd.NO_USABLE_ENDPOINT;
     private boolean cancelled;
     private int begun;
@@ -43,8 +45,9 @@ final class Dial implements LinkDialer.Attempt {
         this.loop = loop;
     }
 
-    void begin(List<InetSocketAddress> addresses) {
+    void begin(List<InetSocketAddress> addresses, List<Detour> ways) {
         loop.execute(() -> {
+            detours.addAll(ways);
             addresses.forEach(
                     address -> untried.add(new Target(address, Endpoint.isPublic(Endpoints.format(address)))));
             next();
@@ -52,19 +55,40 @@ final class Dial implements LinkDialer.Attempt {
     }
 
     private void next() {
-        if (cancelled || !greeting.isEmpty()) {
+        if (cancelled || onDetour || !greeting.isEmpty()) {
             return;
         }
         Target target = untried.poll();
         if (target == null) {
             if (connecting.isEmpty()) {
-                dialer.failed(peer, this, reason);
+                nextDetour();
             }
         } else if (connecting.containsKey(target)) {
             next();
         } else {
             connect(target);
         }
+    }
+
+    private void nextDetour() {
+        Detour detour = detours.poll();
+        if (detour == null) {
+            dialer.failed(peer, this, reason);
+            return;
+        }
+        onDetour = true;
+        dialer.connect(
+                detour,
+                new Opening(
+                        false,
+                        peer,
+                        dialer.nextSequence(),
+                        false,
+                        end -> loop.execute(() -> {
+                            onDetour = false;
+                            reason = end;
+                            next();
+                        })));
     }
 
     private void connect(Target target) {

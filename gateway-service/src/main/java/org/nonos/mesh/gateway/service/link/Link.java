@@ -1,8 +1,10 @@
 package org.nonos.mesh.gateway.service.link;
 
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
+import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** One authenticated connection to a peer whose HELLO has been heard. Safe for all threads. */
@@ -10,8 +12,13 @@ public interface Link {
 
     NodeId peer();
 
-    /** "host:port" of the socket's other end. */
+    /** "host:port" of the socket's other end, or {@link Carrier#remoteAddress}. */
     String remoteAddress();
+
+    /** Empty for a direct connection. */
+    default Optional<Carrier> carrier() {
+        return Optional.empty();
+    }
 
     boolean inbound();
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.link.Hello;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
@@ -19,6 +20,8 @@ final class LinkAcceptor {
     private final LinkTable table;
     private final LinkDialer dialer;
     private @Nullable Channel server;
+    private Optional<String> mapped = Optional.empty();
+    private Optional<String> overlay = Optional.empty();
 
     LinkAcceptor(LinkNode node, LinkSockets sockets, LinkTable table, LinkDialer dialer) {
         this.node = node;
@@ -29,6 +32,9 @@ final class LinkAcceptor {
 
     /** Listens. @throws OperatorError when the port is taken */
     void start() {
+        if (node.settings().hidden()) {
+            return;
+        }
         try {
             server = sockets.listen(this::accept).syncUninterruptibly().channel();
         } catch (Exception e) {
@@ -42,11 +48,48 @@ final class LinkAcceptor {
     }
 
     /** @param mapped where the router takes links for this node */
-    void refresh(Optional<String> mapped) {
+    synchronized void refresh(Optional<String> mapped) {
+        this.mapped = mapped;
+        Stream<String> direct =
+                node.settings().hidden() ? Stream.empty() : Stream.concat(mapped.stream(), ownEndpoints().stream());
         node.hello()
-                .listensAt(Stream.concat(mapped.stream(), ownEndpoints().stream())
-                        .limit(Hello.MAX_ENDPOINTS)
+                .listensAt(Stream.concat(
+                                direct.limit(
+                                        Hello.MAX_ENDPOINTS - overlay.stream().count()),
+                                overlay.stream())
                         .toList());
+    }
+
+    synchronized void overlayAt(Optional<String> endpoint) {
+        overlay = endpoint;
+        refresh(mapped);
+    }
+
+    /** All who come here seem to be of this machine, so nobody is judged or answered by address. Closes with the threads. */
+    int listenFor(Carrier carrier) {
+        Channel listening = sockets.listenLocally(channel -> {
+                    if (admits(
+                            channel,
+                            table.isClosed()
+                                    ? LinkEnd.SHUTTING_DOWN.code()
+                                    : node.admission().admitCarried(true))) {
+                        sockets.assemble(
+                                channel,
+                                node.admission()::releaseCarried,
+                                new LinkHandler(node, table, dialer, Opening.ACCEPTED.over(carrier)));
+                    }
+                })
+                .syncUninterruptibly()
+                .channel();
+        return ((InetSocketAddress) listening.localAddress()).getPort();
+    }
+
+    private boolean admits(Channel channel, String refusal) {
+        if (!refusal.isEmpty()) {
+            node.refused(refusal);
+            channel.close();
+        }
+        return refusal.isEmpty();
     }
 
     /** The port that the listener has. */
@@ -75,9 +118,7 @@ final class LinkAcceptor {
         String refusal = table.isClosed()
                 ? LinkEnd.SHUTTING_DOWN.code()
                 : node.admission().admitInbound(address);
-        if (!refusal.isEmpty()) {
-            node.refused(refusal);
-            channel.close();
+        if (!admits(channel, refusal)) {
             return;
         }
 

@@ -5,11 +5,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.Hello;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -23,6 +26,7 @@ final class LinkDialer {
     private final Map<NodeId, Attempt> attempts = new ConcurrentHashMap<>();
     private final Map<NodeId, LinkEnd> failures;
     private final AtomicLong sequence;
+    private final List<Detour.Source> detours = new CopyOnWriteArrayList<>();
 
     /** One way of coming to a link. */
     sealed interface Attempt permits Dial, Punch {
@@ -45,14 +49,25 @@ final class LinkDialer {
         if (!mayBegin(peer) || attempts.putIfAbsent(peer, dial) != null) {
             return;
         }
-        Runnable begin = () -> dial.begin(targets.stream()
-                .limit(Hello.MAX_ENDPOINTS)
-                .flatMap(target ->
-                        Endpoints.parseAll(target, node.settings().lookUpNames() || named.contains(target)).stream()
-                                .limit(Hello.MAX_ENDPOINTS))
-                .flatMap(Endpoints::onEachInterface)
-                .limit(2L * Hello.MAX_ENDPOINTS)
-                .toList());
+        List<Detour> ways = detours.stream()
+                .flatMap(source -> source.to(peer, targets).stream())
+                .toList();
+        if (!mayDialDirectly(peer)) {
+            dial.begin(List.of(), ways);
+            return;
+        }
+        Runnable begin = () -> dial.begin(
+                targets.stream()
+                        .filter(target -> !OverlayEndpoint.isReserved(target))
+                        .limit(Hello.MAX_ENDPOINTS)
+                        .flatMap(target ->
+                                Endpoints.parseAll(target, node.settings().lookUpNames() || named.contains(target))
+                                        .stream()
+                                        .limit(Hello.MAX_ENDPOINTS))
+                        .flatMap(Endpoints::onEachInterface)
+                        .limit(2L * Hello.MAX_ENDPOINTS)
+                        .toList(),
+                ways);
         if (named.isEmpty() && !node.settings().lookUpNames()) {
             begin.run();
         } else {
@@ -63,11 +78,20 @@ final class LinkDialer {
 
     /** Takes the place of a dial, which may hold the very ports that it needs. */
     void punch(NodeId peer, InetSocketAddress address, int waitMillis, int retryMillis) {
-        if (mayBegin(peer)) {
+        if (mayDialDirectly(peer) && mayBegin(peer)) {
             Punch punch = new Punch(peer, address, node.self().compareTo(peer) > 0, this, sockets.executor());
             Optional.ofNullable(attempts.put(peer, punch)).ifPresent(Attempt::cancel);
             punch.begin(waitMillis, retryMillis);
         }
+    }
+
+    void useDetours(Detour.Source source) {
+        detours.add(source);
+    }
+
+    /** Every connection to a peer's own address begins behind this question, whichever layer wants it. */
+    private boolean mayDialDirectly(NodeId peer) {
+        return !node.settings().hidden() && detours.stream().noneMatch(source -> source.isOnlyWayTo(peer));
     }
 
     private boolean mayBegin(NodeId peer) {
@@ -110,6 +134,28 @@ final class LinkDialer {
                 fromListener,
                 channel ->
                         sockets.assemble(channel, address.getAddress(), new LinkHandler(node, table, this, opening))));
+    }
+
+    /** Ends in a link, or the opening hears why not. */
+    void connect(Detour detour, Opening opening) {
+        String refusal = table.isClosed()
+                ? LinkEnd.SHUTTING_DOWN.code()
+                : node.admission().admitCarried(false);
+        if (!refusal.isEmpty()) {
+            opening.failed().accept(LinkEnd.ofCode(refusal));
+            return;
+        }
+        sockets.connect(
+                detour,
+                connection -> connection.ifPresentOrElse(
+                        channel -> sockets.assemble(
+                                channel,
+                                node.admission()::releaseCarried,
+                                new LinkHandler(node, table, this, opening.over(detour.carrier()))),
+                        () -> {
+                            node.admission().releaseCarried();
+                            opening.failed().accept(LinkEnd.UNREACHABLE);
+                        }));
     }
 
     void failed(NodeId peer, Attempt attempt, LinkEnd reason) {

@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.link;
 /**
  * What has been measured on a link.
  *
- * @param rttMicros smoothed round trip of pings; 0 before the first
+ * @param rttMicros smoothed round trip of pings; 0 before the first, and on a link that an overlay or a bridge carries
  * @param bytesIn since the link stands, frames' heads included, without TLS
  * @param deliveredBytesPerSecond best second seen in either direction, fading by a tenth each ping
  */

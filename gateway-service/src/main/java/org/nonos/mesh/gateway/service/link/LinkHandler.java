@@ -23,6 +23,7 @@ import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.link.Hello;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
@@ -108,7 +109,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
                                 refuse(context, LinkEnd.HELLO_TIMEOUT);
                             }
                         },
-                        limits.helloTimeoutMillis(),
+                        opening.patienceMillis(limits.helloTimeoutMillis()),
                         TimeUnit.MILLISECONDS);
     }
 
@@ -237,7 +238,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
                 proven,
                 claim,
                 opening,
-                remote(context),
+                opening.carrier().map(Carrier::remoteAddress).orElseGet(() -> remote(context)),
                 hello.endpoints(),
                 secret,
                 node.now());
@@ -278,7 +279,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
                 closeReason = LinkEnd.PEER_SAID_GOODBYE;
                 standing.channelClose();
             }
-            case CLOCK_ASK -> standing.send(standing.clock().answer());
+            case CLOCK_ASK -> standing.tellTime();
             case CLOCK -> standing.clock().answered(frame.payload());
             case RESTS -> standing.peerRests();
             case SHORT_CELL -> node.refused("bad-short-cell");
@@ -323,8 +324,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    boolean inbound() {
-        return opening.inbound();
+    Opening opening() {
+        return opening;
     }
 
     private void refuse(ChannelHandlerContext context, LinkEnd reason) {

@@ -12,6 +12,7 @@ import java.util.List;
  * @param postQuantumRequired whether a link without ML-KEM is refused
  * @param lookUpNames whether endpoints that peers advertise may be names
  * @param capBytesPerSecond for all links together, in each direction; 0: no cap
+ * @param hidden nothing is dialled or accepted but through an overlay
  */
 public record LinkSettings(
         InetSocketAddress bind,
@@ -19,4 +20,21 @@ public record LinkSettings(
         boolean loopback,
         boolean postQuantumRequired,
         boolean lookUpNames,
-        long capBytesPerSecond) {}
+        long capBytesPerSecond,
+        boolean hidden) {
+
+    public LinkSettings(
+            InetSocketAddress bind,
+            List<String> advertised,
+            boolean loopback,
+            boolean postQuantumRequired,
+            boolean lookUpNames,
+            long capBytesPerSecond) {
+        this(bind, advertised, loopback, postQuantumRequired, lookUpNames, capBytesPerSecond, false);
+    }
+
+    /** The same, for a node whose links all run over an overlay. */
+    public LinkSettings hiding() {
+        return new LinkSettings(bind, List.of(), loopback, postQuantumRequired, false, capBytesPerSecond, true);
+    }
+}

@@ -6,19 +6,24 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.proxy.Socks5ProxyHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.admission.CarrierBudget;
 import org.nonos.mesh.protocol.link.Hello;
 
 /** The threads and sockets of links, and what a connection's bytes pass through: TLS, frames, its handler. */
@@ -79,6 +84,48 @@ final class LinkSockets {
                 .connect(address);
     }
 
+    /** On a free port of the loopback interface. */
+    ChannelFuture listenLocally(Consumer<SocketChannel> accepted) {
+        return new ServerBootstrap()
+                .group(loops)
+                .channel(NativeSockets.listener())
+                .childOption(ChannelOption.ALLOCATOR, ALLOCATOR)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childHandler(initializer(accepted))
+                .bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
+    }
+
+    /** @param ended hears once, on the channel's thread, of the connection that stands through the proxy, or that there is none */
+    void connect(Detour detour, Consumer<Optional<Channel>> ended) {
+        Socks5ProxyHandler proxy = new Socks5ProxyHandler(detour.proxy(), detour.user(), detour.password());
+        proxy.setConnectTimeoutMillis(CarrierBudget.CONNECT_MILLIS);
+        ChannelFuture toProxy = new Bootstrap()
+                .group(loops)
+                .channel(NativeSockets.connection())
+                .disableResolver()
+                .option(ChannelOption.ALLOCATOR, ALLOCATOR)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .handler(initializer(channel -> channel.pipeline().addLast(proxy, new ChannelInboundHandlerAdapter() {
+                    @Override
+                    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+                        // A refusal of the proxy is an outcome, and no error for the log.
+                        if (proxy.isConnected()) {
+                            context.fireExceptionCaught(cause);
+                        }
+                    }
+                })))
+                .connect(InetSocketAddress.createUnresolved(detour.host(), detour.port()));
+        toProxy.addListener(reached -> {
+            if (reached.isSuccess()) {
+                proxy.connectFuture()
+                        .addListener(done ->
+                                ended.accept(Optional.of(toProxy.channel()).filter(_ -> done.isSuccess())));
+            } else {
+                ended.accept(Optional.empty());
+            }
+        });
+    }
+
     private static ChannelInitializer<SocketChannel> initializer(Consumer<SocketChannel> action) {
         return new ChannelInitializer<>() {
             @Override
@@ -90,9 +137,14 @@ final class LinkSockets {
 
     /** @param admitted counts as connected until the channel closes */
     void assemble(SocketChannel channel, InetAddress admitted, LinkHandler handler) {
-        channel.closeFuture().addListener(done -> node.admission().release(admitted));
-        int timeoutMillis = node.limits().handshakeTimeoutMillis();
-        SslHandler secure = handler.inbound()
+        assemble(channel, () -> node.admission().release(admitted), handler);
+    }
+
+    /** @param release runs when the channel closes */
+    void assemble(Channel channel, Runnable release, LinkHandler handler) {
+        channel.closeFuture().addListener(done -> release.run());
+        int timeoutMillis = handler.opening().patienceMillis(node.limits().handshakeTimeoutMillis());
+        SslHandler secure = handler.opening().inbound()
                 ? tls.serverHandler(channel.alloc(), timeoutMillis)
                 : tls.clientHandler(channel.alloc(), timeoutMillis);
         channel.pipeline()

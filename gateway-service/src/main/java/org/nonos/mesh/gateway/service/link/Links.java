@@ -7,15 +7,18 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.onion.cell.CellArena;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** All links of this node, as the rest of the gateway uses them. */
@@ -103,6 +106,36 @@ public final class Links implements AutoCloseable {
     /** Dials a peer that dials this node at the same moment; ends as {@link #dial} does. */
     public void punch(NodeId peer, String endpoint, int waitMillis, int retryMillis) {
         Endpoints.parse(endpoint, false).ifPresent(address -> dialer.punch(peer, address, waitMillis, retryMillis));
+    }
+
+    /** Whether all links run over an overlay. */
+    public boolean isHidden() {
+        return node.settings().hidden();
+    }
+
+    /** From now on dials ask it too. */
+    public void useDetours(Detour.Source source) {
+        dialer.useDetours(source);
+    }
+
+    /** The port of 127.0.0.1 to which that carrier is to bring its connections. */
+    public int listenFor(Carrier carrier) {
+        return acceptor.listenFor(carrier);
+    }
+
+    /** Where an overlay reaches this node just now. */
+    public void overlayEndpoint(Optional<OverlayEndpoint> endpoint) {
+        acceptor.overlayAt(endpoint.map(it -> it.endpoint().text()));
+    }
+
+    /** Whether a connection comes about that way; blocks until that is known. */
+    public boolean connects(Detour detour) {
+        CompletableFuture<Boolean> connected = new CompletableFuture<>();
+        sockets.connect(detour, connection -> {
+            connection.ifPresent(channel -> channel.close());
+            connected.complete(connection.isPresent());
+        });
+        return connected.join();
     }
 
     public boolean isDialling(NodeId peer) {

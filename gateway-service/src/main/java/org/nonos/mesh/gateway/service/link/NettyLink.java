@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.admission.CarrierBudget;
 import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.gateway.link.KeepAlive;
 import org.nonos.mesh.gateway.link.LinkClaim;
@@ -22,6 +23,7 @@ import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -49,6 +51,8 @@ final class NettyLink implements Link {
     private final LinkClaim claim;
     private final boolean inbound;
     private final boolean punched;
+    private final Optional<Carrier> carrier;
+    private final long silenceMillis;
     private final PeerClock clock;
     private final long sinceMillis;
     private final String remoteAddress;
@@ -95,7 +99,10 @@ final class NettyLink implements Link {
         this.punched = opening.punched();
         this.clock = new PeerClock(node);
         this.sinceMillis = nowMillis;
-        this.keepAlive = new KeepAlive(limits, inbound, nowMillis);
+        this.carrier = opening.carrier();
+        this.silenceMillis =
+                Math.max(limits.idleTimeoutMillis(), carrier.isPresent() ? CarrierBudget.SILENCE_MILLIS : 0);
+        this.keepAlive = new KeepAlive(limits, silenceMillis, inbound, nowMillis);
         this.remoteAddress = remoteAddress;
         this.endpoints = endpoints;
         this.secret = secret;
@@ -106,6 +113,25 @@ final class NettyLink implements Link {
 
     PeerClock clock() {
         return clock;
+    }
+
+    /** Peers without an address could vote as often as they like. */
+    private void askTime() {
+        if (carrier.isEmpty()) {
+            clock.question().ifPresent(this::send);
+        }
+    }
+
+    /** How a machine's clock is off would show it again at its own address. */
+    void tellTime() {
+        if (carrier.isEmpty()) {
+            send(clock.answer());
+        }
+    }
+
+    @Override
+    public Optional<Carrier> carrier() {
+        return carrier;
     }
 
     void peerRests() {
@@ -284,7 +310,7 @@ final class NettyLink implements Link {
 
     void startPinging(LongSupplier heardAtMillis) {
         send(new Frame(Layer.GATEWAY, LinkMessage.RESTS.wireNumber(), new byte[0]));
-        clock.question().ifPresent(this::send);
+        askTime();
         ping();
         channel.eventLoop().schedule(() -> tick(heardAtMillis), limits.pingIntervalMillis(), TimeUnit.MILLISECONDS);
     }
@@ -299,7 +325,7 @@ final class NettyLink implements Link {
         KeepAlive.Due due = keepAlive.look(peerRests && reads, used, reads ? heardAtMillis.getAsLong() : now, now);
         used = false;
         boolean silent = due == KeepAlive.Due.CLOSE;
-        boolean stuck = queued.get() > 0 && now - writtenAtMillis.get() > limits.idleTimeoutMillis();
+        boolean stuck = queued.get() > 0 && now - writtenAtMillis.get() > silenceMillis;
         if (silent || stuck) {
             LinkEnd why = silent ? LinkEnd.IDLE_TIMEOUT : LinkEnd.SLOW_PEER;
             node.refused(why.code());
@@ -311,7 +337,7 @@ final class NettyLink implements Link {
             writtenAtMillis.set(now);
         }
         measure(now);
-        clock.question().ifPresent(this::send);
+        askTime();
         if (due == KeepAlive.Due.PING) {
             ping();
         }
@@ -407,7 +433,11 @@ final class NettyLink implements Link {
 
     @Override
     public LinkFigures figures() {
-        return new LinkFigures(rttMicros, bytesIn.get(), bytesOut.get(), bestBytesPerSecond);
+        // The layers sign and publish both figures, and those of several neighbours would place a hidden node on the
+        // map.
+        return carrier.isPresent()
+                ? new LinkFigures(0, bytesIn.get(), bytesOut.get(), 0)
+                : new LinkFigures(rttMicros, bytesIn.get(), bytesOut.get(), bestBytesPerSecond);
     }
 
     @Override

@@ -36,7 +36,7 @@ public final class NetworkWatch implements AutoCloseable {
     private Surroundings seen = Surroundings.now();
     private Optional<String> mapped = Optional.empty();
 
-    /** @param loopback a mesh on this machine alone, to which interfaces mean nothing */
+    /** @param loopback all links end on this machine, in a mesh of its own or at an overlay's daemon: interfaces and router mean nothing */
     public NetworkWatch(
             Links links,
             Attachments layers,

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.nonos.mesh.gateway.service.overlay.BridgeService;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.gateway.service.web.Problem;
@@ -42,11 +43,13 @@ public final class CargoClient {
     private static final int MOST_RECORDS = 24;
 
     private final LayerCalls layers;
+    private final BridgeService bridges;
 
     /** @param capsuleId of a capsule; otherwise empty */
     public record Delivered(String sentence, String capsuleId) {}
 
-    CargoClient(LayerCalls layers) {
+    CargoClient(LayerCalls layers, BridgeService bridges) {
+        this.bridges = bridges;
         this.layers = layers;
     }
 
@@ -63,7 +66,8 @@ public final class CargoClient {
         return switch (what) {
             case RECORDS -> records();
             case INVITATION ->
-                new Cargo.Invite(discovery().invite(Empty.getDefaultInstance()).getUri());
+                new Cargo.Invite(bridges.inviting(
+                        discovery().invite(Empty.getDefaultInstance()).getUri()));
             default -> capsule(Params.id(what, "capsule"));
         };
     }
@@ -140,8 +144,11 @@ public final class CargoClient {
                         "");
             }
             case Cargo.Invite(String uri) -> {
-                NodeRecordView inviter = discovery()
-                        .acceptInvitation(Invitation.newBuilder().setUri(uri).build());
+                NodeRecordView inviter = bridges.accepting(
+                        uri,
+                        () -> discovery()
+                                .acceptInvitation(
+                                        Invitation.newBuilder().setUri(uri).build()));
                 yield new Delivered(
                         "invitation of " + Params.onion(inviter.getNodeId()) + ", who is being dialled", "");
             }

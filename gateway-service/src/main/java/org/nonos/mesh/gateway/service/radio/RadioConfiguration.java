@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.radio;
 import java.security.SecureRandom;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.overlay.BridgeService;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
@@ -17,8 +18,8 @@ import org.springframework.context.annotation.Configuration;
 public class RadioConfiguration {
 
     @Bean
-    CargoClient gatewayCargo(LocalChannels channels) {
-        return new CargoClient(new LayerCalls(channels));
+    CargoClient gatewayCargo(LocalChannels channels, BridgeService gatewayBridges) {
+        return new CargoClient(new LayerCalls(channels), gatewayBridges);
     }
 
     @Bean

@@ -124,6 +124,10 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
     }
 
     private RadioPort add(PortAddress address) {
+        if (links.isHidden()) {
+            throw Problem.conflict(
+                    "node-is-hidden", "With --overlay-only the node opens no radio port; mesh receive FILE works.");
+        }
         if (ports.size() >= RadioSettings.MAX_PORTS) {
             throw Problem.conflict(
                     "too-many-ports", "The node has " + ports.size() + " radio ports, the most that it may.");

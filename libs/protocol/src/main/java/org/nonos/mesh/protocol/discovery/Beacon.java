@@ -46,7 +46,7 @@ public record Beacon(NodeFacts facts, Stamp stamp, @Nullable Bytes32 recordHash,
 
     /** The same with the sender's score, which {@link VouchedScore#ofBeacon} reads. */
     public byte[] sign(VouchedScore score, Signer signer) {
-        int endpoints = facts.endpoints().size();
+        int endpoints = facts.directEndpoints().size();
         TlvWriter out = score.write(write(endpoints));
         while (out.signedSize() > MAX_BYTES && endpoints > 0) {
             out = score.write(write(--endpoints));
@@ -57,7 +57,7 @@ public record Beacon(NodeFacts facts, Stamp stamp, @Nullable Bytes32 recordHash,
     private TlvWriter write(int endpoints) {
         TlvWriter out = new TlvWriter(FrameType.BEACON);
         facts.writeHead(out);
-        for (Endpoint endpoint : facts.endpoints().subList(0, endpoints)) {
+        for (Endpoint endpoint : facts.directEndpoints().subList(0, endpoints)) {
             out.put(TlvType.ENDPOINT, endpoint.encode());
         }
         out.putIfPresent(TlvType.ONION_KEY, facts.onionKey());

@@ -129,6 +129,11 @@ public record Endpoint(String host, int port) {
                 .isPresent();
     }
 
+    /** Whether its host is an IP address. */
+    boolean isAddress() {
+        return addressBytes(host).length > 0;
+    }
+
     /** The same endpoint with the address filled in, if it was left open. */
     public Endpoint resolve(String sourceHost) {
         return fromSource() ? new Endpoint(sourceHost, port) : this;

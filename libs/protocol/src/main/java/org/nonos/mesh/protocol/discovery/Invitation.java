@@ -1,5 +1,6 @@
 package org.nonos.mesh.protocol.discovery;
 
+import java.util.Optional;
 import org.nonos.mesh.protocol.identity.Base32;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
@@ -13,8 +14,9 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * record and an expiry and is signed by the record's node. It gives no rights; it only says where to knock.
  *
  * @param expiresAtMillis UTC; an invitation holds longer than the record in it, whose age is not asked
+ * @param bridge by which the inviter is to be dialled
  */
-public record Invitation(NodeRecord record, long expiresAtMillis) {
+public record Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridge> bridge) {
 
     public static final String PREFIX = "nonos-mesh:1:";
     public static final int MAX_BYTES = NodeRecord.MAX_BYTES + 256;
@@ -26,11 +28,19 @@ public record Invitation(NodeRecord record, long expiresAtMillis) {
         }
     }
 
+    public Invitation(NodeRecord record, long expiresAtMillis) {
+        this(record, expiresAtMillis, Optional.empty());
+    }
+
+    public Invitation with(Bridge own) {
+        return new Invitation(record, expiresAtMillis, Optional.of(own));
+    }
+
     /** The text to pass on. */
     public String uri(Signer signer) {
-        byte[] frame = new TlvWriter(FrameType.INVITATION)
-                .sender(record.nodeId())
-                .put(TlvType.CARRIED_RECORD, record.encode())
+        TlvWriter out = new TlvWriter(FrameType.INVITATION).sender(record.nodeId());
+        bridge.ifPresent(it -> out.put(TlvType.BRIDGE, it.encode()));
+        byte[] frame = out.put(TlvType.CARRIED_RECORD, record.encode())
                 .put(TlvType.EXPIRY, new ByteWriter(8).u63(expiresAtMillis).toArray())
                 .sign(signer, SignatureDomain.INVITATION);
         return PREFIX + Base32.encode(frame);
@@ -59,10 +69,14 @@ public record Invitation(NodeRecord record, long expiresAtMillis) {
         if (expiry.failed()) {
             in.fail("number-too-large", "expiry above 2^63");
         }
+        byte[] named = frame.value(TlvType.BRIDGE);
+        Optional<Bridge> bridge = named == null
+                ? Optional.empty()
+                : in.take(Bridge.decode(named).then(it -> Decoded.ok(Optional.of(it))), Optional.empty());
         return in.finish(() -> carried)
                 .then(NodeRecord::decode)
                 .then(record -> record.nodeId().equals(inviter)
-                        ? Decoded.ok(new Invitation(record, expiresAtMillis))
+                        ? Decoded.ok(new Invitation(record, expiresAtMillis, bridge))
                         : Decoded.refused("bad-node-id", "the record in it is another node's"))
                 .then(it -> new Unverified<>(it, inviter, SignatureDomain.INVITATION, frame).verify());
     }

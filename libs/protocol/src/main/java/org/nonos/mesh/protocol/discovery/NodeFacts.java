@@ -13,7 +13,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  *
  * @param realmTag {@link #tagOf} of the node's realm
  * @param capabilities bits of {@link Capability}, 32 of them
- * @param endpoints where it accepts links, the best first; at most {@link #MAX_ENDPOINTS}
+ * @param endpoints where it accepts links, the best first and those of an overlay last; at most {@link #MAX_ENDPOINTS}
  * @param storageClass 0 to 255: it offers about 2^n MiB of storage
  * @param bandwidthClass 0 to 255: it offers about 2^n kbit/s
  * @param onionKey X25519 key for circuit handshakes, once routing has told
@@ -98,8 +98,20 @@ public record NodeFacts(
     /** The TLVs up to the endpoints. */
     void writeHead(TlvWriter out) {
         out.sender(nodeId)
-                .put(TlvType.CAPABILITIES, new ByteWriter(4).u32(capabilities).toArray())
-                .put(TlvType.REALM_TAG, new ByteWriter(8).i64(realmTag).toArray());
+                .put(TlvType.CAPABILITIES, new ByteWriter(4).u32(capabilities).toArray());
+        ByteWriter overlay = new ByteWriter(OverlayEndpoint.BYTES);
+        endpoints.forEach(endpoint -> OverlayEndpoint.of(endpoint).ifPresent(it -> overlay.bytes(it.encode())));
+        if (overlay.size() > 0) {
+            out.put(TlvType.OVERLAY_ENDPOINTS, overlay.toArray());
+        }
+        out.put(TlvType.REALM_TAG, new ByteWriter(8).i64(realmTag).toArray());
+    }
+
+    /** Those that are not of an overlay. */
+    public List<Endpoint> directEndpoints() {
+        return endpoints.stream()
+                .filter(endpoint -> OverlayEndpoint.of(endpoint).isEmpty())
+                .toList();
     }
 
     static void writeAnchor(TlvWriter out, @Nullable CycleAnchor anchor) {

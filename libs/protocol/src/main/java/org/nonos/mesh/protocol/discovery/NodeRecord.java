@@ -65,7 +65,7 @@ public final class NodeRecord {
             Signer signer) {
         TlvWriter out = new TlvWriter(FrameType.NODE_RECORD);
         facts.writeHead(out);
-        for (Endpoint endpoint : facts.endpoints()) {
+        for (Endpoint endpoint : facts.directEndpoints()) {
             out.put(TlvType.ENDPOINT, endpoint.encode());
         }
         out.putIfPresent(TlvType.ONION_KEY, facts.onionKey());

@@ -89,6 +89,12 @@ final class TlvFields {
         if (endpoints.size() > NodeFacts.MAX_ENDPOINTS) {
             fail("bad-endpoint", "more than " + NodeFacts.MAX_ENDPOINTS + " endpoints");
         }
+        byte[] overlay = frame.value(TlvType.OVERLAY_ENDPOINTS);
+        for (Endpoint endpoint : overlay == null ? List.<Endpoint>of() : OverlayEndpoint.readAll(overlay)) {
+            if (endpoints.size() < NodeFacts.MAX_ENDPOINTS && !endpoints.contains(endpoint)) {
+                endpoints.add(endpoint);
+            }
+        }
         return endpoints;
     }
 

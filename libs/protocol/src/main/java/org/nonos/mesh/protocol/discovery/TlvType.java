@@ -4,7 +4,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
- * TLV numbers. 01, 02, 03 and 40 are NØNOS Mesh v1's; 31 to 3f are ours. All lie below the signature's number, because
+ * TLV numbers. 01, 02, 03 and 40 are NØNOS Mesh v1's; 22 to 3f are ours. All lie below the signature's number, because
  * the canonical order is ascending and the signature covers what stands before it.
  */
 final class TlvType {
@@ -12,6 +12,8 @@ final class TlvType {
     static final int NODE_ID = 0x01;
     static final int PUBLIC_KEY = 0x02;
     static final int CAPABILITIES = 0x03;
+    static final int OVERLAY_ENDPOINTS = 0x22;
+    static final int BRIDGE = 0x23;
     static final int REALM_TAG = 0x31;
     static final int ENDPOINT = 0x32;
     static final int ONION_KEY = 0x33;

@@ -33,7 +33,15 @@ public final class Backup {
 
     /** Who the node is, and from what its services' addresses follow. */
     private static final Set<String> IDENTITY = Set.of(
-            "mesh.properties", "passphrase", "gateway", KEY, "gateway/passphrase", "gateway/services.json", "state");
+            "mesh.properties",
+            "passphrase",
+            "gateway",
+            KEY,
+            "gateway/passphrase",
+            "gateway/services.json",
+            "gateway/overlay-services",
+            "gateway/hidden",
+            "state");
 
     private static final Pattern PASSING = Pattern.compile(
             "node\\.log|local-token|gateway/(admin-url|runner.*)|.*(/lock|\\.db-wal|\\.db-shm|\\.part|\\.new|\\.damaged-.*)");

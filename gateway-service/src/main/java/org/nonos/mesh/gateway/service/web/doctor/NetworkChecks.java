@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 
 /** What the gateway sees of its place in the network, in words. */
 final class NetworkChecks {
@@ -42,7 +43,8 @@ final class NetworkChecks {
     /** Only a peer's dial proves it. */
     static CheckJson reach(Links links, boolean ipv6) {
         String topic = ipv6 ? "IPv6" : "IPv4";
-        Predicate<String> ofFamily = endpoint -> endpoint.startsWith("[") == ipv6;
+        Predicate<String> ofFamily =
+                endpoint -> endpoint.startsWith("[") == ipv6 && !OverlayEndpoint.isReserved(endpoint);
         List<String> own = links.endpoints().stream().filter(ofFamily).toList();
         if (accepted(links).filter(ofFamily).anyMatch(Endpoint::isPublic)) {
             return new CheckJson(topic, "Reachable from the internet: a peer has dialled in.", "");

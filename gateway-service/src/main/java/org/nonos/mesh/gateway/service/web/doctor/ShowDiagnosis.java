@@ -57,6 +57,14 @@ final class ShowDiagnosis {
     }
 
     private Stream<CheckJson> network() {
+        if (links.isHidden()) {
+            return Stream.of(new CheckJson(
+                    "links",
+                    links.all().size() + " over the overlay, which is this node's only way in or out.",
+                    links.all().isEmpty()
+                            ? "mesh overlay shows the daemon; the node needs an invitation with an onion address."
+                            : ""));
+        }
         return Stream.of(
                 NetworkChecks.links(links),
                 NetworkChecks.reach(links, false),

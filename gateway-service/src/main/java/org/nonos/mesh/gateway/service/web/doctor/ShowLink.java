@@ -38,7 +38,10 @@ final class ShowLink {
 
     private static LinkJson linked(Link link) {
         String how = link.punched() ? "through both routers" : link.inbound() ? "by its dial" : "by this node's dial";
-        return new LinkJson("linked", "Linked " + how + ", with " + link.remoteAddress() + ".", "");
+        return new LinkJson(
+                "linked",
+                "Linked " + how + (link.carrier().isPresent() ? ", " : ", with ") + link.remoteAddress() + ".",
+                "");
     }
 
     private static LinkJson failed(LinkEnd reason) {
@@ -53,8 +56,8 @@ final class ShowLink {
                         "The address is private to another network, or has changed: ask for a new invitation.");
             case NO_USABLE_ENDPOINT ->
                 failed(
-                        "It has only host names, which are not found or not looked up.",
-                        "Check the name server, and mesh.gateway.dial-host-names.");
+                        "It has only host names, which are not found or not looked up, or no address in a network that this node uses.",
+                        "Check the name server, and mesh.gateway.dial-host-names. An onion address needs mesh up --overlay, and --overlay-only dials no other.");
             case CERTIFICATE_EXPIRED, IDENTITY_EXPIRED ->
                 failed("The two machines' clocks are more than three days apart.", "Check both with timedatectl.");
             case TLS_HANDSHAKE, HANDSHAKE_TIMEOUT, NO_IDENTITY, CERTIFICATE_CHAIN, CERTIFICATE_KEY ->

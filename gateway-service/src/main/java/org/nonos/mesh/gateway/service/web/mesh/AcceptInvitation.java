@@ -2,12 +2,15 @@ package org.nonos.mesh.gateway.service.web.mesh;
 
 import java.util.List;
 import java.util.Objects;
+import org.nonos.mesh.gateway.service.overlay.BridgeService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.Invitation;
+import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.protocol.discovery.InvitationText;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -20,8 +23,10 @@ final class AcceptInvitation {
     private static final int MAX_INVITATION_CHARS = InvitationText.MAX_CHARS;
 
     private final LayerCalls layers;
+    private final BridgeService bridges;
 
-    AcceptInvitation(LayerCalls layers) {
+    AcceptInvitation(LayerCalls layers, BridgeService bridges) {
+        this.bridges = bridges;
         this.layers = layers;
     }
 
@@ -34,10 +39,12 @@ final class AcceptInvitation {
         if (uri.isEmpty() || uri.length() > MAX_INVITATION_CHARS) {
             throw Problem.badRequest("bad-invitation", "Give the invitation as {\"uri\": \"...\"}.");
         }
-        return layers.discovery(
-                        DiscoveryGrpc.DiscoveryStub::acceptInvitation,
-                        Invitation.newBuilder().setUri(uri).build(),
-                        LayerCalls.LONG)
+        Mono<NodeRecordView> taken = layers.discovery(
+                DiscoveryGrpc.DiscoveryStub::acceptInvitation,
+                Invitation.newBuilder().setUri(uri).build(),
+                LayerCalls.LONG);
+        return Blocking.call(
+                        () -> bridges.accepting(uri, () -> taken.blockOptional().orElseThrow()))
                 .map(record -> new InvitedJson(
                         Params.onion(record.getNodeId()),
                         List.copyOf(record.getEndpointsList()),

@@ -3,8 +3,10 @@ package org.nonos.mesh.gateway.service.web.mesh;
 import com.google.zxing.BarcodeFormat;
 import com.google.zxing.WriterException;
 import com.google.zxing.qrcode.QRCodeWriter;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.overlay.BridgeService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
@@ -20,8 +22,10 @@ import reactor.core.publisher.Mono;
 final class MakeInvitation {
 
     private final LayerCalls layers;
+    private final BridgeService bridges;
 
-    MakeInvitation(LayerCalls layers) {
+    MakeInvitation(LayerCalls layers, BridgeService bridges) {
+        this.bridges = bridges;
         this.layers = layers;
     }
 
@@ -29,8 +33,8 @@ final class MakeInvitation {
     @ResponseStatus(HttpStatus.CREATED)
     Mono<InvitationJson> invite() {
         return layers.discovery(DiscoveryGrpc.DiscoveryStub::invite, Empty.getDefaultInstance(), LayerCalls.LONG)
-                .map(invitation -> new InvitationJson(
-                        invitation.getUri(), warning(invitation.getUri()), qrCode(invitation.getUri())));
+                .map(invitation -> bridges.inviting(invitation.getUri()))
+                .map(uri -> new InvitationJson(uri, warning(uri), qrCode(uri)));
     }
 
     private static @Nullable String qrCode(String uri) {
@@ -47,7 +51,9 @@ final class MakeInvitation {
     private static @Nullable String warning(String uri) {
         return Invitation.parse(uri)
                 .asOptional()
-                .map(it -> it.record().facts().endpoints())
+                .map(it -> it.bridge()
+                        .map(bridge -> List.of(bridge.endpoint()))
+                        .orElse(it.record().facts().endpoints()))
                 .filter(all -> all.stream().allMatch(Endpoint::isLocal))
                 .map(all -> "This invitation works only within this network: it names "
                         + all.stream().map(Endpoint::text).collect(Collectors.joining(", "))

@@ -1,0 +1,33 @@
+package org.nonos.mesh.gateway.service.link;
+
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.Optional;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.Carrier;
+
+/**
+ * A way to a peer through a SOCKS5 proxy of this machine.
+ *
+ * @param host goes to the proxy as it is, and is never looked up here
+ * @param user and password: what the proxy wants to know of the connection; may be secret
+ */
+public record Detour(Carrier carrier, InetSocketAddress proxy, String host, int port, String user, String password) {
+
+    /** Knows such ways. Asked on any thread, and must not wait. */
+    public interface Source {
+
+        /** @param endpoints "host:port" at which the peer says that it is */
+        Optional<Detour> to(NodeId peer, Collection<String> endpoints);
+
+        /** Whether the peer is to be dialled in no other way, also while this one is missing. */
+        default boolean isOnlyWayTo(NodeId peer) {
+            return false;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "Detour[" + carrier.id() + "]";
+    }
+}

@@ -1,0 +1,64 @@
+package org.nonos.mesh.gateway.service.overlay;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.store.DataFolder;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/** Keeps an identity either hidden or not: peers remember where they have seen it, so one start of the other kind gives it away for good. */
+public final class Hiding {
+
+    private static final String MARK = "hidden";
+
+    /** Each would tell where the node is. */
+    private static final List<String> TELLTALES = List.of(
+            "mesh.gateway.advertised-endpoints",
+            "mesh.discovery.advertised-endpoints",
+            "mesh.gateway.radio.ports",
+            "mesh.gateway.radio.endpoints");
+
+    private Hiding() {}
+
+    /**
+     * Before the identity is opened.
+     *
+     * @throws OperatorError where the start would give it away
+     */
+    public static void check(Path gatewayFolder, boolean only, Environment settings) {
+        Path mark = gatewayFolder.resolve(MARK);
+        if (!only && Files.exists(mark)) {
+            throw new OperatorError(
+                    "identity-is-hidden",
+                    "this identity has run with --overlay-only, and a start without it would show peers its address; give --overlay-only again, or delete "
+                            + mark + " to end the hiding for good");
+        }
+        if (only && !Files.exists(mark) && IdentityCustody.existsIn(gatewayFolder)) {
+            throw new OperatorError(
+                    "identity-was-seen",
+                    "this identity has run without --overlay-only, so peers may know its address; give a new folder with --data");
+        }
+        for (String key : only ? TELLTALES : List.<String>of()) {
+            if (!Binder.get(settings)
+                    .bind(key, Bindable.listOf(String.class))
+                    .orElseGet(List::of)
+                    .isEmpty()) {
+                throw new OperatorError(
+                        "setting-shows-place",
+                        key + " would tell where the node is, which --overlay-only hides; leave one of them out");
+            }
+        }
+    }
+
+    /** Once the folder is there. */
+    public static void mark(Path gatewayFolder) {
+        DataFolder.replacePrivateFile(
+                gatewayFolder.resolve(MARK),
+                "This identity starts only with --overlay-only.\n".getBytes(StandardCharsets.US_ASCII));
+    }
+}

@@ -1,0 +1,16 @@
+package org.nonos.mesh.gateway.service.web.overlay;
+
+import org.nonos.mesh.gateway.service.overlay.OverlayService;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.springframework.web.bind.annotation.GetMapping;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "the Tor or Anyone daemon, this node's address there, and the links and services over it")
+record ShowOverlay(OverlayService overlay) {
+
+    @GetMapping("/overlay")
+    Mono<OverlayService.OverlayJson> show() {
+        return Blocking.call(overlay::view);
+    }
+}

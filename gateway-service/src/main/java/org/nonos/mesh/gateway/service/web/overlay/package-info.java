@@ -1,0 +1,5 @@
+/** Tor and Anyone in the admin API. */
+@NullMarked
+package org.nonos.mesh.gateway.service.web.overlay;
+
+import org.jspecify.annotations.NullMarked;
