@@ -58,7 +58,12 @@ up() {
     "$mesh" up --data "$folder/$1" --heap 192m --realm islands "${@:2}"
 }
 
-ready() { eventually "$1 is ready" on "$1" curl -sf --noproxy '*' http://127.0.0.1:8640/readyz; }
+answers_or_ended() { on "$1" curl -sf --noproxy '*' http://127.0.0.1:8640/readyz || ! kill -0 "${pid[$1]}"; }
+
+ready() {
+  eventually "$1 is ready" answers_or_ended "$1"
+  kill -0 "${pid[$1]}" || fail "$1 has ended"
+}
 
 # down NODE [SIGNAL]: the node is the child of mesh up.
 down() {

@@ -12,10 +12,13 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.trust.TrustLevel;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.TopologyTable;
 
@@ -119,6 +122,33 @@ class PathChooserTest {
                 .orElseThrow();
         assertThat(shared.hops()).hasSize(3);
         assertThat(shared.reduced()).isTrue();
+    }
+
+    @Test
+    void nodesThatHideInAnOverlayShareNoPathWhileThatIsPossible() {
+        mesh(1, 2, 3, 4, DESTINATION);
+        nodes.linkUp(id(1), Carrier.TOR.remoteAddress());
+        nodes.linkUp(id(2), Carrier.ANYONE.remoteAddress());
+        nodes.linkDown(id(3));
+        nodes.record(
+                id(3),
+                new byte[32],
+                List.of(
+                        "192.168.1.2:1",
+                        new OverlayEndpoint(OverlayEndpoint.Network.TOR, Bytes32.ZERO, 1)
+                                .endpoint()
+                                .text()));
+        nodes.linkUp(id(4), "11.4.0.1:1");
+        PathChooser chooser = chooser(new Random(6));
+        for (int i = 0; i < 300; i++) {
+            assertThat(chooser.choose(id(DESTINATION), ANY, NOW).orElseThrow().hops())
+                    .hasSize(3)
+                    .contains(id(4));
+        }
+        assertThat(chooser.choose(id(DESTINATION), PathConstraints.avoiding(Set.of(id(4))), NOW)
+                        .orElseThrow()
+                        .reduced())
+                .isTrue();
     }
 
     /** Middle hops: a quarter evenly, the rest by {@code min(bandwidth, 20 × median)^0.75 × trust}. */

@@ -2,6 +2,7 @@ package org.nonos.mesh.benchmarks;
 
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.benchmarks.air.Fountains;
 import org.nonos.mesh.benchmarks.capsule.CapsuleRuns;
 import org.nonos.mesh.benchmarks.flood.Flood;
 import org.nonos.mesh.benchmarks.groth16.BesideSnarkjs;
@@ -40,17 +41,18 @@ public final class Benchmarks implements Callable<Integer> {
             "rotation",
             "reconcile",
             "records",
-            "runs");
+            "runs",
+            "fountain");
 
     /** They start no nodes. */
-    private static final Set<String> IN_THIS_PROCESS = Set.of("micro", "groth16", "reconcile", "records");
+    private static final Set<String> IN_THIS_PROCESS = Set.of("micro", "groth16", "reconcile", "records", "fountain");
 
     @Parameters(
             arity = "1..*",
             paramLabel = "NAME",
             description =
                     "transfer, legs, circuits, held, startup, onion, flood, groth16, micro, or all of these; rotation,"
-                            + " reconcile, records, runs")
+                            + " reconcile, records, runs, fountain")
     Set<String> names = Set.of();
 
     @Option(
@@ -135,6 +137,9 @@ public final class Benchmarks implements Callable<Integer> {
         }
         if (names.contains("reconcile")) {
             tables.append(Reconcile.run(records).markdown());
+        }
+        if (names.contains("fountain")) {
+            tables.append(Fountains.run().markdown());
         }
         if (names.contains("runs")) {
             tables.append(CapsuleRuns.run());

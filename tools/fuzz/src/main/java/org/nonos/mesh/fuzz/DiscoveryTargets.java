@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.nonos.mesh.discovery.DiscoveryMemory;
 import org.nonos.mesh.discovery.ExchangeMessage;
 import org.nonos.mesh.protocol.discovery.Beacon;
+import org.nonos.mesh.protocol.discovery.Bridge;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.Invitation;
@@ -12,6 +13,7 @@ import org.nonos.mesh.protocol.discovery.NeighbourDigest;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
@@ -39,7 +41,8 @@ final class DiscoveryTargets {
                     endpoint("192.0.2.7:4051"),
                     endpoint("[2001:db8::7]:4051"),
                     endpoint("node-7.example:4051"),
-                    endpoint(":4051")),
+                    endpoint(":4051"),
+                    new OverlayEndpoint(OverlayEndpoint.Network.TOR, Samples.hash(13), 4_051).endpoint()),
             10,
             12,
             Samples.hash(3),
@@ -93,14 +96,24 @@ final class DiscoveryTargets {
                                 SignatureDomain.NODE_RECORD, TRAILER_BYTES, DiscoveryTargets::record, IDS))
                         .within(Bound.SIGNED)
                         .seededWith(full.encode(), plain.encode()),
-                Target.of("invitation", Invitation.MAX_BYTES + 8, DiscoveryTargets::invitation, "Invitation.parse")
+                Target.of(
+                                "invitation",
+                                Invitation.MAX_BYTES + 8,
+                                DiscoveryTargets::invitation,
+                                "Invitation.parse",
+                                "Bridge.decode",
+                                "OverlayEndpoint.readAll")
                         .holding(Oracle.behindSignature(
                                 SignatureDomain.INVITATION,
                                 TRAILER_BYTES,
                                 Oracle.settles(it -> frame(it.uri(Samples.KEY))),
                                 IDS))
                         .within(Bound.SIGNED)
-                        .seededWith(frame(invitation)),
+                        .seededWith(
+                                frame(invitation),
+                                frame(new Invitation(plain, Samples.TIME)
+                                        .with(new Bridge("obfs4", "cert=a", endpoint("192.0.2.7:8443")))
+                                        .uri(Samples.KEY))),
                 Target.<Invitation>of(
                                 "invitation-text",
                                 2_048,

@@ -2,6 +2,7 @@ package org.nonos.mesh.simulator;
 
 import org.nonos.mesh.simulator.mesh.MeshCommand;
 import org.nonos.mesh.simulator.mesh.TrafficCommand;
+import org.nonos.mesh.simulator.mesh.ValleyCommand;
 import org.nonos.mesh.simulator.paths.PathsCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "simulator",
         mixinStandardHelpOptions = true,
-        subcommands = {MeshCommand.class, TrafficCommand.class, PathsCommand.class},
+        subcommands = {MeshCommand.class, TrafficCommand.class, ValleyCommand.class, PathsCommand.class},
         description = "Runs the mesh's real protocol code on meshes in memory.")
 public final class Simulator {
 

@@ -58,7 +58,7 @@ public record OverlayProperties(
     }
 
     private static String word(String typed) {
-        return TypedText.word(typed).toLowerCase(Locale.ROOT);
+        return TypedText.line(typed).toLowerCase(Locale.ROOT);
     }
 
     private static void need(boolean holds, String sentence) {

@@ -1,0 +1,5 @@
+/** What the fountain costs. */
+@NullMarked
+package org.nonos.mesh.benchmarks.air;
+
+import org.jspecify.annotations.NullMarked;
