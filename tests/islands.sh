@@ -120,4 +120,9 @@ publish() {
 
 reads() { api "$1" "capsules/$capsule/content" | cmp - "$folder/content"; }
 
+fetched() {
+  api "$1" "capsules/$capsule/fetch" -X POST -H 'Content-Type: application/json' -d '{}' || true
+  reads "$1"
+}
+
 linked() { holds "$1" 'peers?limit=200' "sum(p['linked'] for p in j['items']) >= $2"; }

@@ -211,6 +211,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.RecordWanted(NodeId peer) -> records.wanted(peer, clocks.steadyMillis(), out);
             case RoutingInput.OwnRecord(byte[] record) -> records.own(record);
             case RoutingInput.OriginDialled dialled -> circuits.dialled(dialled, clocks, out);
+            case RoutingInput.Hidden(boolean hidden) -> nodes.hidden(hidden);
             case RoutingInput.DialFailed(NodeId peer) -> dialler.failed(peer, clocks.steadyMillis(), out);
             case RoutingInput.LinkUp up -> {
                 nodes.linkUp(up.peer(), up.remoteAddress());

@@ -41,6 +41,9 @@ public sealed interface RoutingInput {
 
     record LinkDown(NodeId peer) implements RoutingInput {}
 
+    /** Whether the gateway dials onion addresses only. */
+    record Hidden(boolean hidden) implements RoutingInput {}
+
     /** A dial of any layer. */
     record DialFailed(NodeId peer) implements RoutingInput {}
 

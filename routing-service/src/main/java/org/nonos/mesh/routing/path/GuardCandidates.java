@@ -30,7 +30,7 @@ final class GuardCandidates {
     List<Relay> beside(Collection<NodeId> kept, Weights weights, long nowMillis) {
         List<Relay> worthy = worthy(nowMillis).stream()
                 .filter(node -> !kept.contains(node.id()) && !nodes.isOwnDoor(node.id()))
-                .filter(node -> node.linked() || !node.endpoints().isEmpty())
+                .filter(node -> node.linked() || nodes.isDiallable(node))
                 .toList();
         // A node that is not on the roll is away, or cannot be dialled once its link has ended.
         List<Relay> listed = nodes.rollServes() ? CappedDraw.preferring(worthy, Relay::isListed) : worthy;

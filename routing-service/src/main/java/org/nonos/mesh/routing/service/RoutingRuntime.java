@@ -169,6 +169,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
             begin(NodeId.of(identity.getNodeId().toByteArray()));
         }
         give(new RoutingInput.LinksUnknown());
+        give(new RoutingInput.Hidden(identity.getHidden()));
     }
 
     private void begin(NodeId self) {

@@ -44,6 +44,7 @@ public final class Nodes {
     private int notDialling;
     private final DoorTable doors;
     private int localLinks;
+    private boolean hidden;
     private boolean rollIsWhole;
 
     public Nodes(NodeId self, int limit) {
@@ -223,6 +224,16 @@ public final class Nodes {
             node.endpoints = List.of();
             forgetIfIdle(node);
         }
+    }
+
+    /** Whether this node dials onion addresses only. */
+    public void hidden(boolean only) {
+        hidden = only;
+    }
+
+    /** Whether it names an endpoint that this node would dial. */
+    public boolean isDiallable(Relay node) {
+        return node.endpoints().stream().anyMatch(endpoint -> !hidden || OverlayEndpoint.isReserved(endpoint));
     }
 
     public void linkUp(NodeId id, String remoteAddress) {

@@ -37,6 +37,20 @@ class GuardsTest {
     }
 
     @Test
+    void aHiddenNodeDrawsOnlyThoseThatItCanDial() {
+        nodes.hidden(true);
+        linked(1, 40);
+        for (int node = 1; node <= 40; node++) {
+            goesAway(id(node));
+            if (node <= 5) {
+                nodes.record(id(node), new byte[32], List.of("10.9.9.9:1", "a".repeat(56) + ".onion:1"));
+            }
+        }
+        upkeep(100);
+        assertThat(guards.inOrder(now)).isNotEmpty().allMatch(guard -> number(guard) <= 5);
+    }
+
+    @Test
     void eachLivesSixtyToHundredAndTwentyDays() {
         linked(1, 40);
         upkeep(10);

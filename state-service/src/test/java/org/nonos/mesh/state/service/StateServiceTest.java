@@ -2,6 +2,7 @@ package org.nonos.mesh.state.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
@@ -9,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
@@ -19,12 +21,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.kit.local.Calls;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.CarriedRecords;
 import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.local.state.FetchRequest;
+import org.nonos.mesh.local.state.ImportPart;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.PageRequest;
@@ -33,6 +38,7 @@ import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.ReceiptBytes;
 import org.nonos.mesh.local.state.RunningCapsule;
+import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -92,6 +98,55 @@ class StateServiceTest {
                 == 2);
         await(() -> !first.advertised.isEmpty());
         assertThat(first.advertised.getFirst().getProofCommitment().size()).isEqualTo(48);
+    }
+
+    @Test
+    void aCapsuleFromOutsideTheMeshIsHeldOnlyIfItIsWhatItsPublisherSigned() throws Exception {
+        byte[] content = new byte[300_000];
+        new Random(5).nextBytes(content);
+        second.stop();
+        ByteString id = publish(first, "carried", "1", content).getCapsule().getCapsuleId();
+        CapsuleRequest about = CapsuleRequest.newBuilder().setCapsuleId(id).build();
+        CarriedRecords records = first.state().capsuleRecords(about);
+        assertThat(records.getReceiptsCount()).isEqualTo(1);
+        first.stop();
+        second.start();
+        await(() -> second.runtime.isUp());
+
+        byte[] altered = content.clone();
+        altered[299_999] ^= 1;
+        for (byte[] wrong : List.of(altered, Arrays.copyOf(content, content.length + 1), new byte[0])) {
+            assertThatThrownBy(() -> bring(records, wrong)).hasMessageContaining("not what its publisher has signed");
+        }
+        CarriedRecords unsigned = records.toBuilder()
+                .setSignedManifest(records.getSignedManifest().substring(1))
+                .build();
+        assertThatThrownBy(() -> bring(unsigned, content)).hasMessageContaining("manifest is not usable");
+        assertThat(second.state().capsule(about).getHeld()).isFalse();
+
+        assertThat(bring(records, content).getHeld()).isTrue();
+        second.stop();
+        second.start();
+        await(() -> second.runtime.isUp());
+        assertThat(content(second, id)).isEqualTo(content);
+        await(() -> second.state().capsule(about).getHoldersList().contains(second.id()));
+    }
+
+    private CapsuleView bring(CarriedRecords records, byte[] content) {
+        ImportPart part = ImportPart.newBuilder()
+                .setRecords(records)
+                .setData(ByteString.copyFrom(content))
+                .build();
+        return Calls.one(
+                        (ImportPart only, StreamObserver<CapsuleView> answer) -> {
+                            StreamObserver<ImportPart> parts = StateGrpc.newStub(
+                                            second.state().getChannel())
+                                    .importCapsule(answer);
+                            parts.onNext(only);
+                            parts.onCompleted();
+                        },
+                        part)
+                .block();
     }
 
     @Test

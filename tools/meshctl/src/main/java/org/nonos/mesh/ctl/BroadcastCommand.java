@@ -135,7 +135,7 @@ final class BroadcastCommand implements Callable<Integer> {
         boolean sheet = to.toString().toLowerCase(Locale.ROOT).matches(".*\\.html?");
         int bytes = frameBytes != null ? frameBytes : sheet ? QrSheet.FRAME_BYTES : AirFrame.MAX_BYTES;
         byte[] frames;
-        try (InputStream in = client.bytes("radio/frames/" + name + "?frameBytes=" + bytes
+        try (InputStream in = client.make("radio/frames/" + name + "?frameBytes=" + bytes
                 + (extraPercent == null ? "" : "&extraPercent=" + extraPercent))) {
             frames = in.readNBytes(FrameFile.MAX_BYTES);
         }

@@ -32,7 +32,8 @@ final class Deliveries {
     private final CargoClient layers;
     private final RadioStore store;
     private final Consumer<ObjectHead> lost;
-    private final Map<ObjectHead, RadioView.ObjectJson> last = Collections.synchronizedMap(new NewestMap<>(MAX_SHOWN));
+    private final Map<ObjectHead, RadioView.AirObjectJson> last =
+            Collections.synchronizedMap(new NewestMap<>(MAX_SHOWN));
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             0,
             1,
@@ -101,16 +102,16 @@ final class Deliveries {
 
     private void end(ObjectHead head, String state, String sentence, String capsuleId) {
         LOG.info("received {} {}, {}: {}", head.kind().id(), head.name(), state, sentence);
-        last.put(head, RadioView.ObjectJson.ended(head, state, sentence, capsuleId));
+        last.put(head, RadioView.AirObjectJson.ended(head, state, sentence, capsuleId));
         store.forget(head);
     }
 
-    Optional<RadioView.ObjectJson> outcome(ObjectHead head) {
+    Optional<RadioView.AirObjectJson> outcome(ObjectHead head) {
         return Optional.ofNullable(last.get(head));
     }
 
     /** The newest first. */
-    List<RadioView.ObjectJson> last() {
+    List<RadioView.AirObjectJson> last() {
         return List.copyOf(last.values()).reversed();
     }
 

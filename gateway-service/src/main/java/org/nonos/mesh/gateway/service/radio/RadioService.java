@@ -115,12 +115,12 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
     }
 
     /** Until the node stops. A port that is open already stays as it is. */
-    public synchronized RadioView.PortJson open(PortAddress address) {
+    public synchronized RadioView.RadioPortJson open(PortAddress address) {
         RadioPort port = ports.stream()
                 .filter(it -> it.address.equals(address))
                 .findFirst()
                 .orElseGet(() -> add(address));
-        return RadioView.PortJson.of(port, now().steadyMillis());
+        return RadioView.RadioPortJson.of(port, now().steadyMillis());
     }
 
     private RadioPort add(PortAddress address) {
@@ -227,7 +227,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
     }
 
     /** Answers once what was whole is with its layer, and the rest on the disk. */
-    public List<RadioView.ObjectJson> receive(List<AirFrame> frames) {
+    public List<RadioView.AirObjectJson> receive(List<AirFrame> frames) {
         List<RadioEffect.Whole> whole = new ArrayList<>();
         Set<String> refused = new HashSet<>();
         Set<ObjectHead> heads;
@@ -252,7 +252,8 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         }
         return Stream.concat(
                         whole.stream().flatMap(it -> deliveries.outcome(it.head()).stream()),
-                        open.entrySet().stream().map(it -> RadioView.ObjectJson.receiving(it.getKey(), it.getValue())))
+                        open.entrySet().stream()
+                                .map(it -> RadioView.AirObjectJson.receiving(it.getKey(), it.getValue())))
                 .toList();
     }
 
@@ -342,7 +343,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         long nowMillis = now().steadyMillis();
         return new RadioView.RadioJson(
                 ports.stream()
-                        .map(port -> RadioView.PortJson.of(port, nowMillis))
+                        .map(port -> RadioView.RadioPortJson.of(port, nowMillis))
                         .toList(),
                 receiver.stations().all().stream()
                         .filter(it -> !it.port().equals(Receiver.FILE))
@@ -350,7 +351,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
                         .toList(),
                 Stream.concat(
                                 receiver.open().stream()
-                                        .map(it -> RadioView.ObjectJson.receiving(it.head(), it.symbols())),
+                                        .map(it -> RadioView.AirObjectJson.receiving(it.head(), it.symbols())),
                                 deliveries.last().stream())
                         .toList(),
                 ports.stream()

@@ -14,13 +14,13 @@ public final class RadioView {
 
     /** @param objects those under way, then the last that were whole */
     public record RadioJson(
-            List<PortJson> ports,
+            List<RadioPortJson> ports,
             List<StationJson> stations,
-            List<ObjectJson> objects,
+            List<AirObjectJson> objects,
             List<BroadcastJson> broadcasts) {}
 
     /** @param trouble why it does not work; empty while it does */
-    public record PortJson(
+    public record RadioPortJson(
             String name,
             String address,
             String trouble,
@@ -30,10 +30,10 @@ public final class RadioView {
             long airtimeUsedMillis,
             long airtimeLeftMillis) {
 
-        static PortJson of(RadioPort port, long nowMillis) {
+        static RadioPortJson of(RadioPort port, long nowMillis) {
             Transmitter.Airtime air =
                     port.transmitter.map(it -> it.airtime(nowMillis)).orElse(new Transmitter.Airtime(0, 0, 0));
-            return new PortJson(
+            return new RadioPortJson(
                     port.name,
                     port.address.text(),
                     port.trouble(),
@@ -66,7 +66,7 @@ public final class RadioView {
     }
 
     /** @param state receiving, taken or refused */
-    public record ObjectJson(
+    public record AirObjectJson(
             String id,
             String kind,
             int length,
@@ -76,13 +76,13 @@ public final class RadioView {
             String sentence,
             String capsuleId) {
 
-        static ObjectJson receiving(ObjectHead head, int symbols) {
-            return new ObjectJson(
+        static AirObjectJson receiving(ObjectHead head, int symbols) {
+            return new AirObjectJson(
                     head.name(), head.kind().id(), head.length(), symbols, head.symbols(), "receiving", "", "");
         }
 
-        static ObjectJson ended(ObjectHead head, String state, String sentence, String capsuleId) {
-            return new ObjectJson(
+        static AirObjectJson ended(ObjectHead head, String state, String sentence, String capsuleId) {
+            return new AirObjectJson(
                     head.name(),
                     head.kind().id(),
                     head.length(),

@@ -186,8 +186,19 @@ public final class NodeClient implements AutoCloseable {
                 response.headers().firstValue("Content-Disposition").orElse(""));
     }
 
+    /** The bytes that a POST without a body makes; the caller closes the stream. */
+    public InputStream make(String path) {
+        return response(request(path, TRANSFER_TIMEOUT)
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build())
+                .body();
+    }
+
     private HttpResponse<InputStream> response(String path) {
-        HttpRequest request = request(path, TRANSFER_TIMEOUT).GET().build();
+        return response(request(path, TRANSFER_TIMEOUT).GET().build());
+    }
+
+    private HttpResponse<InputStream> response(HttpRequest request) {
         try {
             HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
             if (response.statusCode() >= 300) {

@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 record OpenReceiver(RadioService radio) {
 
     @PostMapping("/radio/ports")
-    Mono<RadioView.PortJson> open(@RequestParam String address) {
+    Mono<RadioView.RadioPortJson> open(@RequestParam String address) {
         PortAddress port = PortAddress.parse(address)
                 .asOptional()
                 .filter(it -> it.kind() == PortAddress.Kind.UDP)

@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
                 "takes a file of frames, or the texts of its QR codes, of at most 24 MiB; what is not whole yet is kept for the next file")
 record ReceiveFrames(RadioService radio) {
 
-    record ReceivedJson(List<RadioView.ObjectJson> objects) {}
+    record ReceivedJson(List<RadioView.AirObjectJson> objects) {}
 
     @PostMapping(path = "/radio/frames", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     Mono<ReceivedJson> receive(ServerHttpRequest request) {

@@ -8,8 +8,8 @@ import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpResponse;
-import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -18,12 +18,12 @@ import reactor.core.scheduler.Schedulers;
 @ApiEndpoint(
         summary =
                 "a capsule that is held, `records` or a new `invitation` as a [file of frames](../spec/air.md#files) of frameBytes (200 to 1464) each, with extraPercent (0 to 400) more symbols than are needed")
-record ReadFrames(RadioService radio) {
+record MakeFrames(RadioService radio) {
 
     private static final int LEAST_FRAME_BYTES = 200;
     private static final int MOST_EXTRA_PERCENT = 400;
 
-    @GetMapping("/radio/frames/{what}")
+    @PostMapping("/radio/frames/{what}")
     Mono<Void> frames(
             @PathVariable String what,
             @RequestParam(defaultValue = "1464") int frameBytes,
