@@ -13,16 +13,22 @@ public final class OnionKey {
 
     private final byte[] seed;
     private final Bytes32 publicKey;
+    private final OverlayEndpoint.Network network;
 
     /** @param purpose empty for the node's links, or a service's id: one address for one purpose */
     public OnionKey(IdentityKey identity, OverlayEndpoint.Network network, String purpose) {
         String label = "overlay/" + network.carrier().id() + (purpose.isEmpty() ? "" : "/" + purpose);
+        this.network = network;
         this.seed = Arrays.copyOf(identity.deriveSecret(label), IdentityKey.SEED_BYTES);
         this.publicKey = new IdentityKey(seed).nodeId().key();
     }
 
     public Bytes32 publicKey() {
         return publicKey;
+    }
+
+    public OverlayEndpoint endpoint(int port) {
+        return new OverlayEndpoint(network, publicKey, port);
     }
 
     /** As ADD_ONION takes it: the expansion of RFC 8032 §5.1.5, in base64. */

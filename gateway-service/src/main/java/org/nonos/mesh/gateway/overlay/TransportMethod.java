@@ -4,6 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.discovery.Bridge;
 import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.discovery.Invitation;
+import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -34,6 +37,15 @@ public record TransportMethod(Endpoint listener, String arguments) {
         return error.matches()
                 ? Decoded.refused("failed", error.group(1))
                 : Decoded.refused("other-line", "nothing about obfs4");
+    }
+
+    /** One of this node's own invitations, signed anew with this server as its bridge at that address. */
+    public String inviting(String uri, Endpoint reachedAt, Signer signer) {
+        return Invitation.parse(uri)
+                .asOptional()
+                .orElseThrow()
+                .with(new Bridge(Carrier.OBFS4.id(), arguments, reachedAt))
+                .uri(signer);
     }
 
     @Override

@@ -78,7 +78,10 @@ final class GatewayLifecycle implements SmartLifecycle {
         every.scheduleWithFixedDelay(network::look, 0, NetworkWatch.LOOK_MILLIS, TimeUnit.MILLISECONDS);
         timer = every;
         running = true;
-        LOG.info("node {} listens on {}", links.self().onionAddress().text(), String.join(", ", links.endpoints()));
+        LOG.info(
+                "node {} listens on {}",
+                links.self().onionAddress().text(),
+                links.isHidden() ? "its overlay only" : String.join(", ", links.endpoints()));
     }
 
     /** Tells the operator's page of links. */

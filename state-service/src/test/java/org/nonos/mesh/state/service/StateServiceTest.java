@@ -130,6 +130,8 @@ class StateServiceTest {
         await(() -> second.runtime.isUp());
         assertThat(content(second, id)).isEqualTo(content);
         await(() -> second.state().capsule(about).getHoldersList().contains(second.id()));
+        first.start();
+        await(() -> first.runtime.isUp());
     }
 
     private CapsuleView bring(CarriedRecords records, byte[] content) {

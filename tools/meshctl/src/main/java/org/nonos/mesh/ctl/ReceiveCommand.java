@@ -42,9 +42,6 @@ final class ReceiveCommand implements Callable<Integer> {
 
     private static final long LOOK_MILLIS = 500;
 
-    /** A port needs a moment to open. */
-    private static final int TROUBLED_LOOKS = 6;
-
     @Mixin
     NodeOptions node = new NodeOptions();
 
@@ -127,17 +124,9 @@ final class ReceiveCommand implements Callable<Integer> {
         System.err.println("the node listens on " + name + " until it stops; Ctrl-C ends only this view");
         long shown = 0;
         ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "symbols");
-        for (int look = 1; ; look++) {
+        while (true) {
             Thread.sleep(LOOK_MILLIS);
             JsonNode radio = client.get("radio");
-            for (JsonNode port : radio.path("ports")) {
-                if (look >= TROUBLED_LOOKS
-                        && RadioCommand.text(port, "name").equals(name)
-                        && !RadioCommand.text(port, "trouble").isEmpty()) {
-                    throw new CtlFailure(
-                            ExitCode.FAILED, address + " does not work: " + RadioCommand.text(port, "trouble"));
-                }
-            }
             List<JsonNode> moved = radio.path("objects")
                     .valueStream()
                     .filter(it -> !old.contains(it))

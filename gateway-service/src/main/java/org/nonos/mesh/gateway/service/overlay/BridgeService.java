@@ -98,15 +98,7 @@ public final class BridgeService implements SmartLifecycle, Detour.Source, Findi
                             .method()
                             .orElseThrow(() -> Problem.conflict(
                                     "no-transport", "The bridge does not run: " + transport.trouble() + "."));
-                    Bridge own = new Bridge(
-                            OBFS4,
-                            method.arguments(),
-                            properties.bridgeEndpoint().orElseThrow());
-                    return Invitation.parse(uri)
-                            .asOptional()
-                            .orElseThrow()
-                            .with(own)
-                            .uri(signer);
+                    return method.inviting(uri, properties.bridgeEndpoint().orElseThrow(), signer);
                 })
                 .orElse(uri);
     }

@@ -196,9 +196,7 @@ public final class OverlayService implements SmartLifecycle, Detour.Source, Find
         boolean reachable = now.contains(own.key());
         if (reachable != published.contains(own.key())) {
             reachableSinceMillis = reachable ? System.currentTimeMillis() : 0;
-            links.overlayEndpoint(
-                    Optional.of(new OverlayEndpoint(network(), own.key().publicKey(), ONION_PORT))
-                            .filter(_ -> reachable));
+            links.overlayEndpoint(Optional.of(own.key().endpoint(ONION_PORT)).filter(_ -> reachable));
             endpointsChanged.run();
             LOG.info("the node is {} reachable over {}", reachable ? "now" : "no longer", properties.network());
         }

@@ -29,6 +29,7 @@ import org.nonos.mesh.protocol.air.Cargo;
 import org.nonos.mesh.protocol.air.ObjectHead;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import reactor.core.publisher.Mono;
 
 /** Gets from the other layers what is to be sent, and gives them what has arrived. Calls block, and fail with a gRPC status or a {@link Problem}. */
@@ -38,9 +39,6 @@ public final class CargoClient {
     public static final String INVITATION = "invitation";
 
     private static final int PART_BYTES = 65_536;
-
-    /** 40 kB, or 50 minutes of a European LoRa channel at spreading factor 9. */
-    private static final int MOST_RECORDS = 24;
 
     private final LayerCalls layers;
     private final BridgeService bridges;
@@ -56,9 +54,14 @@ public final class CargoClient {
     /** @param typed {@value #RECORDS}, {@value #INVITATION} or a capsule's id, as people type them */
     public static String name(String typed) {
         String word = TypedText.word(typed).toLowerCase(Locale.ROOT);
-        return word.equals(RECORDS) || word.equals(INVITATION)
-                ? word
-                : Params.capsule(typed).hex();
+        if (word.equals(RECORDS) || word.equals(INVITATION)) {
+            return word;
+        }
+        return Bytes32.parseHex(word)
+                .asOptional()
+                .map(Bytes32::hex)
+                .orElseThrow(() -> Problem.badRequest(
+                        "bad-id", "Name a capsule by its id of 64 hexadecimal digits, or say records or invitation."));
     }
 
     /** @param what a {@link #name} */
@@ -66,7 +69,7 @@ public final class CargoClient {
         return switch (what) {
             case RECORDS -> records();
             case INVITATION ->
-                new Cargo.Invite(bridges.inviting(
+                Cargo.ofInvitation(bridges.inviting(
                         discovery().invite(Empty.getDefaultInstance()).getUri()));
             default -> capsule(Params.id(what, "capsule"));
         };
@@ -79,9 +82,7 @@ public final class CargoClient {
                 .sorted(Comparator.comparingLong(NodeRecordView::getHeardAtMillis)
                         .reversed())
                 .map(it -> it.getSignedRecord().toByteArray());
-        return new Cargo.Records(Stream.concat(Stream.of(ownRecord()), others)
-                .limit(MOST_RECORDS)
-                .toList());
+        return Cargo.ofRecords(ownRecord(), others);
     }
 
     byte[] ownRecord() {
@@ -113,11 +114,10 @@ public final class CargoClient {
         state().content(ContentRequest.newBuilder().setCapsuleId(id).build())
                 .forEachRemaining(part -> part.getData().copyTo(content));
         CarriedRecords records = state().capsuleRecords(about);
-        List<byte[]> receipts = records.getReceiptsList().stream()
-                .limit(Cargo.MAX_RECEIPTS)
-                .map(ByteString::toByteArray)
-                .toList();
-        return new Cargo.Capsule(records.getSignedManifest().toByteArray(), receipts, content.array());
+        return Cargo.ofCapsule(
+                records.getSignedManifest().toByteArray(),
+                records.getReceiptsList().stream().map(ByteString::toByteArray),
+                content.array());
     }
 
     /** @param byHand the operator brought it */

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.radio.RadioEffect;
+import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.air.ObjectHead;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.slf4j.Logger;
@@ -93,9 +94,11 @@ final class Deliveries {
                     "refused",
                     Objects.requireNonNullElse(e.getStatus().getDescription(), code.name()),
                     "");
-            if (code == Status.Code.RESOURCE_EXHAUSTED) {
+            if (code != Status.Code.INVALID_ARGUMENT && code != Status.Code.FAILED_PRECONDITION) {
                 lost.accept(whole.head());
             }
+        } catch (Problem e) {
+            end(whole.head(), "refused", String.valueOf(e.getMessage()), "");
         }
         return Optional.empty();
     }

@@ -110,7 +110,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
                 carryOut(effect);
             }
         }));
-        settings.ports().forEach(this::open);
+        settings.ports().forEach(this::add);
         running = true;
     }
 
@@ -119,11 +119,11 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         RadioPort port = ports.stream()
                 .filter(it -> it.address.equals(address))
                 .findFirst()
-                .orElseGet(() -> add(address));
+                .orElseGet(() -> add(usable(address)));
         return RadioView.RadioPortJson.of(port, now().steadyMillis());
     }
 
-    private RadioPort add(PortAddress address) {
+    private PortAddress usable(PortAddress address) {
         if (links.isHidden()) {
             throw Problem.conflict(
                     "node-is-hidden", "With --overlay-only the node opens no radio port; mesh receive FILE works.");
@@ -132,6 +132,18 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
             throw Problem.conflict(
                     "too-many-ports", "The node has " + ports.size() + " radio ports, the most that it may.");
         }
+        try {
+            Device.open(address, serialSpeed).close();
+            return address;
+        } catch (IOException e) {
+            throw Problem.badRequest(
+                    "bad-radio-port",
+                    "The node cannot listen at " + address.text() + " (" + e.getMessage()
+                            + "); name a multicast group, or an address of this machine.");
+        }
+    }
+
+    private RadioPort add(PortAddress address) {
         if (ports.isEmpty()) {
             upkeep.scheduleWithFixedDelay(this::keepUp, 1, UPKEEP_SECONDS, TimeUnit.SECONDS);
         }

@@ -131,6 +131,14 @@ class CarriedLinksTest {
     }
 
     @Test
+    void theCheckOfAWayTellsWhetherItLeadsAnywhere() throws IOException {
+        Detour way = new Detour(Carrier.TOR, (InetSocketAddress) proxy.getLocalSocketAddress(), ONION, 1, "name", "x");
+        assertThat(near.links.connects(way)).isTrue();
+        proxy.close();
+        assertThat(near.links.connects(way)).isFalse();
+    }
+
+    @Test
     void aProxyThatIsGoneEndsTheDial() throws IOException {
         useProxy(near);
         proxy.close();

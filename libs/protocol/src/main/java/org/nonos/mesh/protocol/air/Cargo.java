@@ -2,6 +2,7 @@ package org.nonos.mesh.protocol.air;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.discovery.Invitation;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
@@ -14,6 +15,9 @@ public sealed interface Cargo {
 
     int MAX_RECEIPTS = 8;
     int MAX_RECORDS = 255;
+
+    /** 40 kB, or an hour of a European LoRa channel at spreading factor 9. */
+    int SENT_RECORDS = 24;
 
     ObjectKind kind();
 
@@ -58,6 +62,21 @@ public sealed interface Cargo {
         public byte[] encode() {
             return new ByteWriter().text(uri).toArray();
         }
+    }
+
+    /** @param receipts those that count most first */
+    static Cargo ofCapsule(byte[] manifest, Stream<byte[]> receipts, byte[] content) {
+        return new Capsule(manifest, receipts.limit(MAX_RECEIPTS).toList(), content);
+    }
+
+    /** @param others those that count most first */
+    static Cargo ofRecords(byte[] own, Stream<byte[]> others) {
+        return new Records(
+                Stream.concat(Stream.of(own), others).limit(SENT_RECORDS).toList());
+    }
+
+    static Cargo ofInvitation(String uri) {
+        return new Invite(uri);
     }
 
     static Decoded<Cargo> decode(ObjectKind kind, byte[] object) {
