@@ -21,6 +21,7 @@ final class BeaconPace {
     private double draw;
 
     private int doublings;
+    private boolean spoken;
 
     BeaconPace(long airMillis, double share, RandomGenerator random, long nowMillis) {
         this.airMillis = airMillis;
@@ -36,10 +37,12 @@ final class BeaconPace {
     }
 
     boolean isDue(int stations, long nowMillis) {
-        return nowMillis - sinceMillis >= draw * intervalMillis(stations);
+        // Where many are switched on together, as after a power cut, most have not been heard yet.
+        return nowMillis - sinceMillis >= draw * intervalMillis(spoken ? stations : 3 * stations);
     }
 
     void sent(long nowMillis) {
+        spoken = true;
         sinceMillis = nowMillis;
         draw = 0.5 + random.nextDouble();
         doublings = Math.min(doublings + 1, 8);

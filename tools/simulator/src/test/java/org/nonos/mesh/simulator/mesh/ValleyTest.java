@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 class ValleyTest {
 
     @Test
-    void fiftyStationsKnowEachOtherWithinTwoHoursOnATenthOfTheChannel() {
-        Valley.Outcome outcome = new Valley(9, 1).run(50, 2 * 3_600_000);
+    void fiftyStationsKnowEachOtherWithinThreeHoursOnATenthOfTheChannel() {
+        Valley.Outcome outcome = new Valley(9, 1).run(50, 3 * 3_600_000);
         assertThat(outcome.allKnownMillis()).isPositive();
         assertThat(outcome.busiestShare()).isBetween(0.02, 0.1);
         assertThat(outcome.unlinked()).isZero();
