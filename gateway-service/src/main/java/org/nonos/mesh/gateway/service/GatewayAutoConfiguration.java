@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.OpenedStream;
 import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
+import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
@@ -25,6 +27,10 @@ import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
+import org.nonos.mesh.gateway.service.overlay.Hiding;
+import org.nonos.mesh.gateway.service.overlay.OverlayConfiguration;
+import org.nonos.mesh.gateway.service.overlay.OverlayProperties;
+import org.nonos.mesh.gateway.service.radio.RadioConfiguration;
 import org.nonos.mesh.gateway.service.runtime.RuntimeConfiguration;
 import org.nonos.mesh.gateway.service.web.AdminServer;
 import org.nonos.mesh.kit.boot.MeshProperties;
@@ -44,12 +50,19 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /** Wires the gateway layer. */
 @AutoConfiguration(afterName = "org.nonos.mesh.kit.boot.KitAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "mesh.gateway.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(GatewayProperties.class)
-@Import({GatewayServicesConfiguration.class, RuntimeConfiguration.class, GatewayWebConfiguration.class})
+@Import({
+    GatewayServicesConfiguration.class,
+    RuntimeConfiguration.class,
+    RadioConfiguration.class,
+    OverlayConfiguration.class,
+    GatewayWebConfiguration.class
+})
 public class GatewayAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayAutoConfiguration.class);
@@ -71,9 +84,18 @@ public class GatewayAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     IdentityCustody gatewayIdentity(
-            MeshProperties mesh, GatewayProperties properties, SecureRandom gatewayRandom, Findings gatewayFindings) {
+            MeshProperties mesh,
+            GatewayProperties properties,
+            OverlayProperties overlay,
+            Environment settings,
+            SecureRandom gatewayRandom,
+            Findings gatewayFindings) {
+        Hiding.check(mesh.folder(Layer.GATEWAY), overlay.only(), settings);
         IdentityCustody custody =
                 IdentityCustody.open(mesh.folder(Layer.GATEWAY), properties.passphraseFile(), gatewayRandom);
+        if (overlay.only()) {
+            Hiding.mark(custody.folder().path());
+        }
         GatewayStatus.raiseStanding(properties, custody.passphraseBesideKey(), gatewayFindings);
         return custody;
     }
@@ -95,9 +117,10 @@ public class GatewayAutoConfiguration {
             IdentityCustody gatewayIdentity,
             SecureRandom gatewayRandom,
             Refusals gatewayRefusals,
+            OverlayProperties overlay,
             LinkFanout gatewayLinkFanout) {
         return new Links(
-                properties.linkSettings(),
+                overlay.only() ? properties.linkSettings().hiding() : properties.linkSettings(),
                 properties.limits(),
                 mesh.meshRealm(),
                 gatewayIdentity.key(),
@@ -159,9 +182,12 @@ public class GatewayAutoConfiguration {
 
     @Bean
     GatewaySockets gatewaySockets(
-            GatewayProperties properties, Attachments gatewayAttachments, Refusals gatewayRefusals) {
+            GatewayProperties properties,
+            OverlayProperties overlay,
+            Attachments gatewayAttachments,
+            Refusals gatewayRefusals) {
         return new GatewaySockets(
-                properties.beaconEnabled()
+                properties.beaconEnabled() && !overlay.only()
                         ? new BeaconSockets(
                                 properties.beaconSettings(),
                                 properties.limits(),
@@ -187,14 +213,16 @@ public class GatewayAutoConfiguration {
             RoutingHandler gatewayRoutingLines,
             ForwardingLoop gatewayForwarding,
             GatewaySockets gatewaySockets,
-            Findings gatewayFindings) {
+            Findings gatewayFindings,
+            List<FindingSource> sources) {
         return new GatewayStatus(
                 gatewayLinks,
                 gatewayAttachments,
                 gatewayRoutingLines,
                 gatewayForwarding,
                 gatewaySockets.beacons(),
-                gatewayFindings);
+                gatewayFindings,
+                sources);
     }
 
     @Bean
@@ -278,7 +306,7 @@ public class GatewayAutoConfiguration {
                         Optional.ofNullable(gatewaySockets.beacons()),
                         gatewayMappings,
                         gatewayClock,
-                        properties.loopback()),
+                        properties.loopback() || gatewayLinks.isHidden()),
                 gatewayEvents,
                 System::currentTimeMillis);
     }

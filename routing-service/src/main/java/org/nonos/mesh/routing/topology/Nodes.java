@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -42,6 +44,7 @@ public final class Nodes {
     private int notDialling;
     private final DoorTable doors;
     private int localLinks;
+    private boolean hidden;
     private boolean rollIsWhole;
 
     public Nodes(NodeId self, int limit) {
@@ -160,9 +163,11 @@ public final class Nodes {
         }
         if (!node.endpoints.equals(endpoints)) {
             node.endpoints = endpoints.stream().limit(MAX_ENDPOINTS).toList();
-            node.recordIsLocal = endpoints.stream().noneMatch(Endpoint::isPublic);
+            Predicate<String> beyondOneNetwork =
+                    endpoint -> Endpoint.isPublic(endpoint) || OverlayEndpoint.isReserved(endpoint);
+            node.recordIsLocal = endpoints.stream().noneMatch(beyondOneNetwork);
             node.recordSubnet = endpoints.stream()
-                    .filter(endpoint -> node.recordIsLocal || Endpoint.isPublic(endpoint))
+                    .filter(endpoint -> node.recordIsLocal || beyondOneNetwork.test(endpoint))
                     .map(Subnet::ofEndpoint)
                     .flatMap(Optional::stream)
                     .findFirst()
@@ -219,6 +224,16 @@ public final class Nodes {
             node.endpoints = List.of();
             forgetIfIdle(node);
         }
+    }
+
+    /** Whether this node dials onion addresses only. */
+    public void hidden(boolean only) {
+        hidden = only;
+    }
+
+    /** Whether it names an endpoint that this node would dial. */
+    public boolean isDiallable(Relay node) {
+        return node.endpoints().stream().anyMatch(endpoint -> !hidden || OverlayEndpoint.isReserved(endpoint));
     }
 
     public void linkUp(NodeId id, String remoteAddress) {
