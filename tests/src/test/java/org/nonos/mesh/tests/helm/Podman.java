@@ -1,5 +1,7 @@
 package org.nonos.mesh.tests.helm;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +72,18 @@ final class Podman implements AutoCloseable {
         Path manifest = Files.write(folder.resolve("pod.json"), new ObjectMapper().writeValueAsBytes(pod));
         run("kube", "play", "--quiet", "--network", NETWORK, "--ip", address, manifest)
                 .done();
+    }
+
+    /**
+     * The pod's address, once this machine reaches it over the network's own bridge. Podman gives a network without a way out no
+     * route from the host, and a call would leave by the default one.
+     */
+    String reach(int number) throws IOException {
+        String bridge = run("network", "inspect", "--format", "{{.NetworkInterface}}", NETWORK)
+                .done();
+        Typed.other("ip", "address", "replace", SUBNET + "1/24", "dev", bridge).done();
+        assertThat(Typed.other("ip", "route", "get", address(number)).done()).contains(" dev " + bridge + " ");
+        return address(number);
     }
 
     @Override

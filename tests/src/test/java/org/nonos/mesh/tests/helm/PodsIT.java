@@ -50,8 +50,8 @@ class PodsIT {
             new Random(1).nextBytes(content);
             String capsule;
             String identity;
-            try (NodeClient first = client(0);
-                    NodeClient second = client(1)) {
+            try (NodeClient first = client(podman, 0);
+                    NodeClient second = client(podman, 1)) {
                 capsule = first.publish(Files.write(folder.resolve("capsule"), content), "capsule", "1")
                         .path("capsule")
                         .path("capsuleId")
@@ -64,7 +64,7 @@ class PodsIT {
             playNode(podman, 1);
 
             helmTestPasses(podman);
-            try (NodeClient again = client(1);
+            try (NodeClient again = client(podman, 1);
                     InputStream kept = again.content(capsule)) {
                 assertThat(again.get("status").path("onionAddress").asString(""))
                         .isNotEmpty()
@@ -117,9 +117,9 @@ class PodsIT {
         podman.run("pod", "rm", "--force", "--time", "0", "helm").done();
     }
 
-    private NodeClient client(int node) throws IOException {
+    private NodeClient client(Podman podman, int node) throws IOException {
         String token = Files.readString(folder.resolve(name(node)).resolve("data-gateway/gateway/admin-token"));
-        return new NodeClient("http://" + Podman.address(node) + ":8640", token.strip());
+        return new NodeClient("http://" + podman.reach(node) + ":8640", token.strip());
     }
 
     private static boolean fetched(NodeClient node, String capsule) {
