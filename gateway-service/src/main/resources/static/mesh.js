@@ -239,8 +239,7 @@ async function refresh() {
   for (const transfer of topology.transfers.toReversed()) transfers.set(transfer.capsuleId, transfer);
   showStatus(status);
   showTransfers(topology.transfers);
-  draw(topology);
-  showUndrawn(status.peers + 1, topology.nodes.length);
+  showUndrawn(status.peers + 1, draw(topology));
   await Promise.allSettled([
     capsules.load(pages('capsules')).then(now => capsules.show(now, topology.transfers)),
     receipts.load(pages('receipts')).then(now => receipts.show(now)),

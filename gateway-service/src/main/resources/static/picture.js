@@ -1,4 +1,4 @@
-// Draws the mesh: places nodes by a small spring model, then links, circuits and what travels on them.
+// Draws the mesh: places a few nodes by a spring model and many on rings, then links, circuits and what travels on them.
 
 const SVG = 'http://www.w3.org/2000/svg';
 const places = new Map();
@@ -8,6 +8,10 @@ let svg;
 // A fetch may begin and end between two looks at the node, so its way stays in the picture for a while.
 const LINGER_MILLIS = 5000;
 let lingersUntil;
+
+// Springs push more nodes than this into the corners.
+const MOST_ON_SPRINGS = 8;
+const RINGS = [{ most: 16, x: 270, y: 205 }, { most: 20, x: 440, y: 300 }];
 
 function element(name, attributes, text) {
   const made = document.createElementNS(SVG, name);
@@ -21,6 +25,25 @@ function fraction(address) {
   let hash = 2166136261;
   for (const c of address) hash = Math.imul(hash ^ c.charCodeAt(0), 16777619);
   return (hash >>> 0) / 4294967296;
+}
+
+// This node in the middle, its links around it, and others outside; where there are too many, those on its paths come first.
+function arrange() {
+  const paths = [...wanted.circuits, ...wanted.transfers.flatMap(transfer => transfer.legs ?? [])].map(it => it.path);
+  const onPaths = new Set(paths.flat());
+  const others = wanted.nodes.filter(node => !node.self)
+    .sort((a, b) => onPaths.has(b.onionAddress) - onPaths.has(a.onionAddress));
+  places.clear();
+  places.set(wanted.self, { x: 0, y: 0 });
+  RINGS.forEach((ring, outer) => {
+    const addresses = others.filter(node => !places.has(node.onionAddress) && (outer || node.linked))
+      .slice(0, ring.most).map(node => node.onionAddress).sort();
+    addresses.forEach((address, index) => {
+      const angle = (index + outer / 2) / addresses.length * 2 * Math.PI;
+      places.set(address, { x: ring.x * Math.cos(angle), y: ring.y * Math.sin(angle) });
+    });
+  });
+  wanted.nodes = wanted.nodes.filter(node => places.has(node.onionAddress));
 }
 
 function settle() {
@@ -131,11 +154,11 @@ function travelledLegs(transfers) {
     : leg.shards > 0 && lingersUntil.get(transfer.transferId) > now));
 }
 
-/** Draws a topology answer: {self, nodes, edges, circuits, transfers}. */
+/** Draws a topology answer: {self, nodes, edges, circuits, transfers}. Answers how many nodes it drew. */
 export function draw(topology) {
   svg ??= document.getElementById('mesh');
   wanted = { nodes: [], edges: [], circuits: [], transfers: [], ...topology };
-  settle();
+  if (wanted.nodes.length > MOST_ON_SPRINGS) arrange(); else settle();
   const layers = [element('g', {}), element('g', {}), element('g', {})];
   for (const edge of wanted.edges) {
     const a = places.get(edge.a), b = places.get(edge.b);
@@ -154,4 +177,5 @@ export function draw(topology) {
   }
   for (const node of wanted.nodes) layers[2].append(nodeMark(node));
   svg.replaceChildren(...layers);
+  return wanted.nodes.length;
 }

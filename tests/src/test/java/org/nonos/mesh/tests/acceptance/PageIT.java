@@ -64,6 +64,7 @@ class PageIT {
             browser.screenshot(Path.of("target", "page-receipt.png"));
 
             showsACeremony(browser, mesh, fetcher);
+            drawsAThousandNodesApart(browser);
 
             assertThat(fetcher.client().get("capsules/" + id).path("held").asBoolean(false))
                     .isTrue();
@@ -75,6 +76,19 @@ class PageIT {
                             .as(url)
                             .isTrue());
         }
+    }
+
+    private static void drawsAThousandNodesApart(Browser browser) {
+        browser.evaluate("""
+                void import('./picture.js').then(({ draw }) => {
+                  const nodes = Array.from({ length: 1000 }, (_, i) => ({ onionAddress: `n${i}`, self: !i, linked: i < 30 }));
+                  draw({ self: 'n0', nodes, circuits: [{ path: ['n29', 'n500', 'n999'], state: 'ready' }] });
+                  const marks = [...document.querySelectorAll('svg .node')];
+                  const at = marks.map(mark => mark.transform.baseVal[0].matrix);
+                  const apart = at.every((a, i) => at.slice(0, i).every(b => Math.hypot(a.e - b.e, a.f - b.f) > 60));
+                  window.drawn = [marks.length, apart, marks.some(mark => mark.textContent.startsWith('n999'))].join();
+                })""");
+        shows(browser, "String(window.drawn)", "37,true,true");
     }
 
     /** By the keyboard alone, in both schemes. */
