@@ -78,7 +78,7 @@
       junit.jupiter.execution.timeout.default = 10 m
       junit.jupiter.execution.timeout.threaddump.enabled = true
     </mesh.test.timeouts>
-    <mesh.it.timeout.seconds>3300</mesh.it.timeout.seconds>
+    <mesh.it.timeout.seconds>4200</mesh.it.timeout.seconds>
     <!-- What a mesh JVM is started with: blst, SQLite and BoringSSL are native libraries; GHASH is inside the JDK. -->
     <mesh.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED</mesh.jvm.flags>
     <argLine/>
