@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoProgram;
@@ -57,6 +59,7 @@ class TwoClustersIT {
     private static Path folder;
 
     @BeforeAll
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     static void start() throws IOException, InterruptedException {
         DockerHere.missing().ifPresent(reason -> Assumptions.abort("Cluster tests are skipped: " + reason + "."));
         String run = HexFormat.of().toHexDigits(new Random().nextInt());

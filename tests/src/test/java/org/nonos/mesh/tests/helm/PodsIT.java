@@ -16,8 +16,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.tests.acceptance.Typed;
@@ -34,6 +36,7 @@ class PodsIT {
     Path folder;
 
     @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void podsLinkCarryACapsuleAndAreReplacedWithoutLosingWhoTheyAre() throws Exception {
         assumeTrue(DockerHere.missing().isEmpty(), () -> DockerHere.missing().orElseThrow());
         assumeTrue(
