@@ -4,7 +4,7 @@ import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URISyntaxException;
+import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +22,8 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 public final class ChildProcesses implements RunnerPipe.Origin {
     private static final Path NICE = Path.of("/usr/bin/nice");
 
+    private static final String PLAIN_JAR = "jar:file:";
+    private static final String IN_JAR = "!/";
     private static final List<String> FLAGS = List.of(
             "-Xms16m",
             "-Xmx448m",
@@ -86,27 +88,31 @@ public final class ChildProcesses implements RunnerPipe.Origin {
 
     /** A confined runner opens no more files, so it cannot read a folder of classes; and no JVM reads a jar within a jar. */
     private Path jarOf(String className) throws IOException {
-        try {
-            URL origin = Class.forName(className, false, getClass().getClassLoader())
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation();
-            boolean isFile = origin.getProtocol().equals("file");
-            if (isFile && Files.isRegularFile(Path.of(origin.toURI()))) {
-                return Path.of(origin.toURI());
-            }
-            Path jar = Files.createDirectories(scratch).resolve(className + ".jar");
-            if (isFile) {
-                pack(Path.of(origin.toURI()), jar);
-            } else {
-                try (InputStream nested = origin.openStream()) {
-                    Files.copy(nested, jar, StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
-            return jar;
-        } catch (ClassNotFoundException | URISyntaxException e) {
-            throw new IOException("the library of " + className + " is not found", e);
+        String origin = originOf(className);
+        if (origin.startsWith(PLAIN_JAR)) {
+            return Path.of(URI.create(origin.substring("jar:".length(), origin.length() - IN_JAR.length())));
         }
+        Path jar = Files.createDirectories(scratch).resolve(className + ".jar");
+        if (origin.endsWith(IN_JAR)) {
+            try (InputStream nested = URI.create(origin).toURL().openStream()) {
+                Files.copy(nested, jar, StandardCopyOption.REPLACE_EXISTING);
+            }
+        } else {
+            pack(Path.of(URI.create(origin)), jar);
+        }
+        return jar;
+    }
+
+    /** The URL of its jar or folder. Not its code source: a class from the cache of a package that was moved has none. */
+    private String originOf(String className) throws IOException {
+        String file = className.replace('.', '/') + ".class";
+        URL found = getClass().getClassLoader().getResource(file);
+        if (found == null) {
+            throw new IOException("the library of " + className + " is not found");
+        }
+        String url = found.toString();
+        return url.substring(
+                0, url.startsWith("jar:") ? url.lastIndexOf(IN_JAR) + IN_JAR.length() : url.lastIndexOf(file));
     }
 
     private static void pack(Path classes, Path jar) throws IOException {
