@@ -77,6 +77,9 @@ public sealed interface DiscoveryInput {
     /** What the evidence of others says of this node, as trust has computed it. */
     record Scored(VouchedScore score) implements DiscoveryInput {}
 
+    /** The fare from which this node gives precedence; 0: it takes none. */
+    record Priced(int lowestFare) implements DiscoveryInput {}
+
     /** Asks for an invitation's text. A refusal's detail is a sentence for the operator, here and below. */
     record Invite(Ask<Decoded<String>> ask) implements OfChannel {}
 

@@ -20,6 +20,7 @@ import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
+import org.nonos.mesh.protocol.fee.Fares;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -61,6 +62,7 @@ final class SelfStatement {
     /** The anchor, the evidence root or the score is newer than the record's. */
     private boolean lagging;
 
+    private int lowestFare;
     private boolean inTheWorks;
     private long lastSequence;
     private long reservedTo;
@@ -127,6 +129,11 @@ final class SelfStatement {
         score = newest;
     }
 
+    void priced(int fare) {
+        stale |= fare != lowestFare;
+        lowestFare = fare;
+    }
+
     Capacity capacity() {
         return capacity;
     }
@@ -161,7 +168,9 @@ final class SelfStatement {
         return new NodeFacts(
                 id,
                 realmTag,
-                settings.capabilities() | Capability.bits(Set.of(Capability.DIALS, Capability.UNDATED_HANDSHAKES)),
+                settings.capabilities()
+                        | Capability.bits(Set.of(Capability.DIALS, Capability.UNDATED_HANDSHAKES))
+                        | Fares.capabilityBits(lowestFare),
                 endpoints,
                 capacity.storageClass(),
                 capacity.bandwidthClass(),

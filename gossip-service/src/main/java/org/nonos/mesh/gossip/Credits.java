@@ -34,6 +34,7 @@ final class Credits {
     /** A receipt speaks for its prover; where the prover has no name, for the peer that brought it first. */
     void receiptVerified(Optional<NodeId> prover, @Nullable PeerState source, Effects<GossipEffect> out) {
         Optional<NodeId> bringer = Optional.ofNullable(source).map(peer -> peer.id);
+        bringer.ifPresent(peer -> out.add(new GossipEffect.BroughtReceipt(peer)));
         prover.or(() -> bringer).ifPresent(credited -> {
             trust.provedItself(credited);
             if (source != null) {

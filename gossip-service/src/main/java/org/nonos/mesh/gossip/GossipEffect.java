@@ -83,4 +83,7 @@ public sealed interface GossipEffect {
         FORWARDED,
         PULLED
     }
+
+    /** To trust, which pays for it: the peer was the first with a receipt that verified. */
+    record BroughtReceipt(NodeId peer) implements GossipEffect {}
 }

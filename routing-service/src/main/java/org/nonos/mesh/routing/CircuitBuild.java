@@ -11,6 +11,7 @@ final class CircuitBuild {
 
     final long handle;
     final Path path;
+    final CircuitFare fare;
     /** Who waits for it; empty for one that is built ahead. */
     final Optional<CircuitRequest> request;
 
@@ -27,7 +28,8 @@ final class CircuitBuild {
     /** @param proven whether it was asked with an anchor of its own */
     record AskedHop(CircuitHandshake.Pending handshake, boolean proven) {}
 
-    CircuitBuild(long handle, Path path, Optional<CircuitRequest> request, long steadyMillis) {
+    CircuitBuild(long handle, Path path, CircuitFare fare, Optional<CircuitRequest> request, long steadyMillis) {
+        this.fare = fare;
         this.handle = handle;
         this.path = path;
         this.request = request;
@@ -53,7 +55,7 @@ final class CircuitBuild {
     }
 
     OriginCircuit finished(long steadyMillis) {
-        return new OriginCircuit(handle, path, hopsProven == hopsDone, startedAtMillis, steadyMillis);
+        return new OriginCircuit(handle, path, fare, hopsProven == hopsDone, startedAtMillis, steadyMillis);
     }
 
     /** @param aheadMillis what the time of day is more than the clock that only goes forward */
@@ -67,6 +69,9 @@ final class CircuitBuild {
                 startedAtMillis + aheadMillis,
                 0,
                 0,
+                0,
+                0,
+                fare.order().fare(),
                 0,
                 0);
     }

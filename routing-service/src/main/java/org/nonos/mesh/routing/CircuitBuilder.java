@@ -56,8 +56,8 @@ final class CircuitBuilder {
 
     /** @param request who waits for the circuit; empty for one that is built ahead */
     Optional<BuildOutcome> start(
-            Path path, Optional<CircuitRequest> request, Clocks clocks, Effects<RoutingEffect> out) {
-        CircuitBuild circuit = new CircuitBuild(nextHandle++, path, request, clocks.steadyMillis());
+            Path path, CircuitFare fare, Optional<CircuitRequest> request, Clocks clocks, Effects<RoutingEffect> out) {
+        CircuitBuild circuit = new CircuitBuild(nextHandle++, path, fare, request, clocks.steadyMillis());
         byHandle.put(circuit.handle, circuit);
         return askNext(circuit, clocks, out);
     }
@@ -152,7 +152,7 @@ final class CircuitBuilder {
         history.add(true);
         Path path = circuit.path;
         evidence.built(path, clocks);
-        out.add(new RoutingEffect.OriginReady(circuit.handle, path));
+        out.add(new RoutingEffect.OriginReady(circuit.handle, path, circuit.fare.order()));
         out.add(new RoutingEffect.Built(clocks.steadyMillis() - circuit.startedAtMillis));
         out.add(new RoutingEffect.Event(
                 "circuit-ready",

@@ -17,7 +17,10 @@ public record CircuitDescription(
         long buildMillis,
         long bytesIn,
         long bytesOut,
-        int openStreams) {
+        int openStreams,
+        int fare,
+        int paidHops,
+        long spentUnits) {
 
     /** What a circuit is doing. */
     public enum State {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
@@ -52,8 +53,11 @@ final class CircuitPool {
 
     // Lending
 
-    /** An idle circuit that serves; one that hides less than a new one would does not. */
-    Optional<LentCircuit> lend(PathRequest request, Clocks clocks) {
+    /** An idle circuit that serves; one that hides less than a new one would does not. A fare that the operator has ordered gets a circuit of its own. */
+    Optional<LentCircuit> lend(PathRequest request, FareOrder fare, Clocks clocks) {
+        if (!fare.isOrdinary()) {
+            return Optional.empty();
+        }
         Predicate<Path> serves = paths.serving(request, clocks.wallMillis());
         return circuits()
                 .filter(OriginCircuit::isIdle)
@@ -74,7 +78,8 @@ final class CircuitPool {
                 circuit.handle,
                 circuit.path,
                 createdAtMillis + softLifeMillis(),
-                createdAtMillis + limits.circuitLifeMillis());
+                createdAtMillis + limits.circuitLifeMillis(),
+                circuit.fare);
     }
 
     /** The circuit is there and lent. */
@@ -103,7 +108,16 @@ final class CircuitPool {
         circuit.state = new CircuitState.Idle(clocks.steadyMillis());
         if (release.outcome() != CircuitOutcome.WORKED) {
             destroy(circuit, "stream-failed", out);
-        } else if (isOld(circuit, clocks) || idleTo(circuit.path.destination()) > limits.idlePerDestination()) {
+        } else if (!circuit.fare.order().isOrdinary()
+                || isOld(circuit, clocks)
+                || idleTo(circuit.path.destination()) > limits.idlePerDestination()) {
+            destroy(circuit, "finished", out);
+        }
+    }
+
+    /** Nobody waits for it; it is kept unless it would pay by another's order. */
+    void unwanted(OriginCircuit circuit, Effects<RoutingEffect> out) {
+        if (!circuit.fare.order().isOrdinary()) {
             destroy(circuit, "finished", out);
         }
     }
@@ -122,6 +136,14 @@ final class CircuitPool {
         if (circuit != null) {
             evidence.closed(circuit, closed.end());
             out.add(closedEvent(circuit, closed.end().code()));
+        }
+    }
+
+    void withheld(RoutingInput.FareWithheld withheld, Clocks clocks, Effects<RoutingEffect> out) {
+        OriginCircuit circuit = byHandle.get(withheld.handle());
+        if (circuit != null) {
+            evidence.withheld(circuit.path, withheld.hop(), clocks);
+            out.add(new RoutingEffect.Refused("fare-withheld"));
         }
     }
 

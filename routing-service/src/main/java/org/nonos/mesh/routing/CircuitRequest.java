@@ -2,6 +2,7 @@ package org.nonos.mesh.routing;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.PathRequest;
 
@@ -9,6 +10,7 @@ import org.nonos.mesh.routing.path.PathRequest;
 final class CircuitRequest {
 
     final PathRequest path;
+    final FareOrder fare;
     final Borrower borrower;
     final long deadlineMillis;
     /** Until then it prefers waiting to a short path. */
@@ -19,7 +21,8 @@ final class CircuitRequest {
     boolean building;
     private String lastFailure = "";
 
-    CircuitRequest(PathRequest path, Borrower borrower, long deadlineMillis, long patientUntilMillis) {
+    CircuitRequest(PathRequest path, FareOrder fare, Borrower borrower, long deadlineMillis, long patientUntilMillis) {
+        this.fare = fare;
         this.path = path;
         this.borrower = borrower;
         this.deadlineMillis = deadlineMillis;

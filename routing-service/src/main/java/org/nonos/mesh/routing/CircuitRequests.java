@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.Path;
@@ -28,6 +29,7 @@ final class CircuitRequests {
     private final RoutingLimits limits;
     private final CircuitRefusals refusals;
     private final PathSelection paths;
+    private final FareMarket market;
     private final CircuitPool pool;
     private final CircuitBuilder builder;
     private final SpareDemand spares;
@@ -38,12 +40,14 @@ final class CircuitRequests {
             RoutingLimits limits,
             CircuitRefusals refusals,
             PathSelection paths,
+            FareMarket market,
             CircuitPool pool,
             CircuitBuilder builder,
             SpareDemand spares) {
         this.limits = limits;
         this.refusals = refusals;
         this.paths = paths;
+        this.market = market;
         this.pool = pool;
         this.builder = builder;
         this.spares = spares;
@@ -51,15 +55,16 @@ final class CircuitRequests {
 
     // Requests
 
-    void acquire(PathRequest path, Borrower borrower, Clocks clocks, Effects<RoutingEffect> out) {
-        Optional<Decoded<LentCircuit>> atOnce =
-                refusal(path.destination()).or(() -> pool.lend(path, clocks).map(Decoded::ok));
+    void acquire(PathRequest path, FareOrder fare, Borrower borrower, Clocks clocks, Effects<RoutingEffect> out) {
+        Optional<Decoded<LentCircuit>> atOnce = refusal(path.destination())
+                .or(() -> pool.lend(path, fare, clocks).map(Decoded::ok));
         if (atOnce.isPresent()) {
             borrower.answer(atOnce.get(), out);
             return;
         }
         CircuitRequest request = new CircuitRequest(
                 path,
+                fare,
                 borrower,
                 clocks.steadyMillis() + limits.acquireMillis(),
                 clocks.steadyMillis() + Math.min(PATIENCE_MILLIS, limits.hopMillis()));
@@ -97,7 +102,8 @@ final class CircuitRequests {
         if (isFull()) {
             pool.makeRoom(out);
         }
-        Optional<Path> path = paths.choose(request.path, request.failedAt, present(), clocks);
+        CircuitFare fare = market.fareFor(request.fare, clocks.wallMillis());
+        Optional<Path> path = paths.choose(request.path, fare.order().fare(), request.failedAt, present(), clocks);
         if (path.isEmpty() || isFull()) {
             request.failed(path.isEmpty() ? "no-path" : "busy");
             return;
@@ -108,7 +114,7 @@ final class CircuitRequests {
         }
         request.attempts++;
         request.building = true;
-        settle(builder.start(path.get(), Optional.of(request), clocks, out), clocks, out);
+        settle(builder.start(path.get(), fare, Optional.of(request), clocks, out), clocks, out);
     }
 
     private boolean isFull() {
@@ -144,6 +150,9 @@ final class CircuitRequests {
         switch (outcome) {
             case BuildOutcome.Built built -> {
                 pool.add(built.circuit());
+                if (request.isEmpty()) {
+                    pool.unwanted(built.circuit(), out);
+                }
                 request.ifPresent(served -> {
                     waiting.remove(served);
                     served.borrower.answer(Decoded.ok(pool.lend(built.circuit(), served.path, clocks)), out);
@@ -234,7 +243,7 @@ final class CircuitRequests {
             if (request.building) {
                 continue;
             }
-            Optional<LentCircuit> lent = pool.lend(request.path, clocks);
+            Optional<LentCircuit> lent = pool.lend(request.path, request.fare, clocks);
             if (lent.isPresent()) {
                 waiting.remove(request);
                 request.borrower.answer(Decoded.ok(lent.get()), out);
@@ -251,8 +260,15 @@ final class CircuitRequests {
                     && builder.size() < limits.maxBuilding() / 2
                     && pool.size() + builder.size() < limits.maxCircuits() / 2;
             if (room && !hasSpare(destination)) {
-                paths.choose(PathRequest.single(destination, Set.of()), Set.of(), present(), clocks)
-                        .ifPresent(path -> settle(builder.start(path, Optional.empty(), clocks, out), clocks, out));
+                CircuitFare fare = market.fareFor(FareOrder.USUAL, clocks.wallMillis());
+                paths.choose(
+                                PathRequest.single(destination, Set.of()),
+                                fare.order().fare(),
+                                Set.of(),
+                                present(),
+                                clocks)
+                        .ifPresent(
+                                path -> settle(builder.start(path, fare, Optional.empty(), clocks, out), clocks, out));
             }
         }
     }

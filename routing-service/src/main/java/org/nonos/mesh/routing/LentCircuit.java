@@ -8,4 +8,4 @@ import org.nonos.mesh.routing.path.Path;
  * @param drainAtMillis since 1970; from here on new work belongs on another circuit
  * @param endsAtMillis the circuit is destroyed, whoever uses it
  */
-public record LentCircuit(long handle, Path path, long drainAtMillis, long endsAtMillis) {}
+public record LentCircuit(long handle, Path path, long drainAtMillis, long endsAtMillis, CircuitFare fare) {}

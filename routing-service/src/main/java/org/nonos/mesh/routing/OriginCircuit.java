@@ -8,6 +8,7 @@ final class OriginCircuit {
 
     final long handle;
     final Path path;
+    final CircuitFare fare;
     /** Every hop answered to a fresh anchor of its own. */
     final boolean proven;
 
@@ -19,7 +20,8 @@ final class OriginCircuit {
     long observedMebibytes;
 
     /** @param createdAtMillis when its first hop was asked; as all times here of the clock that only goes forward */
-    OriginCircuit(long handle, Path path, boolean proven, long createdAtMillis, long readyAtMillis) {
+    OriginCircuit(long handle, Path path, CircuitFare fare, boolean proven, long createdAtMillis, long readyAtMillis) {
+        this.fare = fare;
         this.handle = handle;
         this.path = path;
         this.proven = proven;
@@ -60,6 +62,9 @@ final class OriginCircuit {
                 readyAtMillis - createdAtMillis,
                 use.bytesIn(),
                 use.bytesOut(),
-                use.openStreams());
+                use.openStreams(),
+                fare.order().fare(),
+                use.paidHops(),
+                use.spentUnits());
     }
 }

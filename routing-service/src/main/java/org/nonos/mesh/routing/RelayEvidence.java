@@ -77,6 +77,14 @@ final class RelayEvidence {
         }
     }
 
+    /** Which of the two it was nobody knows, and evidence is public: they are only avoided. */
+    void withheld(Path path, int hop, Clocks clocks) {
+        path.hops().stream()
+                .limit(Math.max(0, hop + 1))
+                .skip(Math.max(0, hop - 1))
+                .forEach(node -> suspects.withheld(node, clocks.steadyMillis()));
+    }
+
     void closed(OriginCircuit circuit, CircuitEnd end) {
         if (!circuit.isIdle() && !end.isOwnDoing()) {
             guards.diedInUse(circuit.firstHop());

@@ -36,6 +36,7 @@ final class RollLinePublisher {
 
     private RollLine.@Nullable OnionKeysHash onionKeys;
     private boolean relays = true;
+    private int lowestFare;
     private long beganAtMillis = Long.MIN_VALUE;
     private long signingSinceMillis = Long.MIN_VALUE;
 
@@ -70,6 +71,10 @@ final class RollLinePublisher {
         onionKeys = RollLine.hashOf(publicKey);
     }
 
+    void lowestFare(int fare) {
+        lowestFare = fare;
+    }
+
     void tick(Clocks clocks, Effects<RoutingEffect> out) {
         long steadyMillis = clocks.steadyMillis();
         beganAtMillis = beganAtMillis == Long.MIN_VALUE ? steadyMillis : beganAtMillis;
@@ -86,7 +91,7 @@ final class RollLinePublisher {
         RollLine.Claim claim = new RollLine.Claim(minute, holds, relays, 0, keys, endpoint);
         if (isDue(claim)) {
             signingSinceMillis = steadyMillis;
-            out.add(new RoutingEffect.SignRollLine(claim));
+            out.add(new RoutingEffect.SignRollLine(claim, lowestFare));
         }
     }
 
@@ -99,7 +104,8 @@ final class RollLinePublisher {
         long age = claim.issuedMinute() - line.issuedMinute();
         boolean same = line.endpoint().equals(claim.endpoint())
                 && line.onionKeys().equals(claim.onionKeys())
-                && line.relays() == claim.relays();
+                && line.relays() == claim.relays()
+                && line.lowestFare() == lowestFare;
         return age >= APART_MINUTES && (!same || 4 * age >= 3L * line.holdsMinutes());
     }
 

@@ -66,6 +66,10 @@ final class RollSide {
         publisher.onionKeys(publicKey);
     }
 
+    void lowestFare(int fare) {
+        publisher.lowestFare(fare);
+    }
+
     /** @return whether that is news */
     boolean reached(RoutingInput.Reached reached, long steadyMillis) {
         return publisher.reached(reached.endpoints(), reached.relays(), steadyMillis);

@@ -12,6 +12,8 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
@@ -66,6 +68,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final GuardShortage shortage;
     private final StorerNews storers;
     private final NeighbourLinks neighbours;
+    private final FareMarket market;
     private final CircuitPool pool;
     private final CircuitRequests circuits;
     private final LegSets sets;
@@ -116,10 +119,12 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         SpareDemand spares = new SpareDemand();
         RelayEvidence evidence = new RelayEvidence(guards, suspects);
         PathSelection paths = new PathSelection(nodes, topology, chooser, guards, suspects);
+        this.market = new FareMarket(chooser);
         this.pool = new CircuitPool(limits, paths, spares, evidence);
         CircuitBuilder builder =
                 new CircuitBuilder(nodes, evidence, handshake, anchors, keyBytes, limits.hopMillis(), firstHandle);
-        this.circuits = new CircuitRequests(limits, new CircuitRefusals(self, nodes), paths, pool, builder, spares);
+        this.circuits =
+                new CircuitRequests(limits, new CircuitRefusals(self, nodes), paths, market, pool, builder, spares);
         this.sets = new LegSets(circuits, pool, limits.maxWaiting());
         this.report = new RoutingReport(nodes, topology, guards, pool, builder, circuits);
     }
@@ -173,6 +178,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.CreateIn _,
                     RoutingInput.DialFailed _,
                     RoutingInput.RollLineIn _,
+                    RoutingInput.AskMarket _,
                     RoutingInput.Describe _ -> false;
             case RoutingInput.LinkStateIn _ -> isSmall();
             default -> true;
@@ -242,9 +248,16 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 circuits.answered(extended.handle(), extended.reply(), true, clocks, out);
             case RoutingInput.CircuitClosed closed -> circuits.closed(closed, clocks, out);
             case RoutingInput.CircuitUse use -> pool.used(use, out);
+            case RoutingInput.FareWithheld withheld -> pool.withheld(withheld, clocks, out);
+            case RoutingInput.Stance(FeeStance stance) -> {
+                market.stance(stance);
+                rollSide.lowestFare(stance.lowestFare());
+            }
+            case RoutingInput.AskMarket(var ask) -> out.add(new RoutingEffect.Market(ask, market.offers(nowMillis)));
             case RoutingInput.Acquire acquire ->
                 circuits.acquire(
                         PathRequest.single(acquire.destination(), acquire.avoid()),
+                        FareOrder.USUAL,
                         new Borrower.Caller(acquire.ask()),
                         clocks,
                         out);

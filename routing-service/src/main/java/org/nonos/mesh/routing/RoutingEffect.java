@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.topology.DoorList;
@@ -15,6 +16,7 @@ import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.path.FareOffer;
 import org.nonos.mesh.routing.path.Path;
 
 /** What routing wants done. */
@@ -46,7 +48,7 @@ public sealed interface RoutingEffect {
         }
     }
 
-    record OriginReady(long handle, Path path) implements RoutingEffect {}
+    record OriginReady(long handle, Path path, FareOrder fare) implements RoutingEffect {}
 
     record DestroyOrigin(long handle, String reason) implements RoutingEffect {}
 
@@ -70,6 +72,9 @@ public sealed interface RoutingEffect {
 
     record Described(Ask<RoutingView> to, RoutingView answer) implements RoutingEffect, Answered<RoutingView> {}
 
+    record Market(Ask<List<FareOffer>> to, List<FareOffer> answer)
+            implements RoutingEffect, Answered<List<FareOffer>> {}
+
     /** What this node says of its links. */
     record SignLinkState(long sequence, long cycle, long expiresAtMillis, List<LinkState.Edge> edges)
             implements RoutingEffect, Signing<RoutingInput> {
@@ -88,10 +93,10 @@ public sealed interface RoutingEffect {
     record PublishLinkState(byte[] encoded) implements RoutingEffect {}
 
     /** This node's line on the roll. */
-    record SignRollLine(RollLine.Claim claim) implements RoutingEffect, Signing<RoutingInput> {
+    record SignRollLine(RollLine.Claim claim, int lowestFare) implements RoutingEffect, Signing<RoutingInput> {
         @Override
         public RoutingInput signedBy(Signer signer) {
-            return new RoutingInput.RollLineSigned(Optional.of(RollLine.signed(signer, claim)));
+            return new RoutingInput.RollLineSigned(Optional.of(RollLine.signed(signer, claim, lowestFare)));
         }
 
         @Override

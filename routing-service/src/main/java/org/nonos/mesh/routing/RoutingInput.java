@@ -12,11 +12,14 @@ import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.path.FareOffer;
 
 /** What routing hears. */
 public sealed interface RoutingInput {
@@ -135,7 +138,22 @@ public sealed interface RoutingInput {
     /** @param hop how many hops had answered */
     record CircuitClosed(long handle, CircuitEnd end, int hop) implements RoutingInput {}
 
-    record CircuitUse(long handle, long bytesIn, long bytesOut, int openStreams) implements RoutingInput {}
+    record CircuitUse(long handle, long bytesIn, long bytesOut, int openStreams, int paidHops, long spentUnits)
+            implements RoutingInput {
+
+        /** Of one that pays nothing. */
+        public CircuitUse(long handle, long bytesIn, long bytesOut, int openStreams) {
+            this(handle, bytesIn, bytesOut, openStreams, 0, 0);
+        }
+    }
+
+    /** That hop, counted from 0, has not confirmed its share, so it or the one before it keeps the fare. */
+    record FareWithheld(long handle, int hop) implements RoutingInput {}
+
+    /** From trust. */
+    record Stance(FeeStance stance) implements RoutingInput {}
+
+    record AskMarket(Ask<List<FareOffer>> ask) implements RoutingInput, Question {}
 
     /**
      * Wants a circuit to the destination. What can be refused: "destination-self", "destination-unknown",
@@ -147,8 +165,14 @@ public sealed interface RoutingInput {
      * Wants {@code legs} circuits with as few relays in common as can be; leg i ends at destination i modulo their
      * number. Refused as {@link Acquire} is, and only where no leg could be had.
      */
-    record AcquireSet(Ask<Decoded<LentSet>> ask, List<NodeId> destinations, int legs, Set<NodeId> avoid)
-            implements RoutingInput {}
+    record AcquireSet(Ask<Decoded<LentSet>> ask, List<NodeId> destinations, int legs, Set<NodeId> avoid, FareOrder fare)
+            implements RoutingInput {
+
+        /** Of ordinary circuits. */
+        public AcquireSet(Ask<Decoded<LentSet>> ask, List<NodeId> destinations, int legs, Set<NodeId> avoid) {
+            this(ask, destinations, legs, avoid, FareOrder.USUAL);
+        }
+    }
 
     /** Who asked has gone. */
     record AcquireCancelled(Ask<?> ask) implements RoutingInput {}

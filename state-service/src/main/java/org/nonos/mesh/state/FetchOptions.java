@@ -1,11 +1,14 @@
 package org.nonos.mesh.state;
 
+import org.nonos.mesh.protocol.fee.FareOrder;
+
 /**
  * How a capsule is to be fetched.
  *
  * @param legs over how many circuits, 1 to {@value #MAX_LEGS}; 0: as many as the capsule's coding is made for
+ * @param fare what its circuits are to pay; not stored
  */
-public record FetchOptions(int legs, Profile profile) {
+public record FetchOptions(int legs, Profile profile, FareOrder fare) {
 
     public static final int MAX_LEGS = 4;
 
@@ -26,7 +29,16 @@ public record FetchOptions(int legs, Profile profile) {
         }
     }
 
+    /** At the usual fare. */
+    public FetchOptions(int legs, Profile profile) {
+        this(legs, profile, FareOrder.USUAL);
+    }
+
+    FetchOptions paying(FareOrder other) {
+        return new FetchOptions(legs, profile, other);
+    }
+
     FetchOptions over(int number) {
-        return new FetchOptions(number, profile);
+        return new FetchOptions(number, profile, fare);
     }
 }

@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.GossipKind;
@@ -38,7 +39,7 @@ public sealed interface StateEffect {
     record OpenSession(long session, NodeId peer) implements StateEffect {}
 
     /** Opens streams for one transfer, over circuits that have as little in common as can be. */
-    record OpenLegs(List<LegOpening> legs, List<NodeId> avoid) implements StateEffect {
+    record OpenLegs(List<LegOpening> legs, List<NodeId> avoid, FareOrder fare) implements StateEffect {
         public OpenLegs {
             legs = List.copyOf(legs);
             avoid = List.copyOf(avoid);

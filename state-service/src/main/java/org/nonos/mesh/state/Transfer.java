@@ -1,5 +1,6 @@
 package org.nonos.mesh.state;
 
+import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.FetchOptions.Profile;
 import org.nonos.mesh.state.GenerationWindow.Place;
 import org.nonos.mesh.state.Leg.Want;
@@ -85,7 +87,14 @@ final class Transfer implements Leg.User {
         this.window = new GenerationWindow(layout, parts.limits().maxGenerations(), ahead, parts.random());
         this.content = new ArrivingContent(id, manifest, window);
         this.proofs = new ProofRequests(manifest, parts.catalogue().receipts(), parts.intake());
-        this.legs = new TransferLegs(manifest, options.legs(), parts, this);
+        this.legs = new TransferLegs(
+                manifest,
+                options.legs(),
+                options.fare()
+                        .sharedBy(Hashes.sha256(id.getBytes(StandardCharsets.US_ASCII))
+                                .start()),
+                parts,
+                this);
         this.patience = new LegPatience(legs, parts.timing(), this);
         this.load = new LegLoad(parts.limits().legWindow(), parts.random());
         this.paddingLeft = TransferShape.of(layout, options.profile()).padding();
@@ -313,6 +322,7 @@ final class Transfer implements Leg.User {
                 parts.time().of(startedAtMillis),
                 state == TransferState.RUNNING ? 0 : parts.time().of(endedAtMillis),
                 legs.anonymity(),
-                legs.infos());
+                legs.infos(),
+                legs.fare());
     }
 }

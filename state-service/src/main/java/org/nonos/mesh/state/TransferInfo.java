@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * @param anonymity what its circuits hide, and what reduces it; empty while unknown
  * @param legs the circuits that serve it and the last that did; after a restart of the node those before it are
  *     forgotten
+ * @param fare what its circuits pay, for people; empty while unknown, and after a restart
  */
 public record TransferInfo(
         String transferId,
@@ -25,7 +26,8 @@ public record TransferInfo(
         long startedAtMillis,
         long endedAtMillis,
         String anonymity,
-        List<LegInfo> legs) {
+        List<LegInfo> legs,
+        String fare) {
 
     public TransferInfo {
         holders = List.copyOf(holders);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.state.StateEffect.Counted;
 import org.nonos.mesh.state.StateEffect.Happening;
@@ -34,6 +35,7 @@ final class TransferLegs {
 
     private final Manifest manifest;
     private final int wanted;
+    private final FareOrder fare;
     private final Transfer.Parts parts;
     private final Leg.User user;
     private final List<Leg> legs = new ArrayList<>();
@@ -51,7 +53,8 @@ final class TransferLegs {
     private long attemptAtMillis = Long.MIN_VALUE;
     private String trouble = "";
 
-    TransferLegs(Manifest manifest, int wanted, Transfer.Parts parts, Leg.User user) {
+    TransferLegs(Manifest manifest, int wanted, FareOrder fare, Transfer.Parts parts, Leg.User user) {
+        this.fare = fare;
         this.manifest = manifest;
         this.wanted = wanted;
         this.parts = parts;
@@ -137,7 +140,7 @@ final class TransferLegs {
             openings.add(new LegOpening(leg.session(), holder));
         }
         forgetOldest();
-        out.add(new OpenLegs(openings, List.copyOf(avoid)));
+        out.add(new OpenLegs(openings, List.copyOf(avoid), fare));
     }
 
     /** Relays of the legs that stand, and of those that went wrong lately; nobody where there are too few nodes. */
@@ -271,6 +274,15 @@ final class TransferLegs {
             words.add("legs share relays");
         }
         return String.join(", ", words);
+    }
+
+    /** What the newest circuit pays, for people; empty while there is none. */
+    String fare() {
+        return legs.reversed().stream()
+                .map(leg -> leg.way().fare())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     List<LegInfo> infos() {

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -143,7 +144,12 @@ final class Transfers {
             long startedAtMillis = Math.min(nowMillis, parts.time().steadyAt(info.startedAtMillis()));
             live.put(
                     info.transferId(),
-                    new Transfer(info.transferId(), stored.manifest(), info.options(), parts, startedAtMillis));
+                    new Transfer(
+                            info.transferId(),
+                            stored.manifest(),
+                            info.options().paying(FareOrder.FREE),
+                            parts,
+                            startedAtMillis));
         } else {
             parts.catalogue().release(info.capsuleId());
         }

@@ -12,9 +12,10 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.TrustLevel;
+import org.nonos.mesh.trust.fee.FeeCore;
 
 /** How far each node is trusted, and what of it the others have been told. */
-final class Scores {
+final class Scores implements FeeCore.Standings {
 
     private static final int REFRESHED_PER_TICK = 128;
 
@@ -132,6 +133,22 @@ final class Scores {
         gathered.remove(node);
         current.remove(node);
         tell(node, out);
+    }
+
+    /** Credit follows scores that are too small to be told, so those are computed afresh. */
+    @Override
+    public double scoreNow(NodeId peer, long wallMillis) {
+        double known = of(peer).score();
+        if (known >= NOTABLE_GAIN || !current.containsKey(peer)) {
+            return known;
+        }
+        TrustScore direct = score(peer, wallMillis);
+        return direct.score() + indirect.added(direct);
+    }
+
+    @Override
+    public boolean isTrusted(NodeId peer) {
+        return level(peer) == TrustLevel.TRUSTED;
     }
 
     private TrustScore score(NodeId subject, long wallMillis) {

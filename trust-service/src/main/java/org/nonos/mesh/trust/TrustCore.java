@@ -1,7 +1,10 @@
 package org.nonos.mesh.trust;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
@@ -14,6 +17,9 @@ import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.trust.fee.FeeCore;
+import org.nonos.mesh.trust.fee.FeeInput;
+import org.nonos.mesh.trust.fee.FeeMessage;
 import org.nonos.mesh.trust.ring.KeyCheck;
 import org.nonos.mesh.trust.ring.RingProtocol;
 import org.nonos.mesh.trust.ring.RingSettings;
@@ -24,9 +30,15 @@ import org.nonos.mesh.trust.ring.RingSettings;
  *
  * <p>This class only hands each input to the part that it is for: {@link Witness} what this node has seen,
  * {@link EvidenceIntake} what is stated, {@link Scores} what follows, {@link PeerFrames} what peers send,
- * {@link RingProtocol} proof keys and rings.
+ * {@link RingProtocol} proof keys and rings, {@link FeeCore} the accounts.
  */
 public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
+
+    /** Those whose rows the core is given at its start. */
+    public static final List<String> TABLES = Stream.concat(
+                    Stream.of(TrustTables.OBSERVED, TrustTables.EVIDENCE, RingProtocol.TABLE, TrustTables.SLASHED),
+                    FeeCore.TABLES.stream())
+            .toList();
 
     private final Self self = new Self();
     private final Calendar calendar;
@@ -46,13 +58,14 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     private final PeerFrames frames;
     private final Slashing slashing;
     private final RootNews root;
+    private final FeeCore fees;
     private final int unreadable;
 
     /** What the start wants written goes with the first step. */
     private List<Write> unwritten;
 
     /**
-     * @param stored every row of the {@link TrustTables}, as persist effects once wrote it; unreadable rows are counted
+     * @param stored every row of the {@link #TABLES}, as persist effects once wrote it; unreadable rows are counted
      *     and left out
      * @param wallMillis the time of day
      */
@@ -92,7 +105,17 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         this.slashing = new Slashing(rings, observations, witness);
         this.root = new RootNews(self, evidence, vouched, pace);
         Step start = new Step(List.of());
-        this.unreadable = new StoredRows(observations, evidence, rings, slashing).restore(stored, start);
+        Predicate<Write> ofFees = row -> FeeCore.TABLES.contains(row.table());
+        this.fees = new FeeCore(
+                settings.fees(),
+                ringSettings.realm(),
+                settings.cycles(),
+                scores,
+                random,
+                stored.stream().filter(ofFees).toList());
+        this.unreadable = fees.unreadable()
+                + new StoredRows(observations, evidence, rings, slashing)
+                        .restore(stored.stream().filter(ofFees.negate()).toList(), start);
         scores.begin(wallMillis);
         while (observations.size() > limits.maxObserved() && witness.evictOne(start)) {
             // A lower limit than at the last run: the least recently seen go.
@@ -104,8 +127,26 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     public void step(TrustInput input, Clocks now, Effects<TrustEffect> out) {
         Step step = new Step(unwritten);
         take(input, now, step);
+        step.scored().forEach(node -> fees.step(new FeeInput.Scored(node), now, step::fee));
+        forFees(input).ifPresent(its -> fees.step(its, now, step::fee));
         step.passTo(out);
         unwritten = List.of();
+    }
+
+    private static Optional<FeeInput> forFees(TrustInput input) {
+        return Optional.ofNullable(
+                switch (input) {
+                    case TrustInput.Identified(NodeId node) -> new FeeInput.Attached(node);
+                    case TrustInput.Detached() -> new FeeInput.Detached();
+                    case TrustInput.LinkUp(NodeId peer) -> new FeeInput.LinkUp(peer);
+                    case TrustInput.LinkDown down -> new FeeInput.LinkDown(down.peer());
+                    case TrustInput.FrameIn it
+                    when FeeMessage.isOne(it.message()) -> new FeeInput.FrameIn(it.peer(), it.message(), it.payload());
+                    case TrustInput.AskFees(var ask) -> new FeeInput.AskStatement(ask);
+                    case TrustInput.Fees(FeeInput its) -> its;
+                    case TrustInput.Tick() -> new FeeInput.Tick();
+                    default -> null;
+                });
     }
 
     @Override
@@ -114,7 +155,8 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 Math.min(probes.nextMillis(), Math.min(root.nextMillis(), indirect.nextMillis())),
                 Math.min(reconciler.nextMillis(), Math.min(ringExchange.nextMillis(), keyExchange.nextMillis())));
         long idleMillis = Math.min(
-                rings.idleMillis(now), Math.min(publisher.idleMillis(now), scores.idleMillis(now.wallMillis())));
+                Math.min(rings.idleMillis(now), fees.idleMillis(now)),
+                Math.min(publisher.idleMillis(now), scores.idleMillis(now.wallMillis())));
         return Math.clamp(nextMillis, now.steadyMillis(), now.steadyMillis() + Math.max(0, idleMillis))
                 - now.steadyMillis();
     }
@@ -145,7 +187,10 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 reconciler.clear();
                 ringExchange.clear();
             }
-            case TrustInput.FrameIn frame -> frames.arrived(frame, now, out);
+            case TrustInput.FrameIn frame when !FeeMessage.isOne(frame.message()) -> frames.arrived(frame, now, out);
+            case TrustInput.FrameIn _, TrustInput.Fees _, TrustInput.AskFees _ -> {
+                // For the accounts alone.
+            }
             case TrustInput.GossipIn(byte[] payload) -> intake.gossiped(payload, now, out);
             case TrustInput.Signed(EvidenceStatement statement, byte[] signature) ->
                 intake.signed(statement, signature, publisher.done(statement.key()), now, out);

@@ -7,12 +7,16 @@ import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
+import org.nonos.mesh.protocol.fee.CreditLimit;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.trust.fee.Bill;
+import org.nonos.mesh.trust.fee.FeeEffect;
 import org.nonos.mesh.trust.ring.RingView;
 
 /** What the trust core wants done, in order; what follows a {@link Persist} waits until that is durable. */
@@ -36,6 +40,27 @@ public sealed interface TrustEffect {
             return new TrustInput.NotSigned(statement);
         }
     }
+
+    record SignCheque(FeeEffect.Sign cheque) implements TrustEffect, Signing<TrustInput> {
+        @Override
+        public TrustInput signedBy(Signer signer) {
+            return new TrustInput.Fees(cheque.signedBy(signer));
+        }
+
+        @Override
+        public TrustInput unsigned() {
+            return new TrustInput.Fees(cheque.unsigned());
+        }
+    }
+
+    /** To the forwarding plane, routing and discovery. */
+    record TellStance(FeeStance stance) implements TrustEffect {}
+
+    /** To the forwarding plane. */
+    record Limit(CreditLimit limit) implements TrustEffect {}
+
+    /** See {@link FeeEffect.AskWallet}. */
+    record AskWallet(Bill bill) implements TrustEffect {}
 
     /** A statement was not signed; to be counted. */
     record Unsigned() implements TrustEffect {}

@@ -1,6 +1,7 @@
 package org.nonos.mesh.trust;
 
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.trust.fee.FeeSettings;
 
 /**
  * How the layer keeps time and where it draws its line.
@@ -18,7 +19,8 @@ public record TrustSettings(
         long lossGraceMillis,
         long reconcileMillis,
         double trustedFrom,
-        ProofCycles cycles) {
+        ProofCycles cycles,
+        FeeSettings fees) {
 
     /** How often the core wants a tick. */
     public static final long TICK_MILLIS = 1_000;
@@ -31,6 +33,22 @@ public record TrustSettings(
                 reconcileMillis >= 1_000 && reconcileMillis <= 3_600_000,
                 "mesh.trust.reconcile-interval must be 1s to 1h");
         require(trustedFrom > 0 && trustedFrom <= 1, "mesh.trust.trusted-from must be above 0 and at most 1");
+    }
+
+    /** Of a node that takes no part in fees. */
+    public TrustSettings(
+            long halfLifeMillis,
+            long uptimeProbeMillis,
+            long lossGraceMillis,
+            long reconcileMillis,
+            double trustedFrom,
+            ProofCycles cycles) {
+        this(halfLifeMillis, uptimeProbeMillis, lossGraceMillis, reconcileMillis, trustedFrom, cycles, FeeSettings.OFF);
+    }
+
+    public TrustSettings with(FeeSettings other) {
+        return new TrustSettings(
+                halfLifeMillis, uptimeProbeMillis, lossGraceMillis, reconcileMillis, trustedFrom, cycles, other);
     }
 
     public static TrustSettings defaults() {

@@ -7,6 +7,7 @@ import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkQuality;
 import org.nonos.mesh.local.gateway.LinkUp;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
@@ -60,6 +61,11 @@ final class DiscoveryGatewayListener implements GatewayListener {
     public void onMoved(IdentityResponse identity) {
         core.accept(
                 new DiscoveryInput.Moved(NodeId.of(identity.getNodeId().toByteArray()), identity.getEndpointsList()));
+    }
+
+    @Override
+    public void onStance(FeeStance stance) {
+        core.accept(new DiscoveryInput.Priced(stance.lowestFare()));
     }
 
     @Override

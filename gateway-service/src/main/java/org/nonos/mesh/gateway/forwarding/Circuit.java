@@ -35,6 +35,10 @@ abstract sealed class Circuit {
     int crossing;
 
     boolean closed;
+
+    /** Whether a fare is paid for it, or may be. */
+    boolean metered;
+
     private @Nullable CircuitFlow flow;
 
     private Circuit(MemoryAccount account, long nowMillis) {
@@ -82,6 +86,10 @@ abstract sealed class Circuit {
 
         long cycle;
         List<NodeId> path = List.of();
+
+        @Nullable
+        OriginFare fare;
+
         ForwardingEffect.@Nullable CircuitUse reported;
         /** Routing tells us and whoever asked for the circuit on two lines, so a stream may come before "ready". */
         final List<ForwardingInput.OpenStream> early = new ArrayList<>();

@@ -30,6 +30,13 @@ final class CircuitPort {
     @Nullable
     LinkSlot<CircuitPort> slot;
 
+    /** Null until a fare is offered on this link. */
+    @Nullable
+    PortFare fare;
+
+    /** The fare by which its cells take their turns. */
+    int precedence;
+
     /** Whether the link's queue holds this port. */
     boolean queued;
 

@@ -60,6 +60,9 @@ final class Circuits {
     /** For telling routing what this node's own circuits have carried. */
     final Alarm useAlarm = new Alarm(USE_REPORT_MILLIS);
 
+    /** For telling trust of units that are too few to be told at once. */
+    final Alarm fareAlarm = new Alarm(TIMEOUT_GRAIN_MILLIS);
+
     final PlaneCounts counts = new PlaneCounts();
     private final CircuitTable<CircuitPort> table;
     /** Of the step under way. */
@@ -124,6 +127,16 @@ final class Circuits {
 
     /** A cell of a circuit, whose buffer is the queue's from now on. */
     void send(CircuitPort port, byte[] cell) {
+        sendUnpaid(port, cell);
+        PortFare fare = port.fare;
+        if (fare != null && !port.circuit.closed) {
+            fare.sent();
+            fareAlarm.after(nowMillis);
+        }
+    }
+
+    /** Likewise, for one that costs nothing whatever the circuit pays. */
+    void sendUnpaid(CircuitPort port, byte[] cell) {
         if (port.circuit.closed || port.slot == null) {
             arena.give(cell);
             return;

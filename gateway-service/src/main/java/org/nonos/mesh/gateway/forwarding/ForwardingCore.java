@@ -10,6 +10,8 @@ import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
+import org.nonos.mesh.protocol.fee.CreditLimit;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 
@@ -33,6 +35,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
     private final RelaySide relays;
     private final LinkSide links;
     private final LinkUpkeep upkeep;
+    private final FareSide fares;
     private final MemoryGuard memory;
     private final byte[][] batch = new byte[BATCH_CELLS][];
 
@@ -52,10 +55,11 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
         this.circuits = new Circuits(limits, arena, random);
         this.streams = new CircuitStreams(circuits);
         HopCycles hopCycles = new HopCycles(circuits, cryptography, cycles);
-        this.origins = new OriginSide(circuits, streams, hopCycles, cryptography);
+        this.fares = new FareSide(circuits, cycles);
+        this.origins = new OriginSide(circuits, streams, hopCycles, fares.origins, cryptography);
         this.relays = new RelaySide(self, circuits, streams, hopCycles, cryptography);
         this.upkeep = new LinkUpkeep(circuits, cycles, pads);
-        this.links = new LinkSide(circuits, origins, relays, upkeep);
+        this.links = new LinkSide(circuits, origins, relays, upkeep, fares);
         this.memory = new MemoryGuard(circuits);
         hopCycles.anchors(() -> upkeep.anchorFor(cycles.cycleAt(circuits.wallMillis)));
     }
@@ -95,6 +99,8 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
             case ForwardingInput.InstallRelay install -> relays.install(install);
             case ForwardingInput.RefuseRelay(long request, String ignored) -> relays.refuse(request);
             case ForwardingInput.RefuseLink(NodeId peer) -> relays.linkRefused(peer);
+            case ForwardingInput.Stance(FeeStance stance) -> fares.links.stance(stance);
+            case ForwardingInput.Credit(CreditLimit limit) -> fares.links.limit(limit);
             case ForwardingInput.Tick() -> tick();
         }
         memory.check();
@@ -109,6 +115,7 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
 
     private void tick() {
         upkeep.tick();
+        fares.links.tick();
         if (circuits.circuitAlarm.rings(circuits.nowMillis)) {
             relays.tick();
             origins.tick();
@@ -123,7 +130,8 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
         long nowMillis = clocks.steadyMillis();
         long ofCircuits =
                 Math.min(circuits.circuitAlarm.leftMillis(nowMillis), circuits.useAlarm.leftMillis(nowMillis));
-        return Math.min(MOST_IDLE_MILLIS, Math.min(ofCircuits, upkeep.idleMillis(clocks)));
+        long ofLinks = Math.min(circuits.fareAlarm.leftMillis(nowMillis), upkeep.idleMillis(clocks));
+        return Math.min(MOST_IDLE_MILLIS, Math.min(ofCircuits, ofLinks));
     }
 
     /** Hands out what waits, to links that want it. Answers how many cells went. */

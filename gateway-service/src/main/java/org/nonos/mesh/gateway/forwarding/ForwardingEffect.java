@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.forwarding;
 import java.util.List;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
+import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
@@ -27,7 +28,17 @@ public sealed interface ForwardingEffect {
     /** @param hop how many hops had answered */
     record CircuitClosed(long handle, CircuitEnd end, int hop) implements ForwardingEffect {}
 
-    record CircuitUse(long handle, long bytesIn, long bytesOut, int openStreams) implements ForwardingEffect {}
+    record CircuitUse(long handle, long bytesIn, long bytesOut, int openStreams, int paidHops, long spentUnits)
+            implements ForwardingEffect {}
+
+    /** To routing: that hop, counted from 0, has not confirmed its share, so it or the one before it keeps the fare. */
+    record FareWithheld(long handle, int hop) implements ForwardingEffect {}
+
+    /** To trust. */
+    record Counted(FareCount count) implements ForwardingEffect {}
+
+    /** Precedence acts on cells that wait in the plane: few are to wait in the link and its socket from now on. */
+    record KeepQueueShort(NodeId peer) implements ForwardingEffect {}
 
     /** A circuit of ours can carry streams now. */
     record CircuitReady(long handle, NodeId destination, List<NodeId> path) implements ForwardingEffect {}

@@ -2,6 +2,9 @@ package org.nonos.mesh.gateway.forwarding;
 
 import java.util.List;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.protocol.fee.CreditLimit;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** What goes into the forwarding plane. Arrays belong to it from then on. */
@@ -55,7 +58,19 @@ public sealed interface ForwardingInput {
         }
     }
 
-    record OriginReady(long handle, NodeId destination, List<NodeId> path) implements ForwardingInput {}
+    record OriginReady(long handle, NodeId destination, List<NodeId> path, FareOrder fare) implements ForwardingInput {
+
+        /** One that pays nothing. */
+        public OriginReady(long handle, NodeId destination, List<NodeId> path) {
+            this(handle, destination, path, FareOrder.FREE);
+        }
+    }
+
+    /** From trust; with {@link FeeStance#OFF} all credit limits are void. */
+    record Stance(FeeStance stance) implements ForwardingInput {}
+
+    /** From trust; a new link has no credit either way. */
+    record Credit(CreditLimit limit) implements ForwardingInput {}
 
     record DestroyOrigin(long handle, String reason) implements ForwardingInput {}
 

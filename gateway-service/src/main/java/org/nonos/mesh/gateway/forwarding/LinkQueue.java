@@ -2,18 +2,19 @@ package org.nonos.mesh.gateway.forwarding;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.PriorityQueue;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellArena;
 
 /**
  * Cells that wait for one link. The link's own cells go first, then the circuits that were quietest of late, a few cells
- * at a turn: so a busy circuit holds up nobody (Tang and Goldberg 2010, as in Tor).
+ * at a turn: so a busy circuit holds up nobody (Tang and Goldberg 2010, as in Tor). Fares buy {@link Precedence}.
  */
 final class LinkQueue {
 
     private static final int TURN_CELLS = 8;
+    /** A paid cell that waits for longer finds the link congested. */
+    private static final int PAID_WAIT_MILLIS = 100;
+
     /** Of the link itself: DESTROY and the like. */
     static final int MAX_CONTROL_CELLS = 4_096;
 
@@ -29,7 +30,8 @@ final class LinkQueue {
     private final ArrayDeque<byte[]> control = new ArrayDeque<>();
 
     private int controlBytes;
-    private final PriorityQueue<CircuitPort> ports = new PriorityQueue<>(Comparator.comparingDouble(port -> port.rank));
+    private final Precedence ports = new Precedence();
+    private boolean congested;
 
     LinkQueue(CellArena arena, int maxCellsPerCircuit) {
         this.arena = arena;
@@ -84,6 +86,24 @@ final class LinkQueue {
         return true;
     }
 
+    /** The port's cells have the precedence of that fare from now on; answers whether that is any. */
+    boolean rank(CircuitPort port, int fare) {
+        if (port.queued && port.precedence != fare) {
+            ports.remove(port);
+            port.precedence = fare;
+            ports.add(port);
+        }
+        port.precedence = fare;
+        return fare > 0;
+    }
+
+    /** Whether a cell that others paid for has had to wait since the last call. */
+    boolean takeCongested() {
+        boolean was = congested;
+        congested = false;
+        return was;
+    }
+
     /** The circuit is gone, and what waits of it. */
     void drop(CircuitPort port) {
         for (byte[] cell = port.poll(); cell != null; cell = port.poll()) {
@@ -106,6 +126,9 @@ final class LinkQueue {
             if (port == null) {
                 break;
             }
+            if (port.precedence > 0 && port.role != CircuitPort.Role.ORIGIN) {
+                congested |= nowMillis - port.account.oldestMillis() > PAID_WAIT_MILLIS;
+            }
             int before = taken;
             int end = Math.min(into.length, taken + TURN_CELLS);
             for (byte[] cell = port.poll(); cell != null; cell = taken < end ? port.poll() : null) {
@@ -113,6 +136,7 @@ final class LinkQueue {
                 into[taken++] = cell;
             }
             port.went(taken - before, nowMillis);
+            ports.went(port, taken - before);
             port.queued = port.waiting() > 0;
             if (port.queued) {
                 ports.add(port);

@@ -21,8 +21,10 @@ final class LinkSide {
     private final OriginSide origins;
     private final RelaySide relays;
     private final LinkUpkeep upkeep;
+    private final FareSide fares;
 
-    LinkSide(Circuits circuits, OriginSide origins, RelaySide relays, LinkUpkeep upkeep) {
+    LinkSide(Circuits circuits, OriginSide origins, RelaySide relays, LinkUpkeep upkeep, FareSide fares) {
+        this.fares = fares;
         this.circuits = circuits;
         this.origins = origins;
         this.relays = relays;
@@ -43,7 +45,8 @@ final class LinkSide {
                 account,
                 new LinkQueue(circuits.arena, circuits.limits.circuitQueueCells()),
                 new LinkCycle(nowMillis),
-                new LinkPadding(circuits.random, nowMillis));
+                new LinkPadding(circuits.random, nowMillis),
+                new FareMeter(circuits.counts.earnedUnits));
         circuits.links.put(peer, link);
         upkeep.begin(link);
         relays.linkUp(link, weOpened);
@@ -57,6 +60,7 @@ final class LinkSide {
                 circuits.close(port.circuit, DestroyReason.LINK_CLOSED, CircuitEnd.LINK_CLOSED, peer);
             }
             circuits.rest(link);
+            fares.links.tell(link);
         }
     }
 
@@ -93,6 +97,7 @@ final class LinkSide {
             case CREATE -> create(link, cell);
             case CREATED -> created(link, find(link, cell), cell);
             case DESTROY -> destroyed(find(link, cell), ControlBody.destroyReason(cell));
+            case FARE -> fare(find(link, cell), cell);
             case LINK_CYCLE -> upkeep.cycle(link, cell);
             case LINK_PADDING -> upkeep.padding(link, cell);
             case PADDING -> upkeep.padded(link, cell);
@@ -119,6 +124,10 @@ final class LinkSide {
             return;
         }
         circuits.counts.carried(port.circuit);
+        PortFare fare = port.fare;
+        if (fare != null) {
+            fare.heard();
+        }
         boolean passedOn =
                 switch (port.circuit) {
                     case Origin origin -> origins.arrived(link.peer, origin, command, cell);
@@ -128,6 +137,17 @@ final class LinkSide {
                 };
         if (!passedOn) {
             circuits.arena.give(cell);
+        }
+        if (port.circuit.metered) {
+            fares.carried(port.circuit);
+        }
+    }
+
+    private void fare(@Nullable CircuitPort port, byte[] cell) {
+        if (port == null) {
+            circuits.refused("cell-of-no-circuit");
+        } else {
+            fares.cell(port, cell);
         }
     }
 

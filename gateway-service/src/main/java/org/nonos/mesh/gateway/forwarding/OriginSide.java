@@ -21,9 +21,16 @@ final class OriginSide {
     private final Circuits circuits;
     private final CircuitStreams streams;
     private final HopCycles hopCycles;
+    private final OriginFares fares;
     private final RelayCryptography cryptography;
 
-    OriginSide(Circuits circuits, CircuitStreams streams, HopCycles hopCycles, RelayCryptography cryptography) {
+    OriginSide(
+            Circuits circuits,
+            CircuitStreams streams,
+            HopCycles hopCycles,
+            OriginFares fares,
+            RelayCryptography cryptography) {
+        this.fares = fares;
         this.circuits = circuits;
         this.streams = streams;
         this.hopCycles = hopCycles;
@@ -111,6 +118,7 @@ final class OriginSide {
         if (origin != null && origin.layers.hops() > 0) {
             origin.ready = true;
             hopCycles.plan(origin);
+            fares.order(origin, ready.fare());
             origin.path = List.copyOf(ready.path());
             circuits.emit(new ForwardingEffect.CircuitReady(ready.handle(), ready.destination(), origin.path));
             List<ForwardingInput.OpenStream> early = List.copyOf(origin.early);
@@ -180,7 +188,8 @@ final class OriginSide {
         switch (message) {
             case RelayMessage.Cycled cycled -> hopCycles.answered(origin, hop, cycled);
             case RelayMessage.Renewed(byte[] reply) -> hopCycles.renewed(origin, hop, reply);
-            // Beyond changing its keys, only the last hop has anything to say to us.
+            case RelayMessage.Fared fared -> fares.confirmed(origin, hop, fared);
+            // Beyond its keys and its fare, only the last hop has anything to say to us.
             case RelayMessage ignored when hop != origin.layers.hops() - 1 -> circuits.protocol(origin);
             case RelayMessage.Connected(int number) -> streams.connected(origin, number);
             case RelayMessage.Extended(byte[] reply) ->
@@ -226,8 +235,14 @@ final class OriginSide {
     /** Tells routing of the circuits whose figures have changed. */
     void reportUse() {
         for (Origin origin : circuits.origins.values()) {
+            OriginFare fare = origin.fare;
             ForwardingEffect.CircuitUse use = new ForwardingEffect.CircuitUse(
-                    origin.handle, origin.bytesIn, origin.bytesOut, origin.streams.size());
+                    origin.handle,
+                    origin.bytesIn,
+                    origin.bytesOut,
+                    origin.streams.size(),
+                    fare == null ? 0 : fare.paidHops(),
+                    fare == null ? 0 : fare.spentUnits);
             if (!use.equals(origin.reported)) {
                 origin.reported = use;
                 circuits.emit(use);

@@ -6,6 +6,7 @@ final class PlaneCounts {
     long ownCells;
     long relayedCells;
     long servedCells;
+    long earnedUnits;
     long paddingSent;
     long paddingHeard;
     long linkCycles;

@@ -16,6 +16,10 @@ final class PlaneLink {
     final LinkQueue queue;
     final LinkCycle cycle;
     final LinkPadding padding;
+    final FareMeter meter;
+
+    /** Whether the shell has been asked to keep few cells between this queue and the wire. */
+    boolean keptShort;
     /** Whether it is among those that shall be asked to take cells. */
     boolean touched;
     /** Whether it is among those that {@link LinkUpkeep} looks after. */
@@ -34,7 +38,9 @@ final class PlaneLink {
             MemoryAccount account,
             LinkQueue queue,
             LinkCycle cycle,
-            LinkPadding padding) {
+            LinkPadding padding,
+            FareMeter meter) {
+        this.meter = meter;
         this.peer = peer;
         this.circuits = circuits;
         this.creates = creates;

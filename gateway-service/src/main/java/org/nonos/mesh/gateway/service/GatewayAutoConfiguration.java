@@ -141,8 +141,8 @@ public class GatewayAutoConfiguration {
     }
 
     @Bean
-    GatewayOutside gatewayOutside(Links gatewayLinks, LocalChannels channels) {
-        return new GatewayOutside(gatewayLinks, channels);
+    GatewayOutside gatewayOutside(Links gatewayLinks, LocalChannels channels, Attachments gatewayAttachments) {
+        return new GatewayOutside(gatewayLinks, channels, gatewayAttachments::counted);
     }
 
     @Bean(destroyMethod = "")
@@ -154,6 +154,7 @@ public class GatewayAutoConfiguration {
             Links gatewayLinks,
             Refusals gatewayRefusals,
             GatewayOutside gatewayOutside,
+            Attachments gatewayAttachments,
             LocalChannels channels) {
         if (!RelayCryptography.isAccelerated()) {
             LOG.warn("This Java gives no access to its GHASH, so every cell that is forwarded costs many times as much."
@@ -170,6 +171,7 @@ public class GatewayAutoConfiguration {
         ForwardingLoop loop = new ForwardingLoop(
                 core, gatewayLinks.executor(), channels.clock(), gatewayRefusals::count, gatewayOutside);
         gatewayOutside.connect(loop);
+        gatewayAttachments.connect(loop::submit);
         return loop;
     }
 

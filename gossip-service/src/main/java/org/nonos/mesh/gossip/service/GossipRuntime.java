@@ -134,6 +134,7 @@ final class GossipRuntime implements AutoCloseable {
             case GossipEffect.Deliver delivery -> deliver(delivery);
             case GossipEffect.Published answer -> answer.deliver();
             case GossipEffect.Penalise(var peer, String reason, int weight) -> gateway.penalise(peer, reason, weight);
+            case GossipEffect.BroughtReceipt(var peer) -> trust.brought(peer);
             case GossipEffect.Observe(var subject, var seen, int positive, int negative, String reason) ->
                 trust.observe(subject, seen, positive, negative, reason, () -> {});
             case GossipEffect.Wake(long delayMillis) -> loop.schedule(new GossipInput.Tick(), delayMillis);

@@ -29,9 +29,7 @@ final class CappedDraw {
 
     /** The place of the drawn one in a list that is not empty. */
     int pick(List<Relay> candidates, ToDoubleFunction<Relay> weight, Branches branches) {
-        double[] weights = candidates.stream().mapToDouble(weight).toArray();
-        int[] groups = groups(candidates, branches);
-        double[] capped = capped(weights, groups, policy.nodeShare(), policy.branchShare());
+        double[] capped = capped(candidates, weight, branches);
         double at = random.nextDouble() * Arrays.stream(capped).sum();
         for (int i = 0; i < capped.length; i++) {
             at -= capped[i];
@@ -40,6 +38,18 @@ final class CappedDraw {
             }
         }
         return capped.length - 1;
+    }
+
+    /** For each of them, the chance that {@link #pick} draws it. */
+    double[] chances(List<Relay> candidates, ToDoubleFunction<Relay> weight, Branches branches) {
+        double[] capped = capped(candidates, weight, branches);
+        double sum = Arrays.stream(capped).sum();
+        return Arrays.stream(capped).map(value -> sum == 0 ? 0 : value / sum).toArray();
+    }
+
+    private double[] capped(List<Relay> candidates, ToDoubleFunction<Relay> weight, Branches branches) {
+        double[] weights = candidates.stream().mapToDouble(weight).toArray();
+        return capped(weights, groups(candidates, branches), policy.nodeShare(), policy.branchShare());
     }
 
     /** Numbers from 0; a node of no branch is one of its own. */

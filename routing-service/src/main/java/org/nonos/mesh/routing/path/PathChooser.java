@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.nonos.mesh.protocol.fee.Fares;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Nodes;
@@ -169,13 +171,56 @@ public final class PathChooser {
     }
 
     /** A quarter of the middle hops are drawn whatever their weight. */
-    Relay pickMiddle(List<Relay> candidates) {
-        return pickMiddle(candidates, weights::of);
+    Relay pickMiddle(List<Relay> candidates, int fare) {
+        return pickMiddle(taking(fare, candidates, weights::of), weights::of);
     }
 
     /** Likewise, without bandwidth: only that of own peers is known, and to favour them would point at this node. */
-    Relay pickListed(List<Relay> candidates) {
-        return pickMiddle(candidates, weights::trust);
+    Relay pickListed(List<Relay> candidates, int fare) {
+        return pickMiddle(taking(fare, candidates, weights::trust), weights::trust);
+    }
+
+    /**
+     * Those that take the fare, however little they ask. All, where leaving out the others would more than double somebody's
+     * chance: else to ask little, or to make others ask much, would be a way onto paths.
+     */
+    private List<Relay> taking(int fare, List<Relay> candidates, ToDoubleFunction<Relay> weight) {
+        List<Relay> taking = fare == 0
+                ? candidates
+                : candidates.stream()
+                        .filter(node -> Fares.takes(node.lowestFare(), fare))
+                        .toList();
+        if (taking.isEmpty() || taking.size() == candidates.size()) {
+            return candidates;
+        }
+        double[] free = chances(candidates, weight);
+        double[] paid = chances(taking, weight);
+        int at = 0;
+        for (int i = 0; i < free.length; i++) {
+            if (Fares.takes(candidates.get(i).lowestFare(), fare) && paid[at++] > 2 * free[i] * (1 + 1e-9)) {
+                return candidates;
+            }
+        }
+        return taking;
+    }
+
+    private double[] chances(List<Relay> candidates, ToDoubleFunction<Relay> weight) {
+        double[] even = draw.chances(candidates, _ -> 1.0, weights.branches());
+        double[] weighed = draw.chances(candidates, weight, weights.branches());
+        double share = policy.unbiasedMiddleShare();
+        return IntStream.range(0, even.length)
+                .mapToDouble(i -> share * even[i] + (1 - share) * weighed[i])
+                .toArray();
+    }
+
+    /** What the relays that could be the hop behind a guard make of a fare from 1 to 3. */
+    public FareOffer offer(int fare, long nowMillis) {
+        weights.refresh(nowMillis);
+        boolean listed = rollUse() == RollUse.FIRST;
+        List<Relay> relays = nodes.all().stream()
+                .filter(node -> canRelay(node) && (listed ? node.isListedRelay() : node.hasOnionKey()))
+                .toList();
+        return FareOffer.of(fare, relays, listed ? weights::trust : weights::of, weights);
     }
 
     private Relay pickMiddle(List<Relay> candidates, ToDoubleFunction<Relay> weight) {

@@ -10,8 +10,9 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * @param avoid nodes that must not be relays
  * @param avoidFirst nodes that must not be the first hop
  * @param avoidMiddle nodes that must not be relays after the first hop
+ * @param fare that the hop behind the guard should take; 0: any will do
  */
-public record PathConstraints(Set<NodeId> avoid, Set<NodeId> avoidFirst, Set<NodeId> avoidMiddle) {
+public record PathConstraints(Set<NodeId> avoid, Set<NodeId> avoidFirst, Set<NodeId> avoidMiddle, int fare) {
 
     public PathConstraints {
         avoid = Set.copyOf(avoid);
@@ -20,22 +21,26 @@ public record PathConstraints(Set<NodeId> avoid, Set<NodeId> avoidFirst, Set<Nod
     }
 
     public static PathConstraints avoiding(Set<NodeId> avoid) {
-        return new PathConstraints(avoid, Set.of(), Set.of());
+        return new PathConstraints(avoid, Set.of(), Set.of(), 0);
+    }
+
+    public PathConstraints paying(int other) {
+        return new PathConstraints(avoid, avoidFirst, avoidMiddle, other);
     }
 
     public PathConstraints avoidingToo(Set<NodeId> more) {
         Set<NodeId> all = new HashSet<>(avoid);
         all.addAll(more);
-        return new PathConstraints(all, avoidFirst, avoidMiddle);
+        return new PathConstraints(all, avoidFirst, avoidMiddle, fare);
     }
 
     public PathConstraints startingApartFrom(Set<NodeId> firstHops) {
-        return new PathConstraints(avoid, firstHops, avoidMiddle);
+        return new PathConstraints(avoid, firstHops, avoidMiddle, fare);
     }
 
     public PathConstraints sparing(Set<NodeId> middles) {
         Set<NodeId> all = new HashSet<>(avoidMiddle);
         all.addAll(middles);
-        return new PathConstraints(avoid, avoidFirst, all);
+        return new PathConstraints(avoid, avoidFirst, all, fare);
     }
 }

@@ -46,7 +46,8 @@ final class PathDraw {
                 chooser.nodes(),
                 last,
                 this::isMiddle,
-                constraints.avoid().contains(last.id()));
+                constraints.avoid().contains(last.id()),
+                constraints.fare());
         return switch (chooser.rollUse()) {
             case NONE -> overEdges(firsts, apart);
             case FALLBACK -> overEdges(firsts, apart).or(() -> roll.full(firsts, apart));
@@ -71,7 +72,7 @@ final class PathDraw {
         if (middles.isEmpty()) {
             return Optional.empty();
         }
-        Relay middle = chooser.pickMiddle(middles);
+        Relay middle = chooser.pickMiddle(middles, constraints.fare());
         Relay first = chooser.pick(
                 firsts.stream().filter(entry -> joins(entry, middle, apart)).toList());
         return Optional.of(List.of(first.id(), middle.id(), last.id()));
@@ -102,8 +103,8 @@ final class PathDraw {
                 }
             }
             if (!thirds.isEmpty()) {
-                Relay third = chooser.pickMiddle(thirds);
-                Relay second = chooser.pickMiddle(joined.get(thirds.indexOf(third)));
+                Relay third = chooser.pickMiddle(thirds, 0);
+                Relay second = chooser.pickMiddle(joined.get(thirds.indexOf(third)), constraints.fare());
                 return Optional.of(List.of(first.id(), second.id(), third.id(), last.id()));
             }
         }

@@ -46,10 +46,12 @@ public final class PathSelection {
      * @param failed where circuits for this request failed
      * @param present the paths of all circuits that there are
      */
-    public Optional<Path> choose(PathRequest request, Set<NodeId> failed, Collection<Path> present, Clocks clocks) {
+    public Optional<Path> choose(
+            PathRequest request, int fare, Set<NodeId> failed, Collection<Path> present, Clocks clocks) {
         Set<NodeId> suspected = suspects.at(clocks.steadyMillis());
         Set<NodeId> busy = busyMiddles(present);
-        return request.choose(guards.inOrder(clocks.wallMillis()), constraints -> {
+        return request.choose(guards.inOrder(clocks.wallMillis()), wanted -> {
+            PathConstraints constraints = wanted.paying(fare);
             PathConstraints most = constraints.avoidingToo(failed);
             PathConstraints careful = most.avoidingToo(suspected);
             long nowMillis = clocks.wallMillis();

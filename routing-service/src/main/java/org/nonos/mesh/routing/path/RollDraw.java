@@ -20,9 +20,11 @@ final class RollDraw {
     private final Relay last;
     private final Predicate<Relay> isMiddle;
     private final boolean doorsFirst;
+    private final int fare;
 
     /** @param doorsFirst whether the destination's line may be out of date */
-    RollDraw(PathChooser chooser, Nodes nodes, Relay last, Predicate<Relay> isMiddle, boolean doorsFirst) {
+    RollDraw(PathChooser chooser, Nodes nodes, Relay last, Predicate<Relay> isMiddle, boolean doorsFirst, int fare) {
+        this.fare = fare;
         this.chooser = chooser;
         this.nodes = nodes;
         this.last = last;
@@ -75,7 +77,7 @@ final class RollDraw {
         List<Relay> doors = new ArrayList<>(candidates);
         doors.removeIf(door -> !serves(door) || !areApart(door, first, apart));
         while (!doors.isEmpty()) {
-            Relay door = chooser.pickListed(doors);
+            Relay door = chooser.pickListed(doors, 0);
             Optional<NodeId> middle = middle(first, door, apart);
             if (middle.isPresent() && !beyond.contains(middle.get())) {
                 return Optional.of(Stream.of(List.of(first.id(), middle.get(), door.id()), beyond, List.of(last.id()))
@@ -95,7 +97,7 @@ final class RollDraw {
                 .toList();
         return middles.isEmpty()
                 ? Optional.empty()
-                : Optional.of(chooser.pickListed(middles).id());
+                : Optional.of(chooser.pickListed(middles, fare).id());
     }
 
     private boolean serves(Relay node) {

@@ -69,6 +69,12 @@ public final class Weights {
         return Math.pow(Math.min((double) rate, cap), policy.bandwidthExponent()) * trust(node);
     }
 
+    /** 0 where nobody has measured more than the floor. */
+    long measuredBytesPerSecond(Relay node) {
+        long rate = observed.getOrDefault(node.id(), 0L);
+        return rate > policy.floorBytesPerSecond() ? rate : 0;
+    }
+
     Branches branches() {
         return branches;
     }

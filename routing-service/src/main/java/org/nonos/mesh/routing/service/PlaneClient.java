@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.gateway.CircuitDown;
 import org.nonos.mesh.local.gateway.CircuitUp;
@@ -128,8 +129,16 @@ final class PlaneClient implements AutoCloseable {
             case USE -> {
                 var use = message.getUse();
                 core.accept(new RoutingInput.CircuitUse(
-                        use.getHandle(), use.getBytesIn(), use.getBytesOut(), use.getOpenStreams()));
+                        use.getHandle(),
+                        use.getBytesIn(),
+                        use.getBytesOut(),
+                        use.getOpenStreams(),
+                        use.getPaidHops(),
+                        use.getSpentUnits()));
             }
+            case WITHHELD ->
+                core.accept(new RoutingInput.FareWithheld(
+                        message.getWithheld().getHandle(), message.getWithheld().getHop()));
             case LINK_WANTED ->
                 core.accept(new RoutingInput.LinkWanted(
                         NodeId.of(message.getLinkWanted().toByteArray())));
@@ -183,6 +192,7 @@ final class PlaneClient implements AutoCloseable {
         send(CircuitUp.newBuilder()
                 .setReady(OriginReady.newBuilder()
                         .setHandle(ready.handle())
+                        .setFare(FeeViews.view(ready.fare()))
                         .setDestination(bytes(ready.path().destination()))
                         .addAllPath(ready.path().hops().stream()
                                 .map(PlaneClient::bytes)

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.local.routing.AcquireRequest;
 import org.nonos.mesh.local.routing.AcquireResponse;
 import org.nonos.mesh.local.routing.AcquireSetRequest;
@@ -17,6 +18,8 @@ import org.nonos.mesh.local.routing.AcquireSetResponse;
 import org.nonos.mesh.local.routing.CircuitView;
 import org.nonos.mesh.local.routing.CircuitsResponse;
 import org.nonos.mesh.local.routing.EdgeView;
+import org.nonos.mesh.local.routing.FareView;
+import org.nonos.mesh.local.routing.MarketView;
 import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.routing.StorersView;
@@ -32,6 +35,7 @@ import org.nonos.mesh.routing.LentCircuit;
 import org.nonos.mesh.routing.LentSet;
 import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.RoutingInput;
+import org.nonos.mesh.routing.path.FareOffer;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.topology.TopologyTable;
 
@@ -75,7 +79,12 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                     .asRuntimeException());
             return;
         }
-        runtime.acquireSet(destinations.get(), request.getLegs(), avoid.get(), new Caller(observer))
+        runtime.acquireSet(
+                        destinations.get(),
+                        request.getLegs(),
+                        avoid.get(),
+                        FeeViews.order(request.getFare()),
+                        new Caller(observer))
                 .thenAccept(answer -> reply(observer, answer, RoutingRpc::response));
     }
 
@@ -100,6 +109,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                 .setAnonymity(path.anonymity())
                 .setDrainAtMillis(lent.drainAtMillis())
                 .setEndsAtMillis(lent.endsAtMillis())
+                .setFare(lent.fare().text())
                 .build();
     }
 
@@ -137,6 +147,30 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                                         .map(RoutingRpc::view)
                                         .toList())
                                 .build()));
+    }
+
+    @Override
+    public void market(Empty request, StreamObserver<MarketView> observer) {
+        runtime.market()
+                .thenAccept(answer -> reply(
+                        observer,
+                        answer,
+                        offers -> MarketView.newBuilder()
+                                .setRelays(offers.getFirst().allRelays())
+                                .addAllFares(
+                                        offers.stream().map(RoutingRpc::view).toList())
+                                .build()));
+    }
+
+    private static FareView view(FareOffer offer) {
+        return FareView.newBuilder()
+                .setFare(offer.fare())
+                .setRelays(offer.relays())
+                .setWeightShare(offer.weightShare())
+                .setMedianBytesPerSecond(offer.medianBytesPerSecond())
+                .setBusyRelays(offer.busyRelays())
+                .setObstacle(offer.obstacle())
+                .build();
     }
 
     @Override
@@ -206,6 +240,9 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                 .setReducedAnonymity(circuit.path().reduced())
                 .setAnonymity(circuit.path().anonymity())
                 .setProven(circuit.proven())
+                .setFare(circuit.fare())
+                .setPaidHops(circuit.paidHops())
+                .setSpentUnits(circuit.spentUnits())
                 .build();
     }
 

@@ -35,6 +35,8 @@ import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -49,6 +51,7 @@ import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.RoutingView;
+import org.nonos.mesh.routing.path.FareOffer;
 
 /**
  * Runs the routing core. It begins once the gateway has said who this node is; until then calls are answered as with
@@ -125,8 +128,8 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
     }
 
     CompletableFuture<Decoded<LentSet>> acquireSet(
-            List<NodeId> destinations, int legs, Set<NodeId> avoid, Caller caller) {
-        return lend(caller, ask -> new RoutingInput.AcquireSet(ask, destinations, legs, avoid));
+            List<NodeId> destinations, int legs, Set<NodeId> avoid, FareOrder fare, Caller caller) {
+        return lend(caller, ask -> new RoutingInput.AcquireSet(ask, destinations, legs, avoid, fare));
     }
 
     /** What comes for a caller that has gone is not delivered, and so free again. */
@@ -149,6 +152,10 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
 
     CompletableFuture<Decoded<RoutingView>> describe() {
         return ask(ask -> new RoutingInput.Describe(view -> ask.answer(Decoded.ok(view))), DESCRIBE_WAIT_MILLIS);
+    }
+
+    CompletableFuture<Decoded<List<FareOffer>>> market() {
+        return ask(ask -> new RoutingInput.AskMarket(offers -> ask.answer(Decoded.ok(offers))), DESCRIBE_WAIT_MILLIS);
     }
 
     private <A> CompletableFuture<Decoded<A>> ask(
@@ -237,6 +244,11 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
     @Override
     public void onFrame(NodeId peer, int message, byte[] payload) {
         give(new RoutingInput.FrameIn(peer, message, payload));
+    }
+
+    @Override
+    public void onStance(FeeStance stance) {
+        give(new RoutingInput.Stance(stance));
     }
 
     @Override

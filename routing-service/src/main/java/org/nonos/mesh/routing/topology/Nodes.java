@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
+import org.nonos.mesh.protocol.fee.Fares;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -181,6 +182,7 @@ public final class Nodes {
         find(id).ifPresent(node -> {
             version += node.relays == Capability.RELAY.in(bits) ? 0 : 1;
             node.relays = Capability.RELAY.in(bits);
+            node.lowestFare = Fares.lowestIn(bits);
             node.undated = Capability.UNDATED_HANDSHAKES.in(bits);
         });
     }

@@ -38,6 +38,7 @@ public final class Relay {
     boolean dials;
     boolean relays = true;
     boolean undated;
+    int lowestFare;
     boolean linkIsLocal;
     boolean recordIsLocal;
 
@@ -94,6 +95,11 @@ public final class Relay {
     /** False where its operator does not want it to. */
     public boolean relays() {
         return relays;
+    }
+
+    /** From which it gives precedence; 0: it takes no fares. Its line is the same for everybody, and so counts first. */
+    public int lowestFare() {
+        return line != null ? line.lowestFare() : lowestFare;
     }
 
     /** Whether it answers handshakes that do not say when they were made. */

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.local.routing.AcquireResponse;
@@ -23,6 +24,7 @@ import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.StreamData;
 import org.nonos.mesh.local.shared.StreamOpen;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.state.StateEffect.LegOpening;
@@ -63,7 +65,7 @@ final class FarStreams {
         later.accept(new StateInput.SessionOpened(session, Way.UNKNOWN));
     }
 
-    void openLegs(List<LegOpening> legs, List<NodeId> avoid) {
+    void openLegs(List<LegOpening> legs, List<NodeId> avoid, FareOrder fare) {
         List<FarStream> waiting = new ArrayList<>();
         for (LegOpening leg : legs) {
             FarStream stream = new FarStream(leg.session(), leg.holder());
@@ -74,6 +76,7 @@ final class FarStreams {
                 .addAllDestinations(
                         legs.stream().map(leg -> bytes(leg.holder())).toList())
                 .setLegs(legs.size())
+                .setFare(FeeViews.view(fare))
                 .addAllAvoid(avoid.stream().map(FarStreams::bytes).toList())
                 .build();
         RoutingGrpc.newStub(channels.to(Layer.ROUTING))
@@ -110,7 +113,7 @@ final class FarStreams {
 
         private void use(FarStream leg, AcquireResponse circuit, List<NodeId> path) {
             leg.start(circuit.getHandle());
-            Way way = new Way(path, circuit.getAnonymity(), circuit.getDrainAtMillis());
+            Way way = new Way(path, circuit.getAnonymity(), circuit.getDrainAtMillis(), circuit.getFare());
             inbox.accept(new StateInput.SessionOpened(leg.session, way));
         }
 

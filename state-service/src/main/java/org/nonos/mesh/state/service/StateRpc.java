@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.shared.StreamData;
@@ -302,7 +303,10 @@ final class StateRpc extends StateGrpc.StateImplBase {
                     .asRuntimeException();
         }
         boolean fast = request.getProfile() == FetchProfile.FAST;
-        return new FetchOptions(request.getLegs(), fast ? FetchOptions.Profile.FAST : FetchOptions.Profile.FRUGAL);
+        return new FetchOptions(
+                request.getLegs(),
+                fast ? FetchOptions.Profile.FAST : FetchOptions.Profile.FRUGAL,
+                FeeViews.order(request.getFare()));
     }
 
     private static int limit(PageRequest request) {

@@ -115,6 +115,7 @@ final class StateViews {
                 .setStartedAtMillis(info.startedAtMillis())
                 .setEndedAtMillis(info.endedAtMillis())
                 .setAnonymity(info.anonymity())
+                .setFare(info.fare())
                 .setLegsWanted(info.options().legs())
                 .setProfile(
                         switch (info.options().profile()) {

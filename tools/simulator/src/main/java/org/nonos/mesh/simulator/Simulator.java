@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator;
 
+import org.nonos.mesh.simulator.mesh.FeesCommand;
 import org.nonos.mesh.simulator.mesh.MeshCommand;
 import org.nonos.mesh.simulator.mesh.TrafficCommand;
 import org.nonos.mesh.simulator.mesh.ValleyCommand;
@@ -11,7 +12,13 @@ import picocli.CommandLine.Command;
 @Command(
         name = "simulator",
         mixinStandardHelpOptions = true,
-        subcommands = {MeshCommand.class, TrafficCommand.class, ValleyCommand.class, PathsCommand.class},
+        subcommands = {
+            MeshCommand.class,
+            TrafficCommand.class,
+            FeesCommand.class,
+            ValleyCommand.class,
+            PathsCommand.class
+        },
         description = "Runs the mesh's real protocol code on meshes in memory.")
 public final class Simulator {
 

@@ -87,6 +87,12 @@ public class TrustAutoConfiguration {
     }
 
     @Bean
+    LocalService trustFeesService(TrustRuntime trustRuntime, TrustProperties properties) {
+        return new LocalService(
+                Layer.TRUST, new FeesRpc(trustRuntime, properties.fees().toSettings(properties.settlement())));
+    }
+
+    @Bean
     GatewayAttachment trustGatewayAttachment(TrustRuntime trustRuntime) {
         return trustRuntime.gateway();
     }

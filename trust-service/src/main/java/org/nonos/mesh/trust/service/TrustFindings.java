@@ -3,6 +3,8 @@ package org.nonos.mesh.trust.service;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.trust.TrustState;
+import org.nonos.mesh.trust.fee.Bill;
+import org.nonos.mesh.trust.fee.FeeStatement;
 
 /** The findings of the trust layer; {@code docs/reference/trust.md} lists them. */
 final class TrustFindings {
@@ -52,7 +54,22 @@ final class TrustFindings {
             "The curve library does not load, so proof keys cannot be checked and there are no rings.",
             "Run the node on a platform that the library supports; everything else goes on.");
 
+    static final Finding WALLET_AWAY = Finding.warning(
+            "TRUST-WALLET-AWAY",
+            "The wallet program, or the mint or node behind it, does not answer, so a bill waits.",
+            "Start the program of mesh.trust.settlement.desk or look at its log; trust asks again by itself.");
+    static final Finding BILL_OPEN = Finding.info(
+            "TRUST-BILL-OPEN",
+            "A peer has sent a bill that this node does not pay by itself.",
+            "mesh fees shows it. Unpaid, it costs nothing but precedence at that peer once the credit there is used up.");
+
     private TrustFindings() {}
+
+    static void update(Findings findings, FeeStatement fees) {
+        findings.when(fees.walletAway(), WALLET_AWAY);
+        findings.when(
+                fees.bills().stream().anyMatch(bill -> bill.incoming() && bill.state() == Bill.State.OPEN), BILL_OPEN);
+    }
 
     static void update(Findings findings, TrustState state) {
         findings.when(state.issuersFull(), ISSUERS_FULL);

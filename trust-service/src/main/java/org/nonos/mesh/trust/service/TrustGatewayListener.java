@@ -5,10 +5,12 @@ import org.nonos.mesh.kit.gateway.GatewayListener;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkUp;
+import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.TrustInput;
+import org.nonos.mesh.trust.fee.FeeInput;
 
 /** Hands what the gateway tells to the trust core. */
 final class TrustGatewayListener implements GatewayListener {
@@ -44,6 +46,11 @@ final class TrustGatewayListener implements GatewayListener {
     @Override
     public void onLinkDown(NodeId peer, LinkEnd reason) {
         core.accept(new TrustInput.LinkDown(peer, reason.isOrderly()));
+    }
+
+    @Override
+    public void onFares(FareCount count) {
+        core.accept(new TrustInput.Fees(new FeeInput.Counted(count)));
     }
 
     @Override

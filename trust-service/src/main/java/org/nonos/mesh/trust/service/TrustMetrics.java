@@ -25,9 +25,11 @@ final class TrustMetrics {
     private final Counter unsigned;
     private final Counter framesIn;
     private final Counter framesOut;
+    private final FeeMetrics fees;
     private volatile TrustState state = EMPTY;
 
     TrustMetrics(MeterRegistry registry) {
+        fees = new FeeMetrics(registry);
         for (EvidenceClass evidenceClass : EvidenceClass.values()) {
             positives.put(evidenceClass, observed(registry, evidenceClass, "positive"));
             negatives.put(evidenceClass, observed(registry, evidenceClass, "negative"));
@@ -59,6 +61,10 @@ final class TrustMetrics {
     void observed(Observation seen) {
         count(positives.get(seen.evidenceClass()), seen.positive());
         count(negatives.get(seen.evidenceClass()), seen.negative());
+    }
+
+    FeeMetrics fees() {
+        return fees;
     }
 
     void published() {

@@ -31,7 +31,9 @@ public record TrustProperties(
         @DefaultValue("10s") Duration reconcileInterval,
         @DefaultValue("0.05") double trustedFrom,
         @DefaultValue("4096") int inputQueue,
-        @NestedConfigurationProperty @DefaultValue TrustLimitSettings limits) {
+        @NestedConfigurationProperty @DefaultValue TrustLimitSettings limits,
+        @NestedConfigurationProperty @DefaultValue FeeProperties fees,
+        @NestedConfigurationProperty @DefaultValue SettlementProperties settlement) {
 
     public TrustProperties {
         if (inputQueue < 64 || inputQueue > 65_536) {
@@ -45,10 +47,12 @@ public record TrustProperties(
                 reconcileInterval,
                 trustedFrom);
         limits.toLimits();
+        fees.toSettings(settlement);
     }
 
     TrustSettings toSettings(ProofCycles cycles) {
-        return settings(cycles, halfLife, uptimeProbe, lossGrace, reconcileInterval, trustedFrom);
+        return settings(cycles, halfLife, uptimeProbe, lossGrace, reconcileInterval, trustedFrom)
+                .with(fees.toSettings(settlement));
     }
 
     RingSettings toRingSettings(RealmTag realm, ProofCycles cycles) {

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.nonos.mesh.kit.loop.LayerLoop.BusyException;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
+import org.nonos.mesh.local.trust.BroughtRequest;
 import org.nonos.mesh.local.trust.ExplainRequest;
 import org.nonos.mesh.local.trust.ObserveRequest;
 import org.nonos.mesh.local.trust.RingsView;
@@ -22,6 +23,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.Explanation;
 import org.nonos.mesh.trust.Observation;
 import org.nonos.mesh.trust.TrustInput;
+import org.nonos.mesh.trust.fee.FeeInput;
 
 /** The trust layer's local API. */
 final class TrustRpc extends TrustGrpc.TrustImplBase {
@@ -55,6 +57,15 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
                 answer,
                 ask -> new TrustInput.Observed(seen, ask),
                 kept -> complete(answer, Empty.getDefaultInstance()));
+    }
+
+    @Override
+    public void brought(BroughtRequest request, StreamObserver<Empty> answer) {
+        request.getPeersList().stream()
+                .limit(maxObservations)
+                .flatMap(peer -> NodeId.decode(peer.toByteArray()).asOptional().stream())
+                .forEach(peer -> runtime.tell(new TrustInput.Fees(new FeeInput.Brought(peer))));
+        complete(answer, Empty.getDefaultInstance());
     }
 
     @Override
@@ -112,13 +123,7 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
     }
 
     private <A> void ask(StreamObserver<?> caller, Function<Ask<A>, TrustInput> question, Consumer<A> answered) {
-        runtime.ask(question).whenComplete((answer, failure) -> {
-            if (failure == null) {
-                answered.accept(answer);
-            } else {
-                caller.onError(status(failure).asRuntimeException());
-            }
-        });
+        runtime.ask(question, caller, answered);
     }
 
     /** The first view is handed over on the core's thread, so that no change falls between it and those that follow. */
@@ -135,7 +140,7 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
                 view -> {});
     }
 
-    private static <T> void complete(StreamObserver<T> answer, T value) {
+    static <T> void complete(StreamObserver<T> answer, T value) {
         if (answer instanceof ServerCallStreamObserver<T> call && call.isCancelled()) {
             return;
         }
@@ -147,7 +152,7 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
         answer.onError(Status.INVALID_ARGUMENT.withDescription(sentence).asRuntimeException());
     }
 
-    private static Status status(Throwable failure) {
+    static Status status(Throwable failure) {
         return failure instanceof BusyException || failure.getCause() instanceof BusyException
                 ? Status.RESOURCE_EXHAUSTED.withDescription("trust has more requests than it can take; try again")
                 : Status.UNAVAILABLE.withDescription("trust does not answer; try again");

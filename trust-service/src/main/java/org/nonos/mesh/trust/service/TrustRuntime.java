@@ -1,13 +1,14 @@
 package org.nonos.mesh.trust.service;
 
+import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -27,6 +28,8 @@ import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.CreditLimit;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -39,16 +42,18 @@ import org.nonos.mesh.trust.TrustInput;
 import org.nonos.mesh.trust.TrustScore;
 import org.nonos.mesh.trust.TrustSettings;
 import org.nonos.mesh.trust.TrustState;
-import org.nonos.mesh.trust.TrustTables;
+import org.nonos.mesh.trust.fee.Bill;
+import org.nonos.mesh.trust.fee.FeeInput;
+import org.nonos.mesh.trust.fee.FeeStatement;
 import org.nonos.mesh.trust.ring.KeyCheck;
 import org.nonos.mesh.trust.ring.RingFigures;
-import org.nonos.mesh.trust.ring.RingProtocol;
 import org.nonos.mesh.trust.ring.RingSettings;
 
 /** Runs the trust core: feeds it what the gateway, gossip and this node's layers say, and carries out its effects. */
 final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
 
     private static final long STATE_MILLIS = 2_000;
+    private static final long FEES_MILLIS = 10_000;
 
     private final LongSupplier clock;
     private final Store store;
@@ -65,6 +70,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
     private final EvidenceRootClient root;
     private final Optional<SlashingHandler> slashing;
     private final ProofCycles cycles;
+    private final Optional<WalletClient> wallet;
     private final ScheduledExecutorService worker;
 
     /** What needs the curve library. */
@@ -87,6 +93,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         this.metrics = metrics;
         this.cycles = settings.cycles();
         this.refusals = refusals;
+        this.wallet = properties.settlement().wallet().map(WalletClient::new);
         TrustCore core = new TrustCore(
                 settings,
                 properties.limits().toLimits(),
@@ -119,8 +126,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
 
     private static List<Write> stored(Store store) {
         List<Write> rows = new ArrayList<>();
-        for (String table :
-                List.of(TrustTables.OBSERVED, TrustTables.EVIDENCE, RingProtocol.TABLE, TrustTables.SLASHED)) {
+        for (String table : TrustCore.TABLES) {
             store.scan(table, (key, value) -> rows.add(Write.put(table, key, value)));
         }
         return rows;
@@ -130,19 +136,27 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         loop.start();
         loop.repeat(new TrustInput.Tick(), TrustSettings.TICK_MILLIS);
         loop.repeat(new TrustInput.AskState(this::stateChanged), STATE_MILLIS);
+        loop.repeat(new TrustInput.AskFees(this::feesChanged), FEES_MILLIS);
         root.start();
         return this;
     }
 
-    private void tell(TrustInput input) {
+    void tell(TrustInput input) {
         if (input instanceof TrustInput.FrameIn) {
             metrics.frameIn();
         }
         loop.tell(input);
     }
 
-    <A> CompletableFuture<A> ask(Function<Ask<A>, TrustInput> question) {
-        return loop.ask(question);
+    /** @param caller hears of it where the core does not answer */
+    <A> void ask(Function<Ask<A>, TrustInput> question, StreamObserver<?> caller, Consumer<A> answered) {
+        loop.ask(question).whenComplete((answer, failure) -> {
+            if (failure == null) {
+                answered.accept(answer);
+            } else {
+                caller.onError(TrustRpc.status(failure).asRuntimeException());
+            }
+        });
     }
 
     @Override
@@ -158,6 +172,14 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
             }
             case TrustEffect.Sign wanted -> loop.sign(wanted);
             case TrustEffect.SignRing wanted -> loop.sign(wanted);
+            case TrustEffect.SignCheque wanted -> loop.sign(wanted);
+            case TrustEffect.TellStance(FeeStance stance) -> gateway.stance(stance);
+            case TrustEffect.Limit(CreditLimit limit) -> gateway.credit(limit);
+            case TrustEffect.AskWallet(Bill bill) ->
+                wallet.orElseThrow()
+                        .ask(bill)
+                        .thenAccept(answer ->
+                                loop.tellSurely(new TrustInput.Fees(new FeeInput.WalletAnswered(bill, answer))));
             case TrustEffect.Unsigned unsigned -> metrics.unsigned();
             case TrustEffect.Publish(byte[] evidence) -> {
                 metrics.published();
@@ -221,6 +243,12 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         return true;
     }
 
+    private boolean feesChanged(FeeStatement statement) {
+        metrics.fees().changed(statement);
+        TrustFindings.update(findings, statement);
+        return true;
+    }
+
     LayerStatus status() {
         TrustState state = metrics.state();
         return LayerStatus.newBuilder()
@@ -270,6 +298,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         watchers.close();
         ringWatchers.close();
         worker.shutdownNow();
+        wallet.ifPresent(WalletClient::close);
         loop.close();
         store.close();
     }

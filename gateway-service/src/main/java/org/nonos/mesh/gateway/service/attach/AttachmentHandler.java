@@ -121,6 +121,7 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
                                         peer,
                                         word(message.getPenalise().getReason()),
                                         Math.max(0, message.getPenalise().getWeight())));
+            case STANCE, CREDIT -> parts.attachments().fromTrust(from, message);
             case EVENT -> event(message.getEvent());
             case HELLO, MESSAGE_NOT_SET -> parts.refusals().accept("empty-layer-message");
         }

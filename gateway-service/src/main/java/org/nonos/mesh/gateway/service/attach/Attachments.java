@@ -4,19 +4,26 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.gateway.service.line.LayerSubscription;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.DatagramIn;
 import org.nonos.mesh.local.gateway.DialFailed;
 import org.nonos.mesh.local.gateway.FrameIn;
 import org.nonos.mesh.local.gateway.LayerDown;
+import org.nonos.mesh.local.gateway.LayerUp;
 import org.nonos.mesh.local.gateway.LinkDown;
 import org.nonos.mesh.local.gateway.Welcome;
+import org.nonos.mesh.protocol.fee.FareCount;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -28,6 +35,8 @@ public final class Attachments implements LinkListener {
     private final Map<Layer, LayerSubscription<LayerDown>> attached = new ConcurrentHashMap<>();
     private final Consumer<String> refusals;
     private volatile long clockOffsetMillis;
+    private volatile @Nullable LayerDown stance;
+    private volatile Consumer<ForwardingInput> plane = _ -> {};
 
     private final Runnable layerIsBack;
 
@@ -48,6 +57,10 @@ public final class Attachments implements LinkListener {
                     .build());
             standing.forEach(link -> attachment.must(up(link)));
             LayerSubscription<LayerDown> old = attached.put(layer, attachment);
+            Optional.ofNullable(stance).ifPresent(attachment::must);
+            if (layer == Layer.TRUST) {
+                stopFares();
+            }
             if (old != null) {
                 old.close(Status.ABORTED.withDescription("another " + layer.id() + " layer has attached"));
             }
@@ -55,8 +68,15 @@ public final class Attachments implements LinkListener {
     }
 
     void detach(Layer layer, LayerSubscription<LayerDown> attachment) {
-        attached.remove(layer, attachment);
+        if (attached.remove(layer, attachment) && layer == Layer.TRUST) {
+            stopFares();
+        }
         attachment.gone();
+    }
+
+    /** Nobody keeps the accounts until trust has told its stance again. */
+    private void stopFares() {
+        plane.accept(new ForwardingInput.Stance(FeeStance.OFF));
     }
 
     public boolean isAttached(Layer layer) {
@@ -65,6 +85,34 @@ public final class Attachments implements LinkListener {
 
     public int count() {
         return attached.size();
+    }
+
+    /** Before any layer attaches. */
+    public void connect(Consumer<ForwardingInput> forwarding) {
+        plane = forwarding;
+    }
+
+    /** Its stance, or a credit limit. */
+    void fromTrust(Layer from, LayerUp message) {
+        if (from != Layer.TRUST) {
+            refusals.accept("fees-of-other-layer");
+        } else if (message.hasStance()) {
+            plane.accept(new ForwardingInput.Stance(FeeViews.stance(message.getStance())));
+            LayerDown told =
+                    LayerDown.newBuilder().setStance(message.getStance()).build();
+            stance = told;
+            toAll(told);
+        } else {
+            FeeViews.limit(message.getCredit()).map(ForwardingInput.Credit::new).ifPresent(plane);
+        }
+    }
+
+    /** From the plane. Peers' frames may be dropped for want of room; this is not. */
+    public void counted(FareCount count) {
+        LayerSubscription<LayerDown> trust = attached.get(Layer.TRUST);
+        if (trust != null) {
+            trust.must(LayerDown.newBuilder().setFares(FeeViews.view(count)).build());
+        }
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkListener;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.slf4j.Logger;
@@ -63,6 +64,8 @@ public final class ForwardingLoop implements LinkListener, AutoCloseable {
     /** What the plane asks of the rest of the gateway. Called on the loop's thread: it must not block. */
     public interface Outside {
         void toRouting(ForwardingEffect effect);
+
+        default void toTrust(FareCount count) {}
 
         /** This node's end of a stream that someone has opened here; null when there is no such service. */
         @Nullable

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 
@@ -16,11 +17,13 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
 
     private final Links links;
     private final LocalChannels channels;
+    private final Consumer<FareCount> trust;
     private @Nullable ForwardingLoop loop;
     private volatile @Nullable RoutingHandler routing;
     private volatile @Nullable StreamServices services;
 
-    public GatewayOutside(Links links, LocalChannels channels) {
+    public GatewayOutside(Links links, LocalChannels channels, Consumer<FareCount> trust) {
+        this.trust = trust;
         this.links = links;
         this.channels = channels;
     }
@@ -44,6 +47,11 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
         if (lines != null) {
             lines.send(effect);
         }
+    }
+
+    @Override
+    public void toTrust(FareCount count) {
+        trust.accept(count);
     }
 
     @Override

@@ -6,8 +6,10 @@ import java.util.function.Consumer;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop.Outside;
+import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
@@ -71,6 +73,9 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
                 outside.penalise(peer, reason, weight);
             case ForwardingEffect.CloseLink(NodeId peer, LinkEnd reason) ->
                 links.to(peer).ifPresent(link -> link.close(reason));
+            case ForwardingEffect.KeepQueueShort(NodeId peer) -> links.to(peer).ifPresent(Link::keepQueueShort);
+            case ForwardingEffect.Counted(FareCount count) -> outside.toTrust(count);
+            case ForwardingEffect.FareWithheld withheld -> outside.toRouting(withheld);
             case ForwardingEffect.LinkWanted wanted -> outside.toRouting(wanted);
             case ForwardingEffect.RecordWanted wanted -> outside.toRouting(wanted);
             case ForwardingEffect.OriginDialled dialled -> outside.toRouting(dialled);

@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.gateway.service.line.LayerSubscription;
+import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.local.gateway.CircuitClosed;
 import org.nonos.mesh.local.gateway.CircuitDown;
 import org.nonos.mesh.local.gateway.CircuitUp;
 import org.nonos.mesh.local.gateway.CircuitUse;
 import org.nonos.mesh.local.gateway.CreateIn;
+import org.nonos.mesh.local.gateway.FareWithheld;
 import org.nonos.mesh.local.gateway.OriginCreated;
 import org.nonos.mesh.local.gateway.OriginDialled;
 import org.nonos.mesh.local.gateway.OriginExtended;
@@ -124,12 +126,23 @@ public final class RoutingHandler {
                                 .setReason(end.code())
                                 .setHop(hop))
                         .build();
-            case ForwardingEffect.CircuitUse(long handle, long bytesIn, long bytesOut, int streams) ->
+            case ForwardingEffect.CircuitUse(
+                    long handle,
+                    long bytesIn,
+                    long bytesOut,
+                    int streams,
+                    int paidHops,
+                    long spent) ->
                 down.setUse(CircuitUse.newBuilder()
                                 .setHandle(handle)
                                 .setBytesIn(bytesIn)
                                 .setBytesOut(bytesOut)
-                                .setOpenStreams(streams))
+                                .setOpenStreams(streams)
+                                .setPaidHops(paidHops)
+                                .setSpentUnits(spent))
+                        .build();
+            case ForwardingEffect.FareWithheld(long handle, int hop) ->
+                down.setWithheld(FareWithheld.newBuilder().setHandle(handle).setHop(hop))
                         .build();
             case ForwardingEffect.LinkWanted(NodeId peer) ->
                 down.setLinkWanted(ByteString.copyFrom(peer.toArray())).build();
@@ -168,7 +181,10 @@ public final class RoutingHandler {
                         .toList();
                 yield node(message.getReady().getDestination())
                         .map(to -> new ForwardingInput.OriginReady(
-                                message.getReady().getHandle(), to, path));
+                                message.getReady().getHandle(),
+                                to,
+                                path,
+                                FeeViews.order(message.getReady().getFare())));
             }
             case DESTROY ->
                 Optional.of(new ForwardingInput.DestroyOrigin(

@@ -46,6 +46,9 @@ public interface Link {
     /** False while many cells wait for the socket; {@code LinkListener.writable} says when that is over. */
     boolean wantsCells();
 
+    /** From now on few cells wait between the forwarding plane and the wire, where the plane cannot order them. */
+    default void keepQueueShort() {}
+
     /** Bytes accepted and not yet handed to the socket. */
     long queuedBytes();
 

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.link;
 
 import io.netty.bootstrap.AbstractBootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
@@ -40,6 +41,13 @@ public final class NativeSockets {
     /** Netty's own option for {@code SO_REUSEPORT} is not taken by connecting sockets. */
     static <B extends AbstractBootstrap<B, ?>> B sharingPort(B bootstrap) {
         return EPOLL ? bootstrap.option(REUSE_PORT, 1) : bootstrap;
+    }
+
+    /** The kernel takes no more while so many bytes wait that it has not sent; what is under way does not count. */
+    static void limitUnsent(Channel channel, long bytes) {
+        if (channel instanceof EpollSocketChannel socket && socket.isActive()) {
+            socket.config().setTcpNotSentLowAt(bytes);
+        }
     }
 
     public static Class<? extends SocketChannel> connection() {

@@ -40,6 +40,9 @@ final class NettyLink implements Link {
 
     private static final long CELL_BYTES_LOW = 256 * 1024;
 
+    /** Both of them on a link that carries fares, and what may lie unsent in its socket. */
+    private static final int SHORT_QUEUE_BYTES = 32 * 1024;
+
     /** A link that is so far behind the bandwidth cap drops what can be asked for again. */
     private static final long MOST_DEBT_MILLIS = 10_000;
 
@@ -71,6 +74,7 @@ final class NettyLink implements Link {
     private volatile boolean peerRests;
     private volatile boolean used;
     private volatile boolean capped;
+    private volatile boolean shortQueue;
     private volatile long bestBytesPerSecond;
     private boolean pausedForCells;
     private boolean pausedForRate;
@@ -240,7 +244,13 @@ final class NettyLink implements Link {
 
     @Override
     public boolean wantsCells() {
-        return !capped && queuedCells.get() < CELL_BYTES_HIGH;
+        return !capped && queuedCells.get() <= (shortQueue ? SHORT_QUEUE_BYTES : CELL_BYTES_HIGH - 1);
+    }
+
+    @Override
+    public void keepQueueShort() {
+        shortQueue = true;
+        NativeSockets.limitUnsent(channel, SHORT_QUEUE_BYTES);
     }
 
     private void write(ByteBuf buffer, int size, boolean cells) {
@@ -252,7 +262,8 @@ final class NettyLink implements Link {
             }
             if (cells) {
                 long left = queuedCells.addAndGet(-size);
-                if (left <= CELL_BYTES_LOW && left + size > CELL_BYTES_LOW) {
+                long low = shortQueue ? SHORT_QUEUE_BYTES : CELL_BYTES_LOW;
+                if (left <= low && left + size > low) {
                     node.listener().writable(this);
                 }
             }

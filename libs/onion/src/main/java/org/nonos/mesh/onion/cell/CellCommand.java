@@ -20,7 +20,9 @@ public enum CellCommand {
     /** Moves a link on to its next proof cycle; belongs to no circuit: the body is a {@link ControlBody.LinkCycle}. */
     LINK_CYCLE(6),
     /** Asks the other end how long a link may be idle before it fills it; belongs to no circuit. */
-    LINK_PADDING(7);
+    LINK_PADDING(7),
+    /** What the cells of a circuit cost on this link from here on: the body is a {@link ControlBody.Fare}. */
+    FARE(8);
 
     /** A relay destroys the circuit that sends one more. */
     public static final int MAX_EARLY_CELLS = 8;

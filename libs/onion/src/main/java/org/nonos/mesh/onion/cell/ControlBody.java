@@ -1,5 +1,6 @@
 package org.nonos.mesh.onion.cell;
 
+import java.util.List;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -9,13 +10,16 @@ import org.nonos.mesh.protocol.wire.Decoded;
 /**
  * Bodies that are not enciphered for a hop. CREATE is {@code index u32 | length u16 | handshake | zeros}, CREATED {@code
  * length u16 | handshake | zeros}, DESTROY {@code reason u8 | zeros}, LINK_CYCLE {@code what u8 | cycle u63 | anchor 32 |
- * zeros}, LINK_PADDING {@code low u16 | high u16 | zeros}. What follows must be zero, so that the unused space carries no
+ * zeros}, LINK_PADDING {@code low u16 | high u16 | zeros}, FARE {@code what u8 | fare u8 | shares u8 | zeros}. What follows must be zero, so that the unused space carries no
  * message.
  */
 public final class ControlBody {
 
     public static final int MAX_HANDSHAKE_BYTES = Cell.BODY_BYTES - 6;
     private static final byte[] ZEROS = new byte[Cell.CELL_BYTES];
+
+    /** Numbered from 1. */
+    private static final List<Fare.What> FARE_KINDS = List.of(Fare.What.OFFER, Fare.What.ANSWER, Fare.What.STOP);
 
     private ControlBody() {}
 
@@ -39,6 +43,39 @@ public final class ControlBody {
      * never.
      */
     public record LinkPadding(int lowMillis, int highMillis) {}
+
+    /** Each of them sets the price of the cells that its sender sends behind it. */
+    public record Fare(What what, FareTerms terms) {
+
+        public enum What {
+            /** From the end nearer to the origin: it will owe so much for each cell, both ways. */
+            OFFER,
+            /** Answers an offer with its terms, or with none. */
+            ANSWER,
+            /** The other end takes no more of what was offered. */
+            STOP
+        }
+    }
+
+    public static byte[] fareCell(long circuitId, Fare fare) {
+        ByteWriter body = new ByteWriter()
+                .u8(FARE_KINDS.indexOf(fare.what()) + 1)
+                .u8(fare.terms().fare())
+                .u8(fare.terms().shares());
+        return cell(circuitId, CellCommand.FARE, body);
+    }
+
+    /** Refuses "fare" and "cell-filler". */
+    public static Decoded<Fare> fare(byte[] cell) {
+        ByteReader reader = body(cell);
+        int what = reader.u8();
+        int fare = reader.u8();
+        int shares = reader.u8();
+        if (what < 1 || what > FARE_KINDS.size() || !FareTerms.exist(fare, shares) || (what == FARE_KINDS.size() && fare > 0)) {
+            reader.fail("fare", "kind " + what + ", fare " + fare + ", " + shares + " shares");
+        }
+        return finish(reader, cell, () -> new Fare(FARE_KINDS.get(what - 1), new FareTerms(fare, shares)));
+    }
 
     /** @param handshake as the handshake made it, at most {@link #MAX_HANDSHAKE_BYTES} */
     public static byte[] createCell(long circuitId, int index, byte[] handshake) {

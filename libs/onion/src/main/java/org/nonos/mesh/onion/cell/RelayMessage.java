@@ -190,6 +190,18 @@ public sealed interface RelayMessage {
         }
     }
 
+    /**
+     * A hop tells the origin what it has agreed to be paid, so that no hop before it can keep or change a fare unseen.
+     *
+     * @param nextRefused the hop behind it takes nothing, so the origin is to pay no further than to this one
+     */
+    record Fared(FareTerms terms, boolean nextRefused) implements RelayMessage {
+        @Override
+        public int stream() {
+            return 0;
+        }
+    }
+
     /** Traffic that means nothing; to be ignored. */
     record Drop() implements RelayMessage {
         @Override

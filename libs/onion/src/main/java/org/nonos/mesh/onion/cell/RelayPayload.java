@@ -37,6 +37,7 @@ public final class RelayPayload {
     private static final int RENEWED = 15;
     private static final int DIAL = 16;
     private static final int DIALLED = 17;
+    private static final int FARED = 18;
 
     /** Number and 32 bytes. */
     private static final int CYCLE_BYTES = 8 + 32;
@@ -63,6 +64,7 @@ public final class RelayPayload {
                     case RelayMessage.ExtendFailed ignored -> 1;
                     case RelayMessage.Dial ignored -> 32;
                     case RelayMessage.Dialled dialled -> dialled.record().length;
+                    case RelayMessage.Fared ignored -> 3;
                     case RelayMessage.Drop ignored -> 0;
                 };
     }
@@ -151,6 +153,10 @@ public final class RelayPayload {
                         : wrongData(type);
             case DIAL -> data.length == 32 ? Decoded.ok(new RelayMessage.Dial(NodeId.of(data))) : wrongData(type);
             case DIALLED -> Decoded.ok(new RelayMessage.Dialled(data));
+            case FARED ->
+                data.length == 3 && FareTerms.exist(data[0], data[1]) && (data[2] & ~1) == 0
+                        ? Decoded.ok(new RelayMessage.Fared(new FareTerms(data[0], data[1]), data[2] == 1))
+                        : wrongData(type);
             case DROP -> Decoded.ok(new RelayMessage.Drop());
             default -> Decoded.refused("relay-type", "message type " + type + " is not known");
         };
@@ -208,6 +214,10 @@ public final class RelayPayload {
             case RelayMessage.Dial dial ->
                 put(cell, at, DIAL, stream, dial.next().toArray());
             case RelayMessage.Dialled dialled -> put(cell, at, DIALLED, stream, dialled.record());
+            case RelayMessage.Fared(FareTerms terms, boolean nextRefused) ->
+                put(cell, at, FARED, stream, new byte[] {
+                    (byte) terms.fare(), (byte) terms.shares(), (byte) (nextRefused ? 1 : 0)
+                });
             case RelayMessage.Drop ignored -> put(cell, at, DROP, stream);
         };
     }

@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** What a node offers, as bits of TLV 03 (four bytes). Bits that a reader does not know are kept and mean nothing. */
+/** What a node offers, as bits of TLV 03 (four bytes). Bits 7 and 8 are its lowest fare. Bits that a reader does not know are kept and mean nothing. */
 public enum Capability {
     RELAY(0, true),
     STORE(1, true),

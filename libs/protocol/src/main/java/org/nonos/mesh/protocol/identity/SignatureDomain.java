@@ -19,7 +19,8 @@ public enum SignatureDomain {
     RING("ring"),
     ROLL_LINE("roll-line"),
     AIR_BEACON("air-beacon"),
-    AIR_SYMBOL("air-symbol");
+    AIR_SYMBOL("air-symbol"),
+    CHEQUE("cheque");
 
     private final String label;
 

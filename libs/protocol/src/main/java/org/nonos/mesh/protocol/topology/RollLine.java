@@ -2,6 +2,7 @@ package org.nonos.mesh.protocol.topology;
 
 import java.util.Arrays;
 import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.fee.Fares;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
@@ -47,6 +48,8 @@ public record RollLine(
     private static final int VERSION = 1;
     private static final int RELAYS = 1;
     private static final int KEEPS = 2;
+    private static final int FARE_SHIFT = 2;
+    private static final int FLAGS_AT = 1 + 32 + 4 + 2;
     private static final int HASH_BYTES = 16;
     private static final int IPV4_BYTES = 7;
     private static final int IPV6_BYTES = 19;
@@ -112,14 +115,20 @@ public record RollLine(
         return kind == 4 && length == IPV4_BYTES || kind == 6 && length == IPV6_BYTES;
     }
 
+    /** Of a node that takes no fares. */
     public static RollLine signed(Signer signer, Claim claim) {
+        return signed(signer, claim, 0);
+    }
+
+    /** @param lowestFare see {@link #lowestFare} */
+    public static RollLine signed(Signer signer, Claim claim, int lowestFare) {
         byte[] endpoint = claim.endpoint.encode();
         byte[] body = new ByteWriter(HEAD_BYTES + endpoint.length)
                 .u8(VERSION)
                 .bytes32(signer.nodeId().key())
                 .u32(claim.issuedMinute)
                 .u16(claim.holdsMinutes)
-                .u8(claim.relays ? RELAYS : 0)
+                .u8((claim.relays ? RELAYS : 0) | Fares.checked(lowestFare) << FARE_SHIFT)
                 .u8(claim.speedClass)
                 .bytes(claim.onionKeys.bytes)
                 .bytes(endpoint)
@@ -195,6 +204,11 @@ public record RollLine(
     @Override
     public boolean isCurrent(long nowMillis) {
         return issuedMinute * MINUTE_MILLIS - nowMillis <= MAX_CLOCK_SKEW_MILLIS && endsAtMillis() > nowMillis;
+    }
+
+    /** From which it gives precedence, 1 to 3; 0: it takes none. Two bits of the flags. */
+    public int lowestFare() {
+        return encoded[FLAGS_AT] >> FARE_SHIFT & Fares.HIGHEST;
     }
 
     public long endsAtMillis() {

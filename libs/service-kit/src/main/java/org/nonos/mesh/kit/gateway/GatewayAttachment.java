@@ -25,6 +25,8 @@ import org.nonos.mesh.local.gateway.PenalisePeer;
 import org.nonos.mesh.local.gateway.PunchPeer;
 import org.nonos.mesh.local.gateway.SendDatagram;
 import org.nonos.mesh.local.gateway.SendFrame;
+import org.nonos.mesh.protocol.fee.CreditLimit;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -145,6 +147,16 @@ public final class GatewayAttachment implements SmartLifecycle {
                 .build());
     }
 
+    /** Trust only: for the forwarding plane, and for the other layers. */
+    public void stance(FeeStance stance) {
+        enqueue(LayerUp.newBuilder().setStance(FeeViews.view(stance)).build());
+    }
+
+    /** Trust only: for the forwarding plane. */
+    public void credit(CreditLimit limit) {
+        enqueue(LayerUp.newBuilder().setCredit(FeeViews.view(limit)).build());
+    }
+
     /** For the operator's page; attributes must hold no secrets. */
     public void event(String type, Map<String, String> attributes, long atMillis) {
         enqueue(LayerUp.newBuilder()
@@ -232,6 +244,8 @@ public final class GatewayAttachment implements SmartLifecycle {
                         node(message.getDialFailed().getNodeId()),
                         LinkEnd.ofCode(message.getDialFailed().getReason()));
             case CIRCUIT_FRAME -> listener.onCircuitFrame(message.getCircuitFrame());
+            case STANCE -> listener.onStance(FeeViews.stance(message.getStance()));
+            case FARES -> listener.onFares(FeeViews.count(message.getFares()));
             case MOVED -> listener.onMoved(message.getMoved());
             case CLOCK_OFFSET_MILLIS -> channels.clock().correctBy(message.getClockOffsetMillis());
             case MESSAGE_NOT_SET -> LOG.debug("{}: empty message from the gateway", layer.id());

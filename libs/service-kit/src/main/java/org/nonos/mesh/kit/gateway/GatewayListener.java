@@ -4,6 +4,8 @@ import org.nonos.mesh.local.gateway.CircuitFrame;
 import org.nonos.mesh.local.gateway.IdentityResponse;
 import org.nonos.mesh.local.gateway.LinkQuality;
 import org.nonos.mesh.local.gateway.LinkUp;
+import org.nonos.mesh.protocol.fee.FareCount;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
@@ -36,6 +38,12 @@ public interface GatewayListener {
 
     /** Discovery only; who begins a conversation is not known. */
     default void onCircuitFrame(CircuitFrame frame) {}
+
+    /** What trust has last decided; told again after attaching. */
+    default void onStance(FeeStance stance) {}
+
+    /** Trust only. */
+    default void onFares(FareCount count) {}
 
     default void onQuality(NodeId peer, LinkQuality quality) {}
 

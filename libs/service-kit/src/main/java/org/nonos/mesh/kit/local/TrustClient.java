@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.trust.BroughtRequest;
 import org.nonos.mesh.local.trust.Observation;
 import org.nonos.mesh.local.trust.ObserveRequest;
 import org.nonos.mesh.local.trust.TrustGrpc;
@@ -37,11 +39,6 @@ public final class TrustClient {
      */
     public void observe(
             NodeId subject, EvidenceClass evidenceClass, int positive, int negative, String reason, Runnable lost) {
-        if (callsInFlight.incrementAndGet() > MAX_CALLS_IN_FLIGHT) {
-            callsInFlight.decrementAndGet();
-            lost.run();
-            return;
-        }
         Observation observation = Observation.newBuilder()
                 .setSubject(ByteString.copyFrom(subject.toArray()))
                 .setEvidenceClassValue(evidenceClass.wireNumber())
@@ -49,26 +46,44 @@ public final class TrustClient {
                 .setNegative(negative)
                 .setReason(reason)
                 .build();
-        TrustGrpc.newStub(channels.to(Layer.TRUST))
-                .withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS)
-                .observe(
-                        ObserveRequest.newBuilder().addObservations(observation).build(), new StreamObserver<>() {
-                            @Override
-                            public void onNext(Empty value) {
-                                // That it arrived is all.
-                            }
+        ObserveRequest request =
+                ObserveRequest.newBuilder().addObservations(observation).build();
+        tell((trust, answer) -> trust.observe(request, answer), lost);
+    }
 
-                            @Override
-                            public void onError(Throwable error) {
-                                callsInFlight.decrementAndGet();
-                                lost.run();
-                            }
+    /** Tells that a peer was the first with a receipt that verified; not waited for either. */
+    public void brought(NodeId peer) {
+        BroughtRequest request = BroughtRequest.newBuilder()
+                .addPeers(ByteString.copyFrom(peer.toArray()))
+                .build();
+        tell((trust, answer) -> trust.brought(request, answer), () -> {});
+    }
 
-                            @Override
-                            public void onCompleted() {
-                                callsInFlight.decrementAndGet();
-                            }
-                        });
+    private void tell(BiConsumer<TrustGrpc.TrustStub, StreamObserver<Empty>> call, Runnable lost) {
+        if (callsInFlight.incrementAndGet() > MAX_CALLS_IN_FLIGHT) {
+            callsInFlight.decrementAndGet();
+            lost.run();
+            return;
+        }
+        call.accept(
+                TrustGrpc.newStub(channels.to(Layer.TRUST)).withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS),
+                new StreamObserver<>() {
+                    @Override
+                    public void onNext(Empty value) {
+                        // That it arrived is all.
+                    }
+
+                    @Override
+                    public void onError(Throwable error) {
+                        callsInFlight.decrementAndGet();
+                        lost.run();
+                    }
+
+                    @Override
+                    public void onCompleted() {
+                        callsInFlight.decrementAndGet();
+                    }
+                });
     }
 
     /**

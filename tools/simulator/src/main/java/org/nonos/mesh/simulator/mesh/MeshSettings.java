@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.trust.fee.FeeSettings;
 
 /**
  * What all nodes of a simulated mesh have in common.
@@ -27,6 +28,7 @@ record MeshSettings(
         Cryptography cryptography,
         RadiusRule radiusRule,
         int maxRecords,
+        FeeSettings fees,
         Map<Bytes32, Ring> rings,
         SharedVerdicts verdicts) {
 
@@ -38,7 +40,21 @@ record MeshSettings(
             RadiusRule radiusRule,
             int maxRecords) {
 
-        this(cycles, paddingMillis, fault, cryptography, radiusRule, maxRecords, new HashMap<>(), new SharedVerdicts());
+        this(
+                cycles,
+                paddingMillis,
+                fault,
+                cryptography,
+                radiusRule,
+                maxRecords,
+                FeeSettings.DEFAULT,
+                new HashMap<>(),
+                new SharedVerdicts());
+    }
+
+    MeshSettings with(FeeSettings other) {
+        return new MeshSettings(
+                cycles, paddingMillis, fault, cryptography, radiusRule, maxRecords, other, rings, verdicts);
     }
 
     /** From so many nodes on a mesh is not small any more, as routing sees it. */

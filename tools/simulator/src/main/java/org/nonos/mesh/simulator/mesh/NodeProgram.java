@@ -35,6 +35,8 @@ import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
+import org.nonos.mesh.protocol.fee.CreditLimit;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -61,9 +63,8 @@ import org.nonos.mesh.trust.TrustInput;
 import org.nonos.mesh.trust.TrustLimits;
 import org.nonos.mesh.trust.TrustScore;
 import org.nonos.mesh.trust.TrustSettings;
-import org.nonos.mesh.trust.TrustTables;
+import org.nonos.mesh.trust.fee.FeeInput;
 import org.nonos.mesh.trust.ring.KeyCheck;
-import org.nonos.mesh.trust.ring.RingProtocol;
 import org.nonos.mesh.trust.ring.RingSettings;
 
 /**
@@ -112,7 +113,14 @@ final class NodeProgram {
                         node.random().nextLong()),
                 this::carryOut);
         this.state = new StateSide(node, settings, process, prover, this);
-        this.plane = new SimulatedPlane(planeCore(), process, node.links(), routing::tell, state::serve);
+        this.plane = new SimulatedPlane(
+                planeCore(),
+                process,
+                node.links(),
+                routing::tell,
+                count -> fees(new FeeInput.Counted(count)),
+                (stream, service) ->
+                        service.equals(Download.SERVICE) ? Download.serve(this, stream) : state.serve(stream));
     }
 
     private <I, E> SimulatedLoop<I, E> loop(Layer layer, LayerCore<I, E> core, Consumer<E> carryOut) {
@@ -149,7 +157,8 @@ final class NodeProgram {
                 defaults.lossGraceMillis(),
                 defaults.reconcileMillis(),
                 defaults.trustedFrom(),
-                settings.cycles());
+                settings.cycles(),
+                settings.fees());
         return new TrustCore(
                 wanted,
                 TrustLimits.defaults(),
@@ -162,9 +171,7 @@ final class NodeProgram {
                         ? KeyCheck.of(realm)
                         : settings.verdicts().of(KeyCheck.of(realm)),
                 node.random(),
-                node.disk(Layer.TRUST)
-                        .rows(List.of(
-                                TrustTables.OBSERVED, TrustTables.EVIDENCE, RingProtocol.TABLE, TrustTables.SLASHED)),
+                node.disk(Layer.TRUST).rows(TrustCore.TABLES),
                 nowMillis);
     }
 
@@ -279,6 +286,10 @@ final class NodeProgram {
 
     void routing(RoutingInput input) {
         routing.tell(input);
+    }
+
+    void fees(FeeInput input) {
+        trust.tell(new TrustInput.Fees(input));
     }
 
     void publish(GossipKind kind, byte[] payload) {
@@ -412,6 +423,14 @@ final class NodeProgram {
             case TrustEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case TrustEffect.Sign it -> sign(it, trust);
             case TrustEffect.SignRing it -> sign(it, trust);
+            case TrustEffect.SignCheque it -> sign(it, trust);
+            case TrustEffect.Reply<?> it -> it.deliver();
+            case TrustEffect.Limit(CreditLimit limit) -> plane.tell(new ForwardingInput.Credit(limit));
+            case TrustEffect.TellStance(FeeStance stance) -> {
+                plane.tell(new ForwardingInput.Stance(stance));
+                routing.tell(new RoutingInput.Stance(stance));
+                discovery.tell(new DiscoveryInput.Priced(stance.lowestFare()));
+            }
             case TrustEffect.Publish(byte[] evidence) -> publish(GossipKind.EVIDENCE, evidence);
             case TrustEffect.PublishRing(byte[] record) -> {
                 if (settings.fault() != PlantedFault.UNTOLD_RING) {
@@ -460,6 +479,7 @@ final class NodeProgram {
                 state.tell(new StateInput.StorersChanged(now));
             }
             case RoutingEffect.AcquiredSet it -> it.deliver();
+            case RoutingEffect.Described it -> it.deliver();
             default -> {
                 // As above.
             }
@@ -494,6 +514,7 @@ final class NodeProgram {
             case GossipEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case GossipEffect.Observe it ->
                 observe(it.subject(), it.observed(), it.positive(), it.negative(), it.reason());
+            case GossipEffect.BroughtReceipt(NodeId peer) -> fees(new FeeInput.Brought(peer));
             case GossipEffect.Wake(long delayMillis) ->
                 process.after(1_000 * delayMillis, () -> gossip.tell(new GossipInput.Tick()));
             default -> {

@@ -6,13 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import org.nonos.mesh.gateway.forwarding.CellOutlet;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.routing.RoutingEffect;
@@ -29,7 +30,8 @@ final class SimulatedPlane {
     private final SimulatedProcess process;
     private final Map<NodeId, SimulatedLink> links;
     private final Consumer<RoutingInput> routing;
-    private final LongFunction<SimulatedStream.Listener> server;
+    private final Consumer<FareCount> trust;
+    private final BiFunction<Long, String, SimulatedStream.Listener> server;
     private final Map<Long, SimulatedStream> streams = new HashMap<>();
     private final ArrayDeque<ForwardingInput> inbox = new ArrayDeque<>();
     private final CellOutlet outlet = new Outlet();
@@ -37,13 +39,15 @@ final class SimulatedPlane {
     private long streamNumbers;
     private boolean stepping;
 
-    /** @param server who answers on a stream that a far node has opened, by its number */
+    /** @param server who answers on a stream that a far node has opened, by its number and service */
     SimulatedPlane(
             ForwardingCore core,
             SimulatedProcess process,
             Map<NodeId, SimulatedLink> links,
             Consumer<RoutingInput> routing,
-            LongFunction<SimulatedStream.Listener> server) {
+            Consumer<FareCount> trust,
+            BiFunction<Long, String, SimulatedStream.Listener> server) {
+        this.trust = trust;
         this.core = core;
         this.process = process;
         this.links = links;
@@ -121,9 +125,13 @@ final class SimulatedPlane {
             case ForwardingEffect.CircuitClosed it ->
                 routing.accept(new RoutingInput.CircuitClosed(it.handle(), it.end(), it.hop()));
             case ForwardingEffect.CircuitUse it ->
-                routing.accept(new RoutingInput.CircuitUse(it.handle(), it.bytesIn(), it.bytesOut(), it.openStreams()));
+                routing.accept(new RoutingInput.CircuitUse(
+                        it.handle(), it.bytesIn(), it.bytesOut(), it.openStreams(), it.paidHops(), it.spentUnits()));
+            case ForwardingEffect.FareWithheld(long handle, int hop) ->
+                routing.accept(new RoutingInput.FareWithheld(handle, hop));
+            case ForwardingEffect.Counted(FareCount count) -> trust.accept(count);
             case ForwardingEffect.ServeStream(long stream, String service) ->
-                streams.put(stream, new SimulatedStream(stream, this::tell, server.apply(stream)));
+                streams.put(stream, new SimulatedStream(stream, this::tell, server.apply(stream, service)));
             case ForwardingEffect.StreamWritable(long stream, int pieces) ->
                 with(stream).ifPresent(it -> it.writable(pieces));
             case ForwardingEffect.StreamData(long stream, byte[] data) ->
@@ -135,21 +143,22 @@ final class SimulatedPlane {
                 Optional.ofNullable(links.get(peer)).ifPresent(link -> link.close(reason));
             case ForwardingEffect.CircuitReady _,
                     ForwardingEffect.StreamConnected _,
+                    ForwardingEffect.KeepQueueShort _,
                     ForwardingEffect.Penalise _,
                     ForwardingEffect.Refused _ -> {}
         }
     }
 
-    private Optional<SimulatedStream> with(long stream) {
+    Optional<SimulatedStream> with(long stream) {
         return Optional.ofNullable(streams.get(stream));
     }
 
-    /** A stream to the state layer at the end of a circuit. */
-    SimulatedStream open(long handle, SimulatedStream.Listener listener) {
+    /** A stream to a service at the end of a circuit. */
+    SimulatedStream open(long handle, String service, SimulatedStream.Listener listener) {
         long number = ++streamNumbers;
         SimulatedStream stream = new SimulatedStream(number, this::tell, listener);
         streams.put(number, stream);
-        tell(new ForwardingInput.OpenStream(number, handle, "state"));
+        tell(new ForwardingInput.OpenStream(number, handle, service));
         return stream;
     }
 
@@ -174,7 +183,8 @@ final class SimulatedPlane {
                         Optional.of(new ForwardingInput.InstallHop(it.handle(), it.keyMaterial()));
                     case RoutingEffect.OriginReady it -> {
                         List<NodeId> hops = it.path().hops();
-                        yield Optional.of(new ForwardingInput.OriginReady(it.handle(), hops.getLast(), hops));
+                        yield Optional.of(
+                                new ForwardingInput.OriginReady(it.handle(), hops.getLast(), hops, it.fare()));
                     }
                     case RoutingEffect.DestroyOrigin it ->
                         Optional.of(new ForwardingInput.DestroyOrigin(it.handle(), it.reason()));

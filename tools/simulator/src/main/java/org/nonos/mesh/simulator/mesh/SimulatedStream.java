@@ -2,6 +2,7 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
@@ -39,6 +40,13 @@ final class SimulatedStream {
         for (int at = 0; at < framed.length; at += RelayMessage.MAX_DATA_BYTES) {
             pieces.add(Arrays.copyOfRange(framed, at, Math.min(framed.length, at + RelayMessage.MAX_DATA_BYTES)));
         }
+        drain();
+    }
+
+    /** So many messages of one byte, each in a cell of its own. */
+    void sendCells(int count) {
+        byte[] framed = MessageFraming.frame(new byte[1]);
+        pieces.addAll(Collections.nCopies(count, framed));
         drain();
     }
 

@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -156,15 +157,16 @@ final class StateSide {
                         it.payload());
             case StateEffect.Gossip(GossipKind kind, byte[] payload) -> program.publish(kind, payload);
             case StateEffect.OpenSession(long session, NodeId peer) -> {
-                acquire(List.of(new Session(session, peer)), Set.of());
+                acquire(List.of(new Session(session, peer)), Set.of(), FareOrder.USUAL);
                 loop.tell(new StateInput.SessionOpened(session, Way.UNKNOWN));
             }
-            case StateEffect.OpenLegs(var legs, List<NodeId> avoid) ->
+            case StateEffect.OpenLegs(var legs, List<NodeId> avoid, FareOrder fare) ->
                 acquire(
                         legs.stream()
                                 .map(leg -> new Session(leg.session(), leg.holder()))
                                 .toList(),
-                        new HashSet<>(avoid));
+                        new HashSet<>(avoid),
+                        fare);
             case StateEffect.SendRequest(long session, byte[] message) ->
                 Optional.ofNullable(sessions.get(session)).ifPresent(it -> send(it, message));
             case StateEffect.CloseSession(long session) ->
@@ -203,7 +205,7 @@ final class StateSide {
         }
     }
 
-    private void acquire(List<Session> legs, Set<NodeId> avoid) {
+    private void acquire(List<Session> legs, Set<NodeId> avoid, FareOrder fare) {
         legs.forEach(leg -> sessions.put(leg.number, leg));
         program.routing(new RoutingInput.AcquireSet(
                 lent -> {
@@ -212,7 +214,8 @@ final class StateSide {
                 },
                 legs.stream().map(leg -> leg.peer).toList(),
                 legs.size(),
-                avoid));
+                avoid,
+                fare));
     }
 
     private void acquired(List<Session> waiting, Decoded<LentSet> lent) {
@@ -241,20 +244,21 @@ final class StateSide {
 
     private void open(Session session, LentCircuit circuit) {
         session.handle = circuit.handle();
-        SimulatedStream stream = program.plane().open(circuit.handle(), new SimulatedStream.Listener() {
-            @Override
-            public void message(byte[] message) {
-                loop.tell(new StateInput.SessionReply(session.number, message));
-            }
+        SimulatedStream stream = program.plane()
+                .open(circuit.handle(), Layer.STATE.id(), new SimulatedStream.Listener() {
+                    @Override
+                    public void message(byte[] message) {
+                        loop.tell(new StateInput.SessionReply(session.number, message));
+                    }
 
-            @Override
-            public void ended(String reason) {
-                release(session.handle);
-                if (sessions.remove(session.number) != null) {
-                    loop.tell(new StateInput.SessionEnded(session.number, reason));
-                }
-            }
-        });
+                    @Override
+                    public void ended(String reason) {
+                        release(session.handle);
+                        if (sessions.remove(session.number) != null) {
+                            loop.tell(new StateInput.SessionEnded(session.number, reason));
+                        }
+                    }
+                });
         session.stream = stream;
         session.waiting.forEach(stream::send);
         session.waiting.clear();
