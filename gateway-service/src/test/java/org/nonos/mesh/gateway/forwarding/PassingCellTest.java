@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** What a relay in the middle allocates for cells that pass: nothing, not even without the optimising compiler. */
@@ -45,9 +47,11 @@ class PassingCellTest {
         }
     }
 
-    @Test
-    void aCellThatPassesAllocatesNothingInEitherDirection() {
-        mesh.build(1, 1, 2, 3);
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aCellThatPassesAllocatesNothingInEitherDirection(int fare) {
+        mesh.takeFares(1 << 24);
+        mesh.build(0, 1, FareOrder.USUAL.at(fare), 1, 2, 3);
         mesh.openStream(5, 1);
         mesh.tamper = (from, to, cell) -> {
             boolean passing = to.equals(itself) && TestPlanes.isRelay(cell);
@@ -69,6 +73,8 @@ class PassingCellTest {
         }
         assertThat(taken).isGreaterThan(COUNTED / 2);
         assertThat((double) allocated / COUNTED).as("bytes for a cell").isLessThan(1);
+        mesh.pass(2_000);
+        assertThat(mesh.of(2, ForwardingEffect.Counted.class).isEmpty()).isEqualTo(fare == 0);
     }
 
     private void pass(NodeId from, byte[] cell) {

@@ -14,6 +14,9 @@ import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.onion.cell.ControlBody;
 import org.nonos.mesh.onion.relay.RelayCryptography;
+import org.nonos.mesh.protocol.fee.CreditLimit;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
@@ -79,6 +82,14 @@ final class TestPlanes {
     }
 
     TestPlanes(int nodes, GatewayLimits limits, IntPredicate pads) {
+        this(nodes, limits, pads, CRYPTOGRAPHY);
+    }
+
+    static TestPlanes withClearCells(int nodes) {
+        return new TestPlanes(nodes, GatewayLimits.defaults(), node -> true, new ClearCells());
+    }
+
+    private TestPlanes(int nodes, GatewayLimits limits, IntPredicate pads, RelayCryptography cryptography) {
         this.limits = limits;
         time.passMillis(1_000_000_000L);
         for (int i = 0; i < nodes; i++) {
@@ -89,7 +100,7 @@ final class TestPlanes {
             planes.put(
                     id,
                     new ForwardingCore(
-                            id, limits, pads.test(i), CRYPTOGRAPHY, CYCLES, new CellArena(64), new Random(i)));
+                            id, limits, pads.test(i), cryptography, CYCLES, new CellArena(64), new Random(i)));
             seen.put(id, new ArrayList<>());
             hosts.put(id, new SimulatedHost(time, 0));
             loops.put(
@@ -266,17 +277,37 @@ final class TestPlanes {
         put(0, new ForwardingInput.OriginReady(handle, ids.get(path[path.length - 1]), List.of()));
     }
 
+    /** One that pays, from any node. */
+    void build(int origin, long handle, FareOrder fare, int... path) {
+        buildHopsFrom(origin, handle, path);
+        put(origin, new ForwardingInput.OriginReady(handle, ids.get(path[path.length - 1]), List.of(), fare));
+    }
+
+    /** As trust layers would that give each other so much credit, and whose nodes have earned something. */
+    void takeFares(long credit) {
+        for (int node = 0; node < ids.size(); node++) {
+            put(node, new ForwardingInput.Stance(new FeeStance(1, 1)));
+            for (NodeId peer : ids) {
+                put(node, new ForwardingInput.Credit(new CreditLimit(peer, credit, credit, 0)));
+            }
+        }
+    }
+
     void buildHops(long handle, int... path) {
+        buildHopsFrom(0, handle, path);
+    }
+
+    private void buildHopsFrom(int origin, long handle, int... path) {
         for (int i = 0; i < path.length; i++) {
             NodeId hop = ids.get(path[i]);
             byte[] material = material(handle, i);
             put(
-                    0,
+                    origin,
                     i == 0
                             ? new ForwardingInput.CreateOrigin(handle, hop, material)
                             : new ForwardingInput.ExtendOrigin(handle, hop, material));
             run();
-            put(0, new ForwardingInput.InstallHop(handle, material));
+            put(origin, new ForwardingInput.InstallHop(handle, material));
         }
     }
 

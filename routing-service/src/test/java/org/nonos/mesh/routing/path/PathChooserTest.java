@@ -10,9 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
+import org.nonos.mesh.protocol.fee.Fares;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.Carrier;
@@ -306,7 +312,7 @@ class PathChooserTest {
         Set<NodeId> failed = Set.of(id(3), id(4), id(5), id(6), id(7), id(8));
 
         Path path = selection
-                .choose(PathRequest.single(id(DESTINATION), Set.of()), failed, List.of(), Clocks.at(NOW))
+                .choose(PathRequest.single(id(DESTINATION), Set.of()), 0, failed, List.of(), Clocks.at(NOW))
                 .orElseThrow();
 
         assertThat(path.hops()).containsExactly(id(1), id(2), id(DESTINATION));
@@ -367,6 +373,77 @@ class PathChooserTest {
             assertThat(topology.offer(LinkState.signed(key(from), NOW, 1, NOW + 60_000, list), true, NOW))
                     .isEmpty();
         });
+    }
+
+    @Test
+    void belowTheFareWhatARelayAsksDoesNotMatterAndAboveItExcludes() {
+        pricedMesh(relay -> relay <= 8 ? 3 : 1);
+        Map<NodeId, Integer> cheap = middles(2);
+        ask(relay -> relay <= 8 ? 3 : 1 + relay % 2);
+
+        assertThat(middles(2)).isEqualTo(cheap).hasSize(22).doesNotContainKeys(id(1), id(8));
+    }
+
+    /** However many ask more or take nothing, and whatever those left weigh. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 14, 16, 25, 29})
+    void noRelaysShareMoreThanDoubles(int excluded) {
+        pricedMesh(relay -> relay > excluded ? 1 : 3 * (relay % 2));
+        IntStream.rangeClosed(1, 4).forEach(relay -> nodes.trust(id(relay), TrustLevel.TRUSTED, 1));
+        Map<NodeId, Integer> free = middles(0);
+
+        middles(1)
+                .forEach((relay, draws) -> assertThat((double) draws)
+                        .isLessThan(2 * free.get(relay) + 4 * Math.sqrt(6.0 * free.get(relay))));
+    }
+
+    @Test
+    void aFareThatLeavesLessThanHalfTheWeightSaysSo() {
+        pricedMesh(relay -> relay <= 20 ? 2 : 1);
+
+        assertThat(chooser(new Random(1)).offer(1, NOW)).satisfies(offer -> {
+            assertThat(offer.obstacle()).isEqualTo("fare 1 would leave you 10 relays of 32");
+            assertThat(offer.busyRelays()).isEqualTo(20);
+        });
+        assertThat(chooser(new Random(1)).offer(2, NOW).obstacle()).isEmpty();
+    }
+
+    /** Thirty relays between guard 40 and destination 41. */
+    private void pricedMesh(IntUnaryOperator lowestFare) {
+        known(40, 0);
+        known(41, 0);
+        nodes.linkUp(id(40), "127.0.0.1:1");
+        for (int relay = 1; relay <= 30; relay++) {
+            known(relay, 0);
+            for (int end : new int[] {40, 41}) {
+                edge(relay, end, 1_000);
+                edge(end, relay, 1_000);
+            }
+        }
+        publish();
+        ask(lowestFare);
+    }
+
+    private void ask(IntUnaryOperator lowestFare) {
+        IntStream.rangeClosed(1, 30)
+                .forEach(relay -> nodes.capabilities(
+                        id(relay),
+                        Capability.bits(Capability.all()) | Fares.capabilityBits(lowestFare.applyAsInt(relay))));
+    }
+
+    private Map<NodeId, Integer> middles(int fare) {
+        PathChooser chooser = chooser(new Random(1));
+        Map<NodeId, Integer> draws = new HashMap<>();
+        for (int i = 0; i < 6_000; i++) {
+            draws.merge(
+                    chooser.choose(id(41), ANY.paying(fare), NOW)
+                            .orElseThrow()
+                            .hops()
+                            .get(1),
+                    1,
+                    Integer::sum);
+        }
+        return draws;
     }
 
     private PathChooser chooser(Random random) {

@@ -11,6 +11,7 @@ import org.nonos.mesh.benchmarks.node.CircuitBuild;
 import org.nonos.mesh.benchmarks.node.LegLoss;
 import org.nonos.mesh.benchmarks.node.StartUp;
 import org.nonos.mesh.benchmarks.node.Transfer;
+import org.nonos.mesh.benchmarks.onion.FareCost;
 import org.nonos.mesh.benchmarks.onion.HeldCircuits;
 import org.nonos.mesh.benchmarks.onion.OnionRouting;
 import org.nonos.mesh.benchmarks.onion.Rotation;
@@ -42,17 +43,19 @@ public final class Benchmarks implements Callable<Integer> {
             "reconcile",
             "records",
             "runs",
-            "fountain");
+            "fountain",
+            "fares");
 
     /** They start no nodes. */
-    private static final Set<String> IN_THIS_PROCESS = Set.of("micro", "groth16", "reconcile", "records", "fountain");
+    private static final Set<String> IN_THIS_PROCESS =
+            Set.of("micro", "groth16", "reconcile", "records", "fountain", "fares");
 
     @Parameters(
             arity = "1..*",
             paramLabel = "NAME",
             description =
                     "transfer, legs, circuits, held, startup, onion, flood, groth16, micro, or all of these; rotation,"
-                            + " reconcile, records, runs, fountain")
+                            + " reconcile, records, runs, fountain, fares")
     Set<String> names = Set.of();
 
     @Option(
@@ -140,6 +143,9 @@ public final class Benchmarks implements Callable<Integer> {
         }
         if (names.contains("fountain")) {
             tables.append(Fountains.run().markdown());
+        }
+        if (names.contains("fares")) {
+            tables.append(FareCost.run().markdown());
         }
         if (names.contains("runs")) {
             tables.append(CapsuleRuns.run());

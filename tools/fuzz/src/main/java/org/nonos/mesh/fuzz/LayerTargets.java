@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
@@ -21,6 +22,9 @@ import org.nonos.mesh.state.tree.Prefix;
 import org.nonos.mesh.state.tree.TreeNode;
 import org.nonos.mesh.trust.EvidenceSlot;
 import org.nonos.mesh.trust.TrustMessage;
+import org.nonos.mesh.trust.fee.BillId;
+import org.nonos.mesh.trust.fee.FeeMessage;
+import org.nonos.mesh.trust.fee.Price;
 import org.nonos.mesh.trust.ring.RingName;
 
 /** The messages of gossip, trust, routing and state. A first byte is the number that the link's frame carries. */
@@ -29,7 +33,7 @@ final class LayerTargets {
     private LayerTargets() {}
 
     static List<Target<?>> all() {
-        return List.of(gossip(), trust(), slot(), create(), roll(), roots(), stream(), framing());
+        return List.of(gossip(), trust(), fees(), slot(), create(), roll(), roots(), stream(), framing());
     }
 
     private static Target<GossipFrame> gossip() {
@@ -89,6 +93,32 @@ final class LayerTargets {
 
     private static byte[] numbered(TrustMessage message) {
         return Samples.numbered(message.number(), message.encode());
+    }
+
+    private static Target<FeeMessage> fees() {
+        Price price = new Price("cashu", "sat", 100);
+        BillId bill = new BillId(1, 2);
+        Bytes32 hash = Samples.hash(96);
+        byte[] cheque = new byte[217];
+        cheque[0] = 1;
+        Stream<byte[]> others = Stream.of(
+                        new FeeMessage.Terms(true, 65_536, List.of(price)),
+                        new FeeMessage.Clear(hash, 4_096),
+                        new FeeMessage.Seek(hash, 4_096, true, false),
+                        new FeeMessage.Found(hash),
+                        new FeeMessage.Lock(hash, 4_096, 7),
+                        new FeeMessage.Cancel(hash),
+                        new FeeMessage.Unlock(hash),
+                        new FeeMessage.Unlocked(hash),
+                        new FeeMessage.Billed(bill, 4_096, price, "request"),
+                        new FeeMessage.Payment(bill, "proof"),
+                        new FeeMessage.Quittance(bill, true))
+                .map(it -> Samples.numbered(it.number(), it.encode()));
+        return Target.<FeeMessage>of(
+                        "fee-message", 16_384, input -> numbered(input, FeeMessage::decode), "FeeMessage.decode")
+                .holding(Oracle.canonical(it -> Samples.numbered(it.number(), it.encode())))
+                .seededWith(Stream.concat(Stream.of(Samples.numbered(FeeMessage.CHEQUE, cheque)), others)
+                        .toArray(byte[][]::new));
     }
 
     private static Target<EvidenceSlot> slot() {

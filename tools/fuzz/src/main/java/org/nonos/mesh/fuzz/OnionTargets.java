@@ -8,6 +8,7 @@ import org.nonos.mesh.onion.cell.CellCommand;
 import org.nonos.mesh.onion.cell.ControlBody;
 import org.nonos.mesh.onion.cell.DestroyReason;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.onion.cell.FareTerms;
 import org.nonos.mesh.onion.cell.RelayMessage;
 import org.nonos.mesh.onion.cell.RelayPayload;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
@@ -57,6 +58,7 @@ final class OnionTargets {
                         "ControlBody.created",
                         "ControlBody.linkCycle",
                         "ControlBody.linkPadding",
+                        "ControlBody.fare",
                         "ControlBody.destroyReason")
                 .holding((decoder, input, answer) -> {
                     if (answer instanceof Decoded.Ok<byte[]>(byte[] cell)
@@ -72,6 +74,10 @@ final class OnionTargets {
                         start(ControlBody.destroyCell(5, DestroyReason.TIMEOUT), 20),
                         start(ControlBody.linkCycleCell(new ControlBody.LinkCycle(true, 7, anchor)), 60),
                         start(ControlBody.linkPaddingCell(new ControlBody.LinkPadding(1_500, 9_500)), 24),
+                        start(
+                                ControlBody.fareCell(
+                                        5, new ControlBody.Fare(ControlBody.Fare.What.OFFER, new FareTerms(2, 3))),
+                                20),
                         start(Cell.blank(5, CellCommand.RELAY), 20),
                         start(Cell.blank(0, CellCommand.PADDING), 20));
     }
@@ -93,6 +99,7 @@ final class OnionTargets {
             case CREATED -> ControlBody.created(cell).then(it -> Decoded.ok(ControlBody.createdCell(id, it)));
             case LINK_CYCLE -> ControlBody.linkCycle(cell).then(it -> Decoded.ok(ControlBody.linkCycleCell(it)));
             case LINK_PADDING -> ControlBody.linkPadding(cell).then(it -> Decoded.ok(ControlBody.linkPaddingCell(it)));
+            case FARE -> ControlBody.fare(cell).then(it -> Decoded.ok(ControlBody.fareCell(id, it)));
             case DESTROY -> {
                 // Any reason is understood, and what follows it is not looked at.
                 ControlBody.destroyReason(cell);
@@ -130,6 +137,7 @@ final class OnionTargets {
                                 new RelayMessage.ExtendFailed(DestroyReason.UNREACHABLE),
                                 new RelayMessage.Dial(NodeId.of(new byte[32])),
                                 new RelayMessage.Dialled(new byte[40]),
+                                new RelayMessage.Fared(new FareTerms(1, 2), true),
                                 new RelayMessage.Drop()),
                         written(
                                 new RelayMessage.Renew(Samples.bytes(50, 72)),

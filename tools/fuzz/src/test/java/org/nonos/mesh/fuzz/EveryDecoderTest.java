@@ -27,6 +27,10 @@ class EveryDecoderTest {
 
     private static final Map<String, String> WITHOUT = Map.ofEntries(
             Map.entry("Guard.decode", STORED),
+            Map.entry("Account.read", STORED),
+            Map.entry("Bill.ofRow", STORED),
+            Map.entry("HashLock.ofRow", STORED),
+            Map.entry("BillId.of", OF_THIS_NODE),
             Map.entry("Aggregate.decode", STORED),
             Map.entry("ObservedKey.decode", STORED),
             Map.entry("AcceptedRing.decodeStored", STORED),
@@ -96,6 +100,8 @@ class EveryDecoderTest {
                         "SaltedIds",
                         "FirstSeen",
                         "KeptVerdicts",
+                        "Earnings",
+                        "StoredNumbers",
                         "TrustTables",
                         "SlashedSlots");
     }

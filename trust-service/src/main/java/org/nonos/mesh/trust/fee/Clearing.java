@@ -22,8 +22,8 @@ final class Clearing {
 
     private final Ledger ledger;
     private final FeeLinks links;
-    private final RingLocks locks;
-    private final RingSearch search;
+    private final HashLocks locks;
+    private final ClearingSearch search;
     private final RandomGenerator random;
     private final Map<Bytes32, Attempt> searching = new NewestMap<>(MOST_REMEMBERED);
     private long attempts;
@@ -41,7 +41,7 @@ final class Clearing {
         }
     }
 
-    Clearing(Ledger ledger, FeeLinks links, RingLocks locks, RingSearch search, RandomGenerator random) {
+    Clearing(Ledger ledger, FeeLinks links, HashLocks locks, ClearingSearch search, RandomGenerator random) {
         this.ledger = ledger;
         this.links = links;
         this.locks = locks;
@@ -69,7 +69,7 @@ final class Clearing {
 
     private static long pauseMillis(FeeLink link) {
         int slow = link.failedRings - QUICK_TRIES;
-        return slow <= 0 ? 0 : Math.min(LONGEST_PAUSE_MILLIS, SEARCH_MILLIS << Math.min(slow, Byte.SIZE * 2));
+        return slow <= 0 ? 0 : Math.min(LONGEST_PAUSE_MILLIS, SEARCH_MILLIS << Math.min(slow, Integer.SIZE));
     }
 
     private void begin(FeeLink creditor, long debt, FeeStep step) {
@@ -83,7 +83,7 @@ final class Clearing {
         byte[] secret = new byte[Bytes32.LENGTH];
         random.nextBytes(secret);
         Bytes32 preimage = Bytes32.of(secret);
-        Bytes32 hash = RingLock.hashOf(preimage);
+        Bytes32 hash = HashLock.hashOf(preimage);
         if (most > 0 && search.begin(hash, units, creditor.peer, step)) {
             attempts++;
             searching.put(hash, new Attempt(preimage, units, creditor.peer));

@@ -45,7 +45,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
     private final Ledger ledger;
     private final LowestFare lowestFare;
     private final Cheques cheques;
-    private final RingLocks locks;
+    private final HashLocks locks;
     private final Clearing clearing;
     private final Bills settlement;
     private final FeeFrames frames;
@@ -82,8 +82,8 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
         this.standings = standings;
         this.ledger = new Ledger(this::isInUse);
         this.cheques = new Cheques(ledger, links, earnings, realm, cycles.lengthMillis());
-        this.locks = new RingLocks(ledger, links);
-        RingSearch search = new RingSearch(ledger, links, locks, random);
+        this.locks = new HashLocks(ledger, links);
+        ClearingSearch search = new ClearingSearch(ledger, links, locks, random);
         this.clearing = new Clearing(ledger, links, locks, search, random);
         this.settlement = new Bills(settings.settlement(), ledger, links, random);
         this.frames = new FeeFrames(settings, cheques, locks, search, clearing, settlement);

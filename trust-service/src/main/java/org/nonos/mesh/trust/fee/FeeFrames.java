@@ -8,8 +8,8 @@ import org.nonos.mesh.protocol.wire.Decoded;
 record FeeFrames(
         FeeSettings settings,
         Cheques cheques,
-        RingLocks locks,
-        RingSearch search,
+        HashLocks locks,
+        ClearingSearch search,
         Clearing clearing,
         Bills settlement) {
 

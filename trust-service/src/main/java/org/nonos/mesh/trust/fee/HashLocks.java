@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * is sent. A node pays the lock that it gave and books the one that it holds in one transaction, so its balance never moves.
  * What needs an answer is repeated until one comes.
  */
-final class RingLocks {
+final class HashLocks {
 
     /** A node may be away for so long between paying its lock and claiming the one that it holds. */
     static final long STAGGER_MILLIS = 86_400_000;
@@ -31,18 +31,18 @@ final class RingLocks {
 
     private final Ledger ledger;
     private final FeeLinks links;
-    private final Map<Bytes32, RingLock> byHash = new TreeMap<>();
+    private final Map<Bytes32, HashLock> byHash = new TreeMap<>();
     private long repeatAtMillis = Long.MIN_VALUE;
     private long closed;
     private long passed;
 
-    RingLocks(Ledger ledger, FeeLinks links) {
+    HashLocks(Ledger ledger, FeeLinks links) {
         this.ledger = ledger;
         this.links = links;
     }
 
     boolean restore(byte[] key, byte[] value) {
-        Optional<RingLock> lock = RingLock.ofRow(key, value).asOptional();
+        Optional<HashLock> lock = HashLock.ofRow(key, value).asOptional();
         lock.ifPresent(it -> byHash.put(it.hash, it));
         return lock.isPresent();
     }
@@ -59,9 +59,9 @@ final class RingLocks {
         return sum(lock -> lock.to.equals(peer));
     }
 
-    private long sum(Predicate<RingLock> which) {
+    private long sum(Predicate<HashLock> which) {
         long units = 0;
-        for (RingLock lock : byHash.values()) {
+        for (HashLock lock : byHash.values()) {
             units += lock.isOpen() && which.test(lock) ? lock.units : 0;
         }
         return units;
@@ -84,14 +84,14 @@ final class RingLocks {
     // Locks
 
     void begin(Bytes32 preimage, long units, NodeId creditor, NodeId first, FeeStep step) {
-        RingLock lock = new RingLock(
-                RingLock.hashOf(preimage),
+        HashLock lock = new HashLock(
+                HashLock.hashOf(preimage),
                 units,
                 creditor,
                 first,
                 0,
                 step.wallMillis + FIRST_MILLIS,
-                RingLock.Stage.BEGUN);
+                HashLock.Stage.BEGUN);
         lock.preimage = preimage;
         keep(lock, step);
     }
@@ -106,25 +106,25 @@ final class RingLocks {
     void pass(FeeMessage.Lock held, NodeId from, NodeId to, boolean last, FeeStep step) {
         long untilMillis = last ? step.wallMillis + LAST_MILLIS : held.untilMillis() - STAGGER_MILLIS;
         keep(
-                new RingLock(
-                        held.hash(), held.units(), from, to, held.untilMillis(), untilMillis, RingLock.Stage.PASSED),
+                new HashLock(
+                        held.hash(), held.units(), from, to, held.untilMillis(), untilMillis, HashLock.Stage.PASSED),
                 step);
     }
 
     /** A lock of a ring in which this node has a part already. */
     void locked(NodeId peer, FeeMessage.Lock offered, FeeStep step) {
-        RingLock lock = byHash.get(offered.hash());
+        HashLock lock = byHash.get(offered.hash());
         if (lock == null || !lock.from.equals(peer) || lock.units != offered.units()) {
             step.send(peer, new FeeMessage.Cancel(offered.hash()));
         } else if (lock.isOwn()) {
-            lock.stage = RingLock.Stage.SHOWING;
+            lock.stage = HashLock.Stage.SHOWING;
             keep(lock, step);
         }
     }
 
     void unlock(NodeId peer, Bytes32 preimage, FeeStep step) {
-        Bytes32 hash = RingLock.hashOf(preimage);
-        RingLock lock = byHash.get(hash);
+        Bytes32 hash = HashLock.hashOf(preimage);
+        HashLock lock = byHash.get(hash);
         if (lock != null && lock.to.equals(peer) && lock.isOpen()) {
             ledger.owe(lock.to, step, sums -> sums.plusCleared(lock.units));
             ledger.expect(lock.from, step, sums -> sums.plusCleared(lock.units));
@@ -133,7 +133,7 @@ final class RingLocks {
                 forget(lock, step);
             } else {
                 passed++;
-                lock.stage = RingLock.Stage.CLAIMING;
+                lock.stage = HashLock.Stage.CLAIMING;
                 lock.preimage = preimage;
                 keep(lock, step);
             }
@@ -142,33 +142,33 @@ final class RingLocks {
     }
 
     void unlocked(NodeId peer, Bytes32 hash, FeeStep step) {
-        RingLock lock = byHash.get(hash);
+        HashLock lock = byHash.get(hash);
         if (lock == null || !lock.from.equals(peer)) {
             return;
         }
-        if (lock.stage == RingLock.Stage.CLAIMING) {
+        if (lock.stage == HashLock.Stage.CLAIMING) {
             forget(lock, step);
-        } else if (lock.stage == RingLock.Stage.SHOWING) {
-            lock.stage = RingLock.Stage.SHOWN;
+        } else if (lock.stage == HashLock.Stage.SHOWING) {
+            lock.stage = HashLock.Stage.SHOWN;
         }
     }
 
     void cancelled(NodeId peer, Bytes32 hash, FeeStep step) {
-        RingLock lock = byHash.get(hash);
+        HashLock lock = byHash.get(hash);
         if (lock != null && lock.to.equals(peer) && lock.isOpen()) {
             cancel(lock, step);
         }
     }
 
     /** If that is lost, the node before repeats its lock, and is told again. */
-    private void cancel(RingLock lock, FeeStep step) {
+    private void cancel(HashLock lock, FeeStep step) {
         forget(lock, step);
         if (!lock.isOwn()) {
             links.send(lock.from, new FeeMessage.Cancel(lock.hash), step);
         }
     }
 
-    private void keep(RingLock lock, FeeStep step) {
+    private void keep(HashLock lock, FeeStep step) {
         byHash.put(lock.hash, lock);
         step.write(lock.row());
         touch(lock, step);
@@ -179,19 +179,19 @@ final class RingLocks {
         links.wakeAt(repeatAtMillis);
     }
 
-    private void forget(RingLock lock, FeeStep step) {
+    private void forget(HashLock lock, FeeStep step) {
         byHash.remove(lock.hash);
         step.write(Write.delete(FeeCore.LOCKS, lock.hash.toArray()));
         touch(lock, step);
     }
 
-    private static void touch(RingLock lock, FeeStep step) {
+    private static void touch(HashLock lock, FeeStep step) {
         step.touched.add(lock.from);
         step.touched.add(lock.to);
     }
 
     /** What the lock waits for an answer to. */
-    private void say(RingLock lock, FeeStep step) {
+    private void say(HashLock lock, FeeStep step) {
         switch (lock.stage) {
             case PASSED, BEGUN, SHOWN ->
                 links.send(lock.to, new FeeMessage.Lock(lock.hash, lock.units, lock.toUntilMillis), step);
@@ -206,14 +206,14 @@ final class RingLocks {
                 .forEach(lock -> say(lock, step));
     }
 
-    private static boolean hasEnded(RingLock lock, FeeStep step) {
+    private static boolean hasEnded(HashLock lock, FeeStep step) {
         return step.wallMillis > (lock.isOpen() ? lock.toUntilMillis : lock.fromUntilMillis);
     }
 
     void tick(FeeStep step) {
         if (step.steadyMillis >= repeatAtMillis) {
             repeatAtMillis = step.steadyMillis + REPEAT_MILLIS;
-            for (RingLock lock : List.copyOf(byHash.values())) {
+            for (HashLock lock : List.copyOf(byHash.values())) {
                 if (!hasEnded(lock, step)) {
                     say(lock, step);
                 } else if (lock.isOpen()) {

@@ -12,7 +12,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * This node's part in one ring: the lock that it holds and the one that it has given. At the debtor who began it, the first is
  * its creditor's, and comes last.
  */
-final class RingLock {
+final class HashLock {
 
     /** Stored by name. */
     enum Stage {
@@ -39,7 +39,7 @@ final class RingLock {
     /** Zeros while unknown. */
     Bytes32 preimage = Bytes32.ZERO;
 
-    RingLock(Bytes32 hash, long units, NodeId from, NodeId to, long fromUntilMillis, long toUntilMillis, Stage stage) {
+    HashLock(Bytes32 hash, long units, NodeId from, NodeId to, long fromUntilMillis, long toUntilMillis, Stage stage) {
         this.hash = hash;
         this.units = units;
         this.from = from;
@@ -74,9 +74,9 @@ final class RingLock {
         return Write.put(FeeCore.LOCKS, hash.toArray(), out.toArray());
     }
 
-    static Decoded<RingLock> ofRow(byte[] key, byte[] value) {
+    static Decoded<HashLock> ofRow(byte[] key, byte[] value) {
         ByteReader in = new ByteReader(value);
-        RingLock lock = new RingLock(
+        HashLock lock = new HashLock(
                 new ByteReader(key).bytes32(),
                 Sums.units(in),
                 new NodeId(in.bytes32()),

@@ -21,7 +21,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * <p>Only those asked first can tell that their neighbour is an end of the debt. So they are few: somebody who links with all
  * nodes must be drawn at both ends to learn who owes whom.
  */
-final class RingSearch {
+final class ClearingSearch {
 
     private static final int ASKED_FIRST = 3;
     private static final int ASKED_NEXT = 16;
@@ -29,7 +29,7 @@ final class RingSearch {
 
     private final Ledger ledger;
     private final FeeLinks links;
-    private final RingLocks locks;
+    private final HashLocks locks;
     private final RandomGenerator random;
     private final Map<Bytes32, Trace> traces = new NewestMap<>(MOST_TRACES);
 
@@ -52,7 +52,7 @@ final class RingSearch {
         }
     }
 
-    RingSearch(Ledger ledger, FeeLinks links, RingLocks locks, RandomGenerator random) {
+    ClearingSearch(Ledger ledger, FeeLinks links, HashLocks locks, RandomGenerator random) {
         this.ledger = ledger;
         this.links = links;
         this.locks = locks;
@@ -147,7 +147,7 @@ final class RingSearch {
     void locked(FeeLink from, FeeMessage.Lock lock, FeeStep step) {
         Trace trace = traces.remove(lock.hash());
         Optional<FeeLink> next = Optional.ofNullable(trace)
-                .filter(it -> it.units == lock.units() && RingLocks.isInTime(lock, step) && mayHold(from, lock.units()))
+                .filter(it -> it.units == lock.units() && HashLocks.isInTime(lock, step) && mayHold(from, lock.units()))
                 .map(it -> it.to)
                 .flatMap(links::partner)
                 .filter(to -> !to.peer.equals(from.peer) && locks.hasPlace(from.peer, to.peer))
