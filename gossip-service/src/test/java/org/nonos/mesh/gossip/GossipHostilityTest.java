@@ -98,6 +98,7 @@ class GossipHostilityTest {
 
         assertThat(near.observations.stream().filter(seen -> seen.observed() == EvidenceClass.PROOF))
                 .containsExactly(new GossipEffect.Observe(first.id, EvidenceClass.PROOF, 1, 0, "verified-receipt"));
+        assertThat(near.brought).as("is paid for it").containsExactly(first.id);
         assertThat(latency(network, near, first, GossipKind.MANIFEST))
                 .as("the fast lane is open")
                 .isEqualTo(12);

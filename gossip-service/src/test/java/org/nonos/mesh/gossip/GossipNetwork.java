@@ -73,6 +73,7 @@ final class GossipNetwork {
         final Map<String, Integer> refusals = new HashMap<>();
         final Map<NodeId, Integer> penalties = new HashMap<>();
         final List<GossipEffect.Observe> observations = new ArrayList<>();
+        final List<NodeId> brought = new ArrayList<>();
         final List<Decoded<Bytes32>> publishAnswers = new ArrayList<>();
         final Set<Bytes32> verified = new LinkedHashSet<>();
         int verifications;
@@ -144,6 +145,7 @@ final class GossipNetwork {
                 case GossipEffect.Penalise(NodeId peer, String _, int weight) ->
                     penalties.merge(peer, weight, Integer::sum);
                 case GossipEffect.Observe observation -> observations.add(observation);
+                case GossipEffect.BroughtReceipt(NodeId peer) -> brought.add(peer);
                 case GossipEffect.Wake(long delayMillis) ->
                     time.afterMillis(delayMillis, () -> tell(new GossipInput.Tick()));
                 case GossipEffect.Count(var counter, GossipKind _, int amount) -> {

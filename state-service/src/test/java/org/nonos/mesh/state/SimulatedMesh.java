@@ -264,7 +264,7 @@ final class SimulatedMesh {
                     }
                 }
                 case StateEffect.OpenSession(long session, NodeId peer) -> open(session, peer, List.of());
-                case StateEffect.OpenLegs(List<StateEffect.LegOpening> legs, List<NodeId> avoid) ->
+                case StateEffect.OpenLegs(List<StateEffect.LegOpening> legs, List<NodeId> avoid, var _) ->
                     legs.forEach(leg -> {
                         legSessions.add(leg.session());
                         open(leg.session(), leg.holder(), avoid);

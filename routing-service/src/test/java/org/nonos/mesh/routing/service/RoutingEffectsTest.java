@@ -1,5 +1,6 @@
 package org.nonos.mesh.routing.service;
 
+import org.nonos.mesh.routing.CircuitFare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -75,6 +76,6 @@ class RoutingEffectsTest {
     }
 
     private static LentCircuit lent(long handle) {
-        return new LentCircuit(handle, new Path(List.of(StandInMesh.id(1)), true, "1 hop"), 1, 2);
+        return new LentCircuit(handle, new Path(List.of(StandInMesh.id(1)), true, "1 hop"), 1, 2, CircuitFare.FREE);
     }
 }

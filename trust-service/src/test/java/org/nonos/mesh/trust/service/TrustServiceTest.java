@@ -318,7 +318,7 @@ class TrustServiceTest {
 
     private void run(ApplicationContextRunner runner, Scenario scenario) {
         runner.run(context -> {
-            LocalServer server = neighbours.serve(transport, context.getBean(LocalService.class));
+            LocalServer server = neighbours.serve(transport, context.getBean("trustLocalService", LocalService.class));
             try {
                 await(context.getBean(GatewayAttachment.class)::isAttached);
                 scenario.play();
