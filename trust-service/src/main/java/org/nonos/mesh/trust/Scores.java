@@ -138,6 +138,9 @@ final class Scores implements FeeCore.Standings {
     /** Credit follows scores that are too small to be told, so those are computed afresh. */
     @Override
     public double scoreNow(NodeId peer, long wallMillis) {
+        if (of(peer).tier() > TrustScore.UNKNOWN_TIER) {
+            return -1;
+        }
         double known = of(peer).score();
         if (known >= NOTABLE_GAIN || !current.containsKey(peer)) {
             return known;

@@ -78,7 +78,7 @@ final class Cheques {
         if (fits && (own ? account.own : account.signed()).covers(said.sums)) {
             return;
         }
-        if (!link.cheques.take(step.steadyMillis) || !own && link.creditGiven <= 0 && !ledger.has(link.peer)) {
+        if (!link.cheques.take(step.steadyMillis) || !own && link.score <= 0 && !ledger.has(link.peer)) {
             step.refused("cheque-unwanted");
         } else if (!fits || !cheque.isGenuine()) {
             step.refused("bad-signature");

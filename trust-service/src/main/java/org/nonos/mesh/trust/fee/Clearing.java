@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** When this node clears a debt by a ring: once it owes a peer more than half of its credit there. */
+/** When this node clears a debt by a ring: once it owes a peer more than half of its credit there, or a stranger anything. */
 final class Clearing {
 
     /** A ring begins at a random time within this, so that it does not follow a single use. */
@@ -52,7 +52,7 @@ final class Clearing {
     /** Begins a search if it is time, or sees to it that there will be another look. */
     void look(FeeLink link, FeeStep step) {
         long debt = ledger.of(link.peer).firmDebt() - locks.heldFrom(link.peer);
-        if (debt < Credit.LEAST_SUM || 2 * debt <= link.creditGot()) {
+        if (debt < Credit.LEAST_SUM || debt <= Credit.standing(link.creditGot())) {
             link.clearAtMillis = FeeLink.NEVER;
             link.failedRings = locks.heldFrom(link.peer) > 0 ? link.failedRings : 0;
             return;

@@ -60,13 +60,13 @@ final class ClearingSearch {
     }
 
     /**
-     * How much more one end of a link may come to owe the other by a ring. No ring takes a debt beyond half of its credit, where
+     * How much more one end of a link may come to owe the other by a ring. No ring takes a debt beyond what may stand, where
      * it would be cleared in turn.
      *
      * @param byUs whether this node is that end
      */
     long room(FeeLink link, boolean byUs) {
-        return byUs ? link.creditGot() / 2 + owed(link, true) : Math.max(0, link.creditGiven) / 2 + owed(link, false);
+        return Credit.standing(byUs ? link.creditGot() : link.creditGiven) + owed(link, byUs);
     }
 
     /** What that end is owed, less the locks that it has given. */
@@ -100,7 +100,7 @@ final class ClearingSearch {
     private boolean ask(FeeMessage.Seek seek, NodeId except, FeeStep step) {
         List<FeeLink> able = links.partners()
                 .filter(link -> !link.peer.equals(except) && room(link, seek.fromDebtor()) >= seek.units())
-                .filter(link -> !seek.passOn() || link.creditGiven > 0)
+                .filter(link -> !seek.passOn() || !Credit.isStrangers(link.creditGiven))
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(able, random);
         able.sort(Comparator.comparing(link -> owed(link, seek.fromDebtor()) < seek.units()));
@@ -160,6 +160,6 @@ final class ClearingSearch {
     }
 
     private boolean mayHold(FeeLink from, long units) {
-        return Math.min(Math.max(0, from.creditGiven), ledger.creditLeft()) + owed(from, false) >= units;
+        return Math.min(Math.max(0, from.creditGiven), ledger.creditLeft(from.creditGiven)) + owed(from, false) >= units;
     }
 }

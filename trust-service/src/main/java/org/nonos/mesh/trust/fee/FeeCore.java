@@ -59,7 +59,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
     /** What trust thinks of peers now. */
     public interface Standings {
 
-        /** 0 to 1. */
+        /** 0 to 1; below 0 where more bad than good was seen. */
         double scoreNow(NodeId peer, long wallMillis);
 
         boolean isTrusted(NodeId peer);
@@ -264,7 +264,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
 
     private void limit(FeeLink link, FeeStep step) {
         long claim = ledger.of(link.peer).claim();
-        long mayEarn = Math.min(link.creditGiven - claim - locks.heldFrom(link.peer), ledger.creditLeft());
+        long mayEarn = Math.min(link.creditGiven - claim - locks.heldFrom(link.peer), ledger.creditLeft(link.creditGiven));
         long mayOwe = link.creditGot() + claim - locks.givenTo(link.peer);
         CreditLimit limit = new CreditLimit(link.peer, Math.max(0, mayEarn), Math.max(0, mayOwe), link.mark);
         if (!limit.equals(link.limit)) {

@@ -31,6 +31,7 @@ final class Ledger {
     private final Map<NodeId, Account> accounts = new TreeMap<>();
     private final Predicate<NodeId> inUse;
     private long lent;
+    private long lentToStrangers;
     private long net;
 
     /** What this node has had, and has not yet made credit of. */
@@ -105,6 +106,7 @@ final class Ledger {
 
     private void count(Account account, int sign) {
         lent += sign * Math.max(0, account.believed());
+        lentToStrangers += Credit.isStrangers(account.credit) ? sign * Math.max(0, account.believed()) : 0;
         net += sign * account.believed();
     }
 
@@ -121,9 +123,10 @@ final class Ledger {
         }
     }
 
-    /** What all peers together may still come to owe. */
-    long creditLeft() {
-        return Credit.TOTAL_UNITS - lent;
+    /** What all peers together may still come to owe, as it holds for one with that credit. */
+    long creditLeft(long credit) {
+        long left = Credit.TOTAL_UNITS - lent;
+        return Credit.isStrangers(credit) ? Math.min(left, Credit.STRANGERS_UNITS - lentToStrangers) : left;
     }
 
     /** Claims that are believed, less debts. */

@@ -37,7 +37,7 @@ class AccountsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0", "0.0002, 2048", "0.003, 32768", "0.004, 65536", "1, 65536"})
+    @CsvSource({"-1, 0", "0, 16384", "0.0002, 16384", "0.003, 32768", "0.004, 65536", "1, 65536"})
     void creditFollowsTheScore(double score, long credit) {
         b.scores = _ -> score;
         b.tell(new FeeInput.Scored(a.id()));
@@ -57,8 +57,10 @@ class AccountsTest {
         assertThat(b.account(a).creditGiven()).isEqualTo(131_072);
     }
 
-    @Test
-    void allPeersTogetherOweNoMoreThanTheTotal() {
+    @ParameterizedTest
+    @CsvSource({"0.5, 67108864", "0, 4194304"})
+    void allPeersTogetherOweNoMoreThanTheTotal(double score, long total) {
+        b.scores = _ -> score;
         long lent = 0;
         for (int peer = 0; peer < 1_030; peer++) {
             NodeId id = new NodeId(Hashes.sha256(new ByteWriter().u32(peer).toArray()));
@@ -70,7 +72,7 @@ class AccountsTest {
             lent += units;
         }
 
-        assertThat(lent).isEqualTo(Credit.TOTAL_UNITS);
+        assertThat(lent).isEqualTo(total);
     }
 
     @Test

@@ -30,6 +30,18 @@ class ClearingTest {
     }
 
     @Test
+    void aDebtToAStrangerIsMovedOntoLinksThatStand() {
+        FeeMesh mesh = new FeeMesh(3);
+        mesh.node(2).scores = peer -> peer.equals(mesh.node(0).id()) ? 0 : 0.5;
+
+        mesh.circle().serve(mesh.node(0), mesh.node(2), 6_200);
+        mesh.pass(30_000);
+
+        assertThat(mesh.node(2).isOwedBy(mesh.node(0))).isEqualTo(56);
+        assertThat(mesh.node(2).isOwedBy(mesh.node(1))).isEqualTo(4_096 + 2_048);
+    }
+
+    @Test
     void withoutAWayRoundNothingMovesAndSearchesBecomeRare() {
         FeeMesh mesh = indebted(4, -1);
         mesh.cut(mesh.node(1), mesh.node(2));

@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.util.function.BiConsumer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -21,7 +22,7 @@ final class FeeRun {
     private static final long HOUR_MILLIS = 3_600_000;
 
     /** Without downloads: nodes come to trust their peers, and so to give credit. */
-    private static final long QUIET_MILLIS = 6 * HOUR_MILLIS;
+    private static final long QUIET_MILLIS = 2 * HOUR_MILLIS;
 
     /** For the last cheques and rings. */
     private static final long SETTLING_MILLIS = 300_000;
@@ -64,6 +65,12 @@ final class FeeRun {
         long all;
         long inFull;
         long inPart;
+
+        void add(Download.Outcome outcome) {
+            all++;
+            inFull += outcome.paidShare() >= IN_FULL ? 1 : 0;
+            inPart += outcome.paidShare() > 0 && outcome.paidShare() < IN_FULL ? 1 : 0;
+        }
     }
 
     private record Payer(long span, SimulatedNode node) {}
@@ -85,6 +92,7 @@ final class FeeRun {
             long moved) {}
 
     private long paidCircuits;
+    private Payments lastHour = new Payments();
 
     FeeRun(RunPlan plan, Load load) {
         this.plan = plan;
@@ -97,8 +105,8 @@ final class FeeRun {
         this.endMillis = QUIET_MILLIS + plan.millis();
     }
 
-    /** @param progress told the number of each hour of downloads that is over */
-    Result run(LongConsumer progress) {
+    /** @param progress told the number of each hour of downloads that is over, and the share of them that were paid in full */
+ Result run(BiConsumer<Long, Double> progress) {
         return plan.settings().cryptography().within(() -> {
             time.afterMillis(
                     population.join(plan.nodes(), Conduct.HONEST) + 60_000,
@@ -111,7 +119,8 @@ final class FeeRun {
             population.all().forEach(this::downloadLater);
             for (long hour = 1; hour * HOUR_MILLIS <= plan.millis(); hour++) {
                 time.runUntil(1_000 * (QUIET_MILLIS + hour * HOUR_MILLIS));
-                progress.accept(hour);
+                progress.accept(hour, (double) lastHour.inFull / Math.max(1, lastHour.all));
+ lastHour = new Payments();
             }
             time.runUntil(1_000 * endMillis);
             operators.stop();
@@ -141,6 +150,7 @@ final class FeeRun {
         long atMillis = time.nowMillis();
         Download.begin(node, holders.get(random.nextInt(holders.size())).id(), load.cells, order, outcome -> {
             paidCircuits += outcome.paidShare() > 0 ? 1 : 0;
+            lastHour.add(outcome);
             if (atMillis >= measureFromMillis) {
                 count(node, order, outcome, atMillis);
             }
@@ -154,10 +164,7 @@ final class FeeRun {
             Role role = takers.contains(node)
                     ? Role.TAKES
                     : node.acceptsLinks() ? Role.RELAYS_AND_SEEDS : Role.SEEDS_BEHIND_NAT;
-            Payments its = payments.computeIfAbsent(role, _ -> new Payments());
-            its.all++;
-            its.inFull += outcome.paidShare() >= IN_FULL ? 1 : 0;
-            its.inPart += outcome.paidShare() > 0 && outcome.paidShare() < IN_FULL ? 1 : 0;
+            payments.computeIfAbsent(role, _ -> new Payments()).add(outcome);
         }
     }
 

@@ -33,7 +33,7 @@ public final class FeesCommand implements Callable<Integer> {
     @Option(names = "--nodes", description = "how many")
     private int nodes = 100;
 
-    @Option(names = "--hours", description = "of downloads, after six quiet ones; the second half is measured")
+    @Option(names = "--hours", description = "of downloads, after two quiet ones; the second half is measured")
     private int hours = 24;
 
     @Option(names = "--downloads", description = "of each node in an hour")
@@ -82,7 +82,7 @@ public final class FeesCommand implements Callable<Integer> {
         long began = System.nanoTime();
         FeeRun.Load load = new FeeRun.Load((mebibytes << 20) / RelayMessage.MAX_DATA_BYTES, downloads, takers, ordered);
         FeeRun.Result found = new FeeRun(plan(nodes, hours, nat, !noRings, seed), load)
-                .run(hour -> out.printf("hour %d of %d, %.0f s%n", hour, hours, (System.nanoTime() - began) / 1e9));
+                .run((hour, paid) -> out.printf("hour %d of %d, %.0f %% paid in full, %.0f s%n", hour, hours, 100 * paid, (System.nanoTime() - began) / 1e9));
         print(found, out);
         return found.balances() == found.underWay() ? 0 : 1;
     }

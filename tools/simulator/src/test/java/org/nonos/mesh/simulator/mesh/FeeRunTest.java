@@ -9,7 +9,7 @@ class FeeRunTest {
     @Test
     void wholeNodesComeToPayFromWhatTheyEarnAndTheirBalancesAddUpToZero() {
         FeeRun.Result found =
-                new FeeRun(FeesCommand.plan(8, 2, 0, true, 1), new FeeRun.Load(4_096, 6, 0, 0)).run(_ -> {});
+                new FeeRun(FeesCommand.plan(8, 2, 0, true, 1), new FeeRun.Load(4_096, 6, 0, 0)).run((_, _) -> {});
 
         assertThat(found.payments().get(FeeRun.Role.RELAYS_AND_SEEDS))
                 .satisfies(its -> assertThat(2 * its.inFull).isGreaterThan(its.all));
