@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -103,7 +104,7 @@ record CeremonyMesh(StateRuntime runtime, LocalChannels channels) {
         try {
             Publication publication = publisher.begin(label.name(), label.version(), Coding.FOUR_PLUS_TWO);
             try {
-                Optional<String> problem = publication.add(content);
+                Optional<String> problem = publication.add(ByteBuffer.wrap(content));
                 if (problem.isPresent()) {
                     throw Status.FAILED_PRECONDITION
                             .withDescription(problem.get())

@@ -72,7 +72,7 @@ final class ImportCall implements StreamObserver<ImportPart> {
         Manifest manifest = known.manifest();
         Publication draft = running.publisher().draft(manifest.description().coding(), content.size());
         try {
-            draft.add(content.toByteArray());
+            draft.add(content.asReadOnlyByteBuffer());
             List<List<Bytes32>> generations = draft.finish();
             if (draft.length() != manifest.description().length() || !manifest.describes(generations)) {
                 throw Status.INVALID_ARGUMENT

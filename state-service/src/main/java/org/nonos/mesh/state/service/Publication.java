@@ -1,11 +1,14 @@
 package org.nonos.mesh.state.service;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -27,9 +30,13 @@ final class Publication implements AutoCloseable {
     private final ExecutorService threads;
     private final Coding coding;
     private final long maxBytes;
-    private final byte[] buffer;
     private final List<Future<List<Bytes32>>> generations = new ArrayList<>();
     private final Semaphore places = new Semaphore(GENERATIONS_AT_ONCE);
+    /** Chunks that are written and hashed, to be filled again: a small heap is collected for every few megabytes. */
+    private final Queue<byte[]> spare = new ConcurrentLinkedQueue<>();
+    /** The generation that is being filled; all chunks but the last are full. */
+    private final List<byte[]> chunks = new ArrayList<>();
+
     private int buffered;
     private long length;
 
@@ -39,22 +46,24 @@ final class Publication implements AutoCloseable {
         this.threads = threads;
         this.coding = coding;
         this.maxBytes = maxBytes;
-        this.buffer = new byte[coding.dataShards() * ShardLayout.CHUNK_BYTES];
     }
 
     /** One sentence when the capsule has become too long. */
-    Optional<String> add(byte[] bytes) throws IOException, InterruptedException {
-        length += bytes.length;
+    Optional<String> add(ByteBuffer bytes) throws IOException, InterruptedException {
+        length += bytes.remaining();
         if (length > maxBytes) {
             return Optional.of(tooLong(maxBytes));
         }
-        int at = 0;
-        while (at < bytes.length) {
-            int part = Math.min(bytes.length - at, buffer.length - buffered);
-            System.arraycopy(bytes, at, buffer, buffered, part);
+        while (bytes.hasRemaining()) {
+            int at = buffered % ShardLayout.CHUNK_BYTES;
+            if (at == 0) {
+                byte[] used = spare.poll();
+                chunks.add(used == null ? new byte[ShardLayout.CHUNK_BYTES] : used);
+            }
+            int part = Math.min(bytes.remaining(), ShardLayout.CHUNK_BYTES - at);
+            bytes.get(chunks.getLast(), at, part);
             buffered += part;
-            at += part;
-            if (buffered == buffer.length) {
+            if (buffered == generationBytes()) {
                 flush();
             }
         }
@@ -66,9 +75,20 @@ final class Publication implements AutoCloseable {
                 + " bytes, the most that this node publishes (mesh.state.limits.max-capsule-bytes).";
     }
 
+    private int generationBytes() {
+        return coding.dataShards() * ShardLayout.CHUNK_BYTES;
+    }
+
     private void flush() throws InterruptedException, IOException {
-        byte[] content = Arrays.copyOf(buffer, buffered);
-        long offset = (long) generations.size() * buffer.length;
+        ShardLayout layout = new ShardLayout(buffered, coding);
+        int lastBytes = layout.chunkLength(chunks.size() - 1);
+        if (lastBytes < ShardLayout.CHUNK_BYTES) {
+            // Only at the capsule's end, so nobody takes this one from the spare chunks.
+            chunks.add(Arrays.copyOf(chunks.removeLast(), lastBytes));
+        }
+        List<byte[]> content = List.copyOf(chunks);
+        long offset = (long) generations.size() * generationBytes();
+        chunks.clear();
         buffered = 0;
         if (generations.size() >= GENERATIONS_AT_ONCE) {
             hashesOf(generations.get(generations.size() - GENERATIONS_AT_ONCE));
@@ -78,7 +98,7 @@ final class Publication implements AutoCloseable {
         try {
             generations.add(threads.submit(() -> {
                 try {
-                    return store(content, offset);
+                    return store(layout, content, offset);
                 } finally {
                     places.release();
                 }
@@ -92,12 +112,12 @@ final class Publication implements AutoCloseable {
         }
     }
 
-    private List<Bytes32> store(byte[] content, long offset) throws IOException {
-        ShardLayout layout = new ShardLayout(content.length, coding);
-        List<byte[]> chunks = layout.split(0, content);
-        draft.write(offset, chunks);
-        metrics.stored(content.length);
-        return ShardLayout.hashes(layout.shards(0, chunks));
+    private List<Bytes32> store(ShardLayout layout, List<byte[]> content, long offset) throws IOException {
+        draft.write(offset, content);
+        metrics.stored(layout.bytesOf(0));
+        List<Bytes32> hashes = ShardLayout.hashes(layout.shards(0, content));
+        spare.addAll(content);
+        return hashes;
     }
 
     /** Everything that came is durable when this returns; the shard hashes of each generation, in order. */

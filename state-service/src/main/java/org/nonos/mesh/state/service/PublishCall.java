@@ -56,7 +56,7 @@ final class PublishCall implements StreamObserver<PublishPart> {
                         Math.max(0, part.getHeader().getLength()));
                 publication = running;
             }
-            running.add(part.getData().toByteArray()).ifPresent(problem -> {
+            running.add(part.getData().asReadOnlyByteBuffer()).ifPresent(problem -> {
                 throw Status.INVALID_ARGUMENT.withDescription(problem).asRuntimeException();
             });
         });

@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.service;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Random;
 import org.nonos.mesh.kit.health.Findings;
@@ -85,7 +86,7 @@ final class Publishing implements AutoCloseable {
     String publish(String name, byte[] content) throws Exception {
         Publication publication = publisher.begin(name, "", Coding.FOUR_PLUS_TWO);
         try {
-            publication.add(content).ifPresent(problem -> {
+            publication.add(ByteBuffer.wrap(content)).ifPresent(problem -> {
                 throw new IllegalStateException(problem);
             });
             return publisher

@@ -1,6 +1,6 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
-import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Channel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -88,7 +88,7 @@ final class CapsuleUpload extends BaseSubscriber<DataBuffer> {
                     byte[] part = new byte[Math.min(PART_BYTES, buffer.readableByteCount())];
                     buffer.read(part);
                     call().onNext(PublishPart.newBuilder()
-                            .setData(ByteString.copyFrom(part))
+                            .setData(UnsafeByteOperations.unsafeWrap(part))
                             .build());
                 }
             }
