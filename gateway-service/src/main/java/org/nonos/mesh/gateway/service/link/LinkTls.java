@@ -93,6 +93,8 @@ final class LinkTls {
 
     private SslContextBuilder common(SslContextBuilder builder) {
         return builder.sslProvider(SslProvider.OPENSSL)
+                // The store only hands the key over, in memory. The usual kind spends PBKDF2 on an empty password.
+                .keyStoreType("JKS")
                 .protocols("TLSv1.3")
                 .trustManager(new PeerTrustManager(clock))
                 .option(OpenSslContextOption.GROUPS, groups);
