@@ -320,6 +320,16 @@
             <classifier>exec</classifier>
           </configuration>
         </plugin>
+        <!-- Spring Boot's parent would make a bill of materials in every module. The profile sbom makes one for all. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <executions>
+            <execution>
+              <phase>none</phase>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
