@@ -6,7 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.identity.Base32;
@@ -27,6 +29,7 @@ public final class FrameFile {
 
     private static final int MAX_FRAMES = 65_536;
     private static final int MAX_OBJECTS = 256;
+    private static final int MAX_DISTANCES = 4;
     private static final int LEAST_FRAME_BYTES = AirSymbol.OVERHEAD_BYTES + ObjectHead.LEAST_SYMBOL_BYTES;
     private static final Pattern CODE = Pattern.compile(
             PREFIX + "([A-Z2-7]{1," + Base32.digits(AirFrame.MAX_BYTES) + "}+)", Pattern.CASE_INSENSITIVE);
@@ -87,17 +90,36 @@ public final class FrameFile {
         return in.failed() ? 0 : Math.min(AirFrame.LORA_BYTES, file.length - at - 2) - in.remaining() + 2;
     }
 
-    /** As far as the next frame of the same object. An object cannot hold its own head, which is its hash. */
+    /**
+     * As far as the next frame of the same object. One distance may span a beacon or a damaged frame, or lack bytes, so that one counts
+     * which is first seen twice, or else the shortest.
+     */
     private static int symbolBytes(byte[] file, int at, Map<ByteBuffer, Integer> lengths) {
-        int common = AirSymbol.COMMON_BYTES;
-        ByteBuffer head = ByteBuffer.wrap(file, at, common);
-        int last = Math.min(at + AirFrame.MAX_BYTES, file.length - common);
-        for (int next = at + LEAST_FRAME_BYTES; next <= last && !lengths.containsKey(head); next++) {
-            if (file[next] == AirFrame.MAGIC && Arrays.equals(file, at, at + common, file, next, next + common)) {
-                lengths.put(head, next - at);
-                return next - at;
+        ByteBuffer head = ByteBuffer.wrap(file, at, AirSymbol.COMMON_BYTES);
+        if (!lengths.containsKey(head)) {
+            NavigableSet<Integer> seen = new TreeSet<>();
+            int from = at;
+            int distance = distanceToNext(file, from);
+            while (distance > 0 && seen.size() < MAX_DISTANCES && seen.add(distance)) {
+                from += distance;
+                distance = distanceToNext(file, from);
+            }
+            if (!seen.isEmpty()) {
+                lengths.put(head, seen.contains(distance) ? distance : seen.first());
             }
         }
         return lengths.getOrDefault(head, 0);
+    }
+
+    /** 0 where none follows. An object cannot hold its own head, which is its hash. */
+    private static int distanceToNext(byte[] file, int at) {
+        int common = AirSymbol.COMMON_BYTES;
+        int last = Math.min(at + AirFrame.MAX_BYTES, file.length - common);
+        for (int next = at + LEAST_FRAME_BYTES; next <= last; next++) {
+            if (file[next] == AirFrame.MAGIC && Arrays.equals(file, at, at + common, file, next, next + common)) {
+                return next - at;
+            }
+        }
+        return 0;
     }
 }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -105,6 +107,26 @@ class AirFrameTest {
         assertThat(frames.subList(1, frames.size()))
                 .extracting(it -> ((AirSymbol) it).number())
                 .containsExactly(0, 1, 5, 99, 100);
+    }
+
+    /** A file that was cut, or is damaged, just behind its first symbol. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a beacon", "a damaged head", "missing bytes"})
+    void whatFollowsTheFirstSymbolDoesNotDecideTheLengthOfAll(String between) {
+        byte[] second = symbol(1).encode();
+        ByteWriter file = new ByteWriter();
+        switch (between) {
+            case "a beacon" -> file.bytes(symbol(0).encode()).bytes(beacon().encode());
+            case "a damaged head" ->
+                file.bytes(symbol(0).encode()).u8(0).bytes(Arrays.copyOfRange(second, 1, second.length));
+            default -> file.bytes(Arrays.copyOf(symbol(0).encode(), 100)).bytes(second);
+        }
+        IntStream.range(2, 6).forEach(number -> file.bytes(symbol(number).encode()));
+
+        assertThat(FrameFile.read(file.toArray()).asOptional().orElseThrow())
+                .filteredOn(it -> it instanceof AirSymbol symbol && symbol.isSignedBy(KEY.nodeId()))
+                .extracting(it -> ((AirSymbol) it).number())
+                .contains(2, 3, 4, 5);
     }
 
     @Test
