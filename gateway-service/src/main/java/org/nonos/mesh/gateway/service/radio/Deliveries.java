@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.radio.RadioEffect;
 import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.protocol.air.Cargo;
 import org.nonos.mesh.protocol.air.ObjectHead;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.slf4j.Logger;
@@ -30,7 +31,7 @@ final class Deliveries {
     private static final int MAX_SHOWN = 16;
     private static final Duration RETRY = Duration.ofSeconds(2);
 
-    private final CargoClient layers;
+    private final Layers layers;
     private final RadioStore store;
     private final Consumer<ObjectHead> lost;
     private final Map<ObjectHead, RadioView.AirObjectJson> last =
@@ -43,18 +44,23 @@ final class Deliveries {
             new ArrayBlockingQueue<>(MAX_WAITING),
             Thread.ofPlatform().name("mesh-gateway-cargo").daemon(true).factory());
 
+    /** As {@link CargoClient#deliver}. */
+    interface Layers {
+        CargoClient.Delivered deliver(Cargo cargo, boolean byHand);
+    }
+
     /** @param lost hears of what is worth collecting again */
-    Deliveries(CargoClient layers, RadioStore store, Consumer<ObjectHead> lost) {
+    Deliveries(Layers layers, RadioStore store, Consumer<ObjectHead> lost) {
         this.layers = layers;
         this.store = store;
         this.lost = lost;
     }
 
     /** Waits for a layer that is away for as long as it takes. What the node's end interrupts is found in its journal again. */
-    void later(RadioEffect.Whole whole) {
+    void later(RadioEffect.Whole whole, boolean byHand) {
         try {
             thread.execute(() -> {
-                while (!thread.isShutdown() && attempt(whole, false).isPresent()) {
+                while (!thread.isShutdown() && attempt(whole, byHand).isPresent()) {
                     LockSupport.parkNanos(RETRY.toNanos());
                 }
             });
@@ -66,12 +72,22 @@ final class Deliveries {
         }
     }
 
-    /** Of what the operator brought, who is told when a layer is away. */
-    void now(RadioEffect.Whole whole) {
-        attempt(whole, true).ifPresent(away -> {
-            store.forget(whole.head());
-            throw away;
-        });
+    /**
+     * Of what the operator brought, who is told when a layer is away. The object then waits for it: its symbols may have come from
+     * other files, or over hours of air.
+     */
+    void now(List<RadioEffect.Whole> objects) {
+        StatusRuntimeException failure = null;
+        for (RadioEffect.Whole whole : objects) {
+            Optional<StatusRuntimeException> away = attempt(whole, true);
+            if (away.isPresent()) {
+                later(whole, true);
+                failure = away.get();
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     /** Answers with the failure where another attempt may help. */

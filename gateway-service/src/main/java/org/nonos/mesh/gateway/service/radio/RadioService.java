@@ -96,7 +96,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         this.store = new RadioStore(identity.folder().path());
         this.own = new OwnBeacon(realm, identity.key(), settings.endpoints(), store.sequence());
         this.receiver = new Receiver(realm, links.self());
-        this.deliveries = new Deliveries(cargo, store, this::lost);
+        this.deliveries = new Deliveries(cargo::deliver, store, this::lost);
     }
 
     private Clocks now() {
@@ -218,7 +218,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         switch (effect) {
             case RadioEffect.Keep(SignedSymbol symbol) -> store.keep(symbol);
             case RadioEffect.Forget(ObjectHead head) -> store.forget(head);
-            case RadioEffect.Whole whole -> deliveries.later(whole);
+            case RadioEffect.Whole whole -> deliveries.later(whole, false);
             case RadioEffect.Refused(String reason) -> refusals.accept("air-" + reason);
             case RadioEffect.News(String name) -> {
                 ports.stream()
@@ -258,7 +258,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
                 open.put(it.head(), it.symbols());
             });
         }
-        whole.forEach(deliveries::now);
+        deliveries.now(whole);
         if (whole.isEmpty() && open.isEmpty()) {
             throw Problem.badRequest("no-usable-frames", whyNone(refused, heads.isEmpty()));
         }
