@@ -1,8 +1,10 @@
 package org.nonos.mesh.gateway.service.link;
 
+import io.netty.handler.proxy.Socks5ProxyHandler;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Optional;
+import org.nonos.mesh.gateway.admission.CarrierBudget;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.Carrier;
 
@@ -24,6 +26,13 @@ public record Detour(Carrier carrier, InetSocketAddress proxy, String host, int 
         default boolean isOnlyWayTo(NodeId peer) {
             return false;
         }
+    }
+
+    /** For one connection, which it closes if the proxy has not made it in time. */
+    Socks5ProxyHandler handler() {
+        Socks5ProxyHandler handler = new Socks5ProxyHandler(proxy, user, password);
+        handler.setConnectTimeoutMillis(CarrierBudget.CONNECT_MILLIS);
+        return handler;
     }
 
     @Override

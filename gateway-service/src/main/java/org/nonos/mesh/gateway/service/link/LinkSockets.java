@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.admission.CarrierBudget;
 import org.nonos.mesh.protocol.link.Hello;
 
 /** The threads and sockets of links, and what a connection's bytes pass through: TLS, frames, its handler. */
@@ -97,8 +96,7 @@ final class LinkSockets {
 
     /** @param ended hears once, on the channel's thread, of the connection that stands through the proxy, or that there is none */
     void connect(Detour detour, Consumer<Optional<Channel>> ended) {
-        Socks5ProxyHandler proxy = new Socks5ProxyHandler(detour.proxy(), detour.user(), detour.password());
-        proxy.setConnectTimeoutMillis(CarrierBudget.CONNECT_MILLIS);
+        Socks5ProxyHandler proxy = detour.handler();
         ChannelFuture toProxy = new Bootstrap()
                 .group(loops)
                 .channel(NativeSockets.connection())

@@ -3,6 +3,9 @@ package org.nonos.mesh.gateway.service.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.proxy.Socks5ProxyHandler;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -144,6 +148,31 @@ class CarriedLinksTest {
         proxy.close();
         near.links.dial(far.id(), List.of());
         await().atMost(LIMIT).until(() -> near.links.lastFailure(far.id()).isPresent());
+    }
+
+    /** As a daemon does that finds no descriptor: it takes the request, and says nothing for minutes. */
+    @Test
+    void aProxyThatMakesNoConnectionIsGivenUpAfter45Seconds() {
+        Socks5ProxyHandler handler = new Detour(
+                        Carrier.TOR, (InetSocketAddress) proxy.getLocalSocketAddress(), ONION, 1, "name", "x")
+                .handler();
+        EmbeddedChannel channel = new EmbeddedChannel();
+        channel.freezeTime();
+        channel.pipeline().addLast(handler);
+        channel.connect(InetSocketAddress.createUnresolved(ONION, 1));
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {5, 2}));
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {1, 0}));
+        assertThat(channel.outboundMessages()).as("greeting, name, request").hasSize(3);
+
+        channel.advanceTimeBy(44_999, TimeUnit.MILLISECONDS);
+        channel.runScheduledPendingTasks();
+        assertThat(handler.connectFuture().isDone()).isFalse();
+
+        channel.advanceTimeBy(1, TimeUnit.MILLISECONDS);
+        channel.runScheduledPendingTasks();
+        assertThat(handler.connectFuture().cause()).hasMessageContaining("timeout");
+        assertThat(channel.isOpen()).isFalse();
+        channel.releaseOutbound();
     }
 
     @Test
