@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -14,6 +13,7 @@ import org.nonos.mesh.gateway.identity.SealedSeed;
 import org.nonos.mesh.gateway.identity.SealedSeed.Unsealed;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.slf4j.Logger;
@@ -33,6 +33,10 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
     private static final int OWN_PASSPHRASE_RANDOM_BYTES = 24;
     private static final Logger LOG = LoggerFactory.getLogger(IdentityCustody.class);
 
+    private interface Sealing {
+        SealedSeed seal(byte[] seed, Passphrase passphrase, byte[] salt, byte[] nonce);
+    }
+
     /**
      * Opens the folder, and the key in it; makes both at the first start.
      *
@@ -42,43 +46,52 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
     public static IdentityCustody open(Path folderPath, @Nullable Path passphraseFile, SecureRandom random) {
         DataFolder folder = DataFolder.open(folderPath);
         try {
-            boolean drawn = passphraseFile == null && !Files.exists(folderPath.resolve(OWN_PASSPHRASE_FILE));
+            // A passphrase that is drawn at random just now needs no stretching.
+            Sealing first = passphraseFile == null && !Files.exists(folderPath.resolve(OWN_PASSPHRASE_FILE))
+                    ? SealedSeed::sealUnstretched
+                    : SealedSeed::seal;
             Path named = passphraseFile != null ? passphraseFile : ownPassphrase(folderPath, random);
             try (Passphrase passphrase = PassphraseFile.read(named)) {
-                IdentityKey key = openOrCreate(folderPath.resolve(KEY_FILE), named, passphrase, drawn, random);
+                Path file = folderPath.resolve(KEY_FILE);
+                IdentityKey key = Files.exists(file)
+                        ? reopen(file, named, passphrase, random)
+                        : create(file, named, passphrase, first, random);
                 return new IdentityCustody(key, folder, passphraseFile == null);
             }
         } catch (IOException e) {
             folder.close();
             throw DataFolder.unusable("the identity key in " + folderPath + " cannot be used", e, folderPath);
+        } catch (StoreException e) {
+            folder.close();
+            throw DataFolder.unusable("the identity key in " + folderPath + " cannot be used", e);
         } catch (RuntimeException e) {
             folder.close();
             throw e;
         }
     }
 
-    /** @param drawn whether the passphrase has just been drawn at random */
-    private static IdentityKey openOrCreate(
-            Path file, Path passphraseFile, Passphrase passphrase, boolean drawn, SecureRandom random)
+    private static IdentityKey reopen(Path file, Path passphraseFile, Passphrase passphrase, SecureRandom random)
             throws IOException {
-        if (Files.exists(file)) {
-            DataFolder.refuseOpenPermissions(file);
-            return switch (closed(file).unseal(passphrase)) {
-                case Decoded.Ok<Unsealed>(Unsealed opened) -> {
-                    if (opened.outdated()) {
-                        seal(file, opened.seed(), passphrase, false, random);
-                    }
-                    tell(opened, file, passphraseFile, passphrase);
-                    yield keyOf(opened.seed());
+        DataFolder.refuseOpenPermissions(file);
+        return switch (closed(file).unseal(passphrase)) {
+            case Decoded.Ok<Unsealed>(Unsealed opened) -> {
+                if (opened.outdated()) {
+                    seal(file, opened.seed(), passphrase, SealedSeed::seal, random);
                 }
-                case Decoded.Refused<Unsealed> refused -> throw refusal(file, passphraseFile, refused);
-            };
-        }
+                tell(opened, file, passphraseFile, passphrase);
+                yield keyOf(opened.seed());
+            }
+            case Decoded.Refused<Unsealed> refused -> throw refusal(file, passphraseFile, refused);
+        };
+    }
+
+    private static IdentityKey create(
+            Path file, Path passphraseFile, Passphrase passphrase, Sealing sealing, SecureRandom random) {
         if (passphrase.text() instanceof Decoded.Refused<byte[]> refused) {
             throw refusal(file, passphraseFile, refused);
         }
         byte[] seed = bytes(random, IdentityKey.SEED_BYTES);
-        seal(file, seed, passphrase, drawn, random);
+        seal(file, seed, passphrase, sealing, random);
         return keyOf(seed);
     }
 
@@ -109,14 +122,11 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
         }
     }
 
-    private static void seal(Path file, byte[] seed, Passphrase passphrase, boolean drawn, SecureRandom random)
-            throws IOException {
+    private static void seal(Path file, byte[] seed, Passphrase passphrase, Sealing sealing, SecureRandom random) {
         byte[] salt = bytes(random, SealedSeed.SALT_BYTES);
         byte[] nonce = bytes(random, SealedSeed.NONCE_BYTES);
-        SealedSeed closed = drawn
-                ? SealedSeed.sealUnstretched(seed, passphrase, salt, nonce)
-                : SealedSeed.seal(seed, passphrase, salt, nonce);
-        writePrivate(file, closed.encode());
+        DataFolder.replacePrivateFile(
+                file, sealing.seal(seed, passphrase, salt, nonce).encode());
     }
 
     private static IdentityKey keyOf(byte[] seed) {
@@ -146,24 +156,10 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
                                 + " holds it");
             }
             String text = HexFormat.of().formatHex(bytes(random, OWN_PASSPHRASE_RANDOM_BYTES));
-            writePrivate(file, text.getBytes(StandardCharsets.US_ASCII));
+            DataFolder.replacePrivateFile(file, text.getBytes(StandardCharsets.US_ASCII));
         }
         DataFolder.refuseOpenPermissions(file);
         return file;
-    }
-
-    /** Under another name first: a node that is killed here finds a whole file or none. */
-    private static void writePrivate(Path file, byte[] content) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(fresh);
-        DataFolder.createPrivateFile(fresh, content);
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-        DataFolder.syncFolder(folder(file));
-    }
-
-    private static Path folder(Path file) {
-        Path parent = file.toAbsolutePath().getParent();
-        return parent == null ? file : parent;
     }
 
     private static byte[] bytes(SecureRandom random, int count) {

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.kit.store.StoreException;
 
 /** The secret that admin calls show. Made at the first start, 0600, so that this machine's operator finds it by itself. */
 public final class AdminToken {
@@ -58,15 +58,16 @@ public final class AdminToken {
         }
     }
 
-    static void writeUrl(Path folder, String url) throws IOException {
+    static void writeUrl(Path folder, String url) {
         replace(folder.resolve(URL_FILE), url + "\n");
     }
 
-    private static void replace(Path file, String text) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(fresh);
-        DataFolder.createPrivateFile(fresh, text.getBytes(StandardCharsets.US_ASCII));
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    private static void replace(Path file, String text) {
+        try {
+            DataFolder.replacePrivateFile(file, text.getBytes(StandardCharsets.US_ASCII));
+        } catch (StoreException e) {
+            throw DataFolder.unusable(file + " cannot be used", e);
+        }
     }
 
     /** In constant time for texts of one length. */

@@ -1,10 +1,8 @@
 package org.nonos.mesh.gateway.service.web;
 
-import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import org.nonos.mesh.kit.store.DataFolder;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationListener;
 
@@ -24,11 +22,7 @@ public final class AdminUrlFile implements ApplicationListener<WebServerInitiali
         InetAddress reachable = address.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : address;
         String host =
                 reachable instanceof Inet6Address ? "[" + reachable.getHostAddress() + "]" : reachable.getHostAddress();
-        try {
-            AdminToken.writeUrl(
-                    folder, "http://" + host + ":" + event.getWebServer().getPort() + "/");
-        } catch (IOException e) {
-            throw DataFolder.unusable("the folder " + folder + " cannot be used", e, folder);
-        }
+        AdminToken.writeUrl(
+                folder, "http://" + host + ":" + event.getWebServer().getPort() + "/");
     }
 }

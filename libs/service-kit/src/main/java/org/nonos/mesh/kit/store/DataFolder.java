@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Set;
 import org.nonos.mesh.kit.health.OperatorError;
 
@@ -68,7 +69,15 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
      * @param place on the disk in question
      */
     public static OperatorError unusable(String what, IOException e, Path place) {
-        StoreTrouble trouble = StoreTrouble.of(e, place);
+        return unusable(what, StoreTrouble.of(e, place), e);
+    }
+
+    /** The same, after {@link #replacePrivateFile}. */
+    public static OperatorError unusable(String what, StoreException e) {
+        return unusable(what, e.trouble(), Objects.requireNonNullElse(e.getCause(), e));
+    }
+
+    private static OperatorError unusable(String what, StoreTrouble trouble, Throwable e) {
         return new OperatorError(
                 "data-folder-unusable",
                 switch (trouble) {
