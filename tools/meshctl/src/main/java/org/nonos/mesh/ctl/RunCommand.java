@@ -32,14 +32,8 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(index = "0", paramLabel = "CAPSULE", description = "the capsule's id")
-    String capsule = "";
-
-    @Option(
-            names = "--allow",
-            paramLabel = "WHAT",
-            description = "clock, random or clock,random, for a capsule that asks for the real ones")
-    String allowed = "";
+    @Mixin
+    CapsuleToRun capsule = new CapsuleToRun();
 
     @Parameters(
             index = "1..*",
@@ -61,12 +55,10 @@ final class RunCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         byte[] bytes = input == null ? new byte[0] : read(input);
         try (NodeClient client = node.connect()) {
-            String query = "?allow=" + NodeClient.encode(allowed)
-                    + arguments.stream()
-                            .map(it -> "&arg=" + NodeClient.encode(it))
-                            .collect(Collectors.joining());
-            JsonNode run =
-                    client.postBytes("capsules/" + CapsuleFetch.unlisted(client, capsule) + "/runs" + query, bytes);
+            String query = arguments.stream()
+                    .map(it -> "&arg=" + NodeClient.encode(it))
+                    .collect(Collectors.joining());
+            JsonNode run = client.postBytes(capsule.path(client, "runs") + query, bytes);
             String path = "runs/" + run.path("runId").asString("");
             while (run.path("state").asString("").equals("running")) {
                 run = client.get(path + "?wait=true");

@@ -24,14 +24,8 @@ final class ServiceCommands {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(index = "0", paramLabel = "CAPSULE", description = "the capsule's id")
-        String capsule = "";
-
-        @Option(
-                names = "--allow",
-                paramLabel = "WHAT",
-                description = "clock, random or clock,random, for a capsule that asks for the real ones")
-        String allowed = "";
+        @Mixin
+        CapsuleToRun capsule = new CapsuleToRun();
 
         @Option(
                 names = "--public",
@@ -41,10 +35,7 @@ final class ServiceCommands {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                JsonNode started = client.postBytes(
-                        "capsules/" + CapsuleFetch.unlisted(client, capsule) + "/service?atNode=" + atNode + "&allow="
-                                + NodeClient.encode(allowed),
-                        new byte[0]);
+                JsonNode started = client.postBytes(capsule.path(client, "service") + "&atNode=" + atNode, new byte[0]);
                 node.show(
                         System.out,
                         started,
