@@ -2,6 +2,7 @@ package org.nonos.mesh.capsule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -19,8 +20,8 @@ public sealed interface SandboxMessage {
     int PIECE_BYTES = 256 * 1024;
     int MOST_SENTENCE_BYTES = 2_048;
 
-    /** @param interpreted slowly, and without the compiler, for a second opinion */
-    record Run(Invocation invocation, byte[] input, boolean interpreted) implements SandboxMessage {}
+    /** Asks for one run, in a new instance. */
+    record Run(Invocation invocation, byte[] input, Engine engine) implements SandboxMessage {}
 
     /** Asks for a piece of a site's file. */
     record Read(String path, int offset) implements SandboxMessage {}
@@ -28,11 +29,9 @@ public sealed interface SandboxMessage {
     /**
      * The capsule is open.
      *
-     * @param compiled false where a function is too large for the compiler; its runs get no receipt
      * @param confined whether the kernel keeps the runner from files, sockets and other processes
      */
-    record Opened(
-            CapsuleKind kind, boolean asksClock, boolean asksRandom, int memoryMib, boolean compiled, boolean confined)
+    record Opened(CapsuleKind kind, boolean asksClock, boolean asksRandom, int memoryMib, boolean confined)
             implements SandboxMessage {
         /** As in capsule.json. */
         public List<String> asks() {
@@ -43,7 +42,7 @@ public sealed interface SandboxMessage {
     }
 
     /** @param trap what stopped the module; empty where it ended by itself */
-    record Ended(String trap, int exitCode, long steps, byte[] output, byte[] errors, Bytes32 memory)
+    record Ended(String trap, int exitCode, long steps, byte[] output, byte[] errors, Bytes32 memory, Engine engine)
             implements SandboxMessage {
         /** Means something only without a trap. */
         public RunDigest digest() {
@@ -66,7 +65,7 @@ public sealed interface SandboxMessage {
         switch (this) {
             case Run it -> {
                 it.invocation.write(out.u8(1));
-                out.u32(it.input.length).bytes(it.input).u8(it.interpreted ? 1 : 0);
+                out.u32(it.input.length).bytes(it.input).text(it.engine.name());
             }
             case Read it -> out.u8(2).var(it.path.getBytes(UTF_8)).u32(it.offset);
             case Opened it ->
@@ -75,7 +74,6 @@ public sealed interface SandboxMessage {
                         .u8(it.asksClock ? 1 : 0)
                         .u8(it.asksRandom ? 1 : 0)
                         .u16(it.memoryMib)
-                        .u8(it.compiled ? 1 : 0)
                         .u8(it.confined ? 1 : 0);
             case Ended it ->
                 out.u8(4)
@@ -86,7 +84,8 @@ public sealed interface SandboxMessage {
                         .bytes(it.output)
                         .u32(it.errors.length)
                         .bytes(it.errors)
-                        .bytes32(it.memory);
+                        .bytes32(it.memory)
+                        .text(it.engine.name());
             case Piece it -> out.u8(5).u32(it.fileBytes).u32(it.bytes.length).bytes(it.bytes);
             case NoFile _ -> out.u8(6);
             case Failed it -> out.u8(7).text(printable(it.reason));
@@ -107,7 +106,7 @@ public sealed interface SandboxMessage {
         ByteReader in = new ByteReader(bytes);
         SandboxMessage message =
                 switch (in.u8()) {
-                    case 1 -> new Run(Invocation.read(in), blob(in, Invocation.MOST_INPUT_BYTES), in.u8() != 0);
+                    case 1 -> new Run(Invocation.read(in), blob(in, Invocation.MOST_INPUT_BYTES), engine(in));
                     case 2 -> new Read(new String(in.var(0xffff), UTF_8), Invocation.atMost(in, MOST_CAPSULE_BYTES));
                     case 3 ->
                         new Opened(
@@ -115,7 +114,6 @@ public sealed interface SandboxMessage {
                                 in.u8() != 0,
                                 in.u8() != 0,
                                 in.u16(),
-                                in.u8() != 0,
                                 in.u8() != 0);
                     case 4 ->
                         new Ended(
@@ -124,12 +122,21 @@ public sealed interface SandboxMessage {
                                 in.u63(),
                                 blob(in, Invocation.MOST_OUTPUT_BYTES),
                                 blob(in, Invocation.MOST_OUTPUT_BYTES),
-                                in.bytes32());
+                                in.bytes32(),
+                                engine(in));
                     case 5 -> new Piece(Invocation.atMost(in, MOST_CAPSULE_BYTES), blob(in, PIECE_BYTES));
                     case 6 -> new NoFile();
                     default -> new Failed(in.text(MOST_SENTENCE_BYTES));
                 };
         return in.finish(() -> message);
+    }
+
+    private static Engine engine(ByteReader in) {
+        String name = in.text(MOST_SENTENCE_BYTES);
+        return Arrays.stream(Engine.values())
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElse(Engine.MIXED);
     }
 
     private static byte[] blob(ByteReader in, int most) {

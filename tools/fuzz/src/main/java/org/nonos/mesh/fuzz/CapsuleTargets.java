@@ -2,6 +2,7 @@ package org.nonos.mesh.fuzz;
 
 import java.util.HexFormat;
 import java.util.List;
+import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunRecord;
 import org.nonos.mesh.capsule.SandboxMessage;
@@ -19,7 +20,7 @@ final class CapsuleTargets {
     static List<Target<?>> all() {
         Invocation invocation = Invocation.of(List.of("one", "two"));
         byte[] some = Samples.bytes(20, 1);
-        SandboxMessage.Ended ended = new SandboxMessage.Ended("", 3, 99, some, some, Bytes32.ZERO);
+        SandboxMessage.Ended ended = new SandboxMessage.Ended("", 3, 99, some, some, Bytes32.ZERO, Engine.BYTECODE);
         return List.of(
                 Target.<byte[]>of(
                                 "wasm-module",
@@ -34,7 +35,7 @@ final class CapsuleTargets {
                 Target.of("sandbox-message", 4_096, SandboxMessage::decode, "SandboxMessage.decode")
                         .seededWith(
                                 ended.toBytes(),
-                                new SandboxMessage.Run(invocation, some, true).toBytes(),
+                                new SandboxMessage.Run(invocation, some, Engine.INTERPRETER).toBytes(),
                                 new SandboxMessage.Piece(20, some).toBytes()));
     }
 }

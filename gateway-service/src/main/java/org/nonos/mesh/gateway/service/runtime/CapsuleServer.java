@@ -13,6 +13,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.capsule.CapsuleKind;
+import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.web.Problem;
@@ -155,7 +156,7 @@ final class CapsuleServer {
     private Mono<SandboxMessage> run(Bytes32 id, Invocation invocation, byte[] body, Semaphore running) {
         return running.tryAcquire()
                 ? sandboxes
-                        .ask(id, new SandboxMessage.Run(invocation, body, false), PATIENCE)
+                        .ask(id, new SandboxMessage.Run(invocation, body, Engine.QUICKEST), PATIENCE)
                         .doOnTerminate(running::release)
                         .cache()
                 : Mono.error(Problem.busy("Too many requests at once."));

@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
+import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunDigest;
 import org.nonos.mesh.capsule.RunRecord;
@@ -70,9 +71,9 @@ public final class RecordService {
             return Optional.of("the program asks for the real "
                     + String.join(" and ", run.opened().asks()));
         }
-        return run.opened().compiled()
-                ? run.failure()
-                : Optional.of("a function of the program is too large to be compiled");
+        return run.ended().filter(it -> it.engine() == Engine.MIXED).isPresent()
+                ? Optional.of("a function of the program is too large to be compiled")
+                : run.failure();
     }
 
     /** @throws Problem unless this node has made that record, or has come to the same, since its start */
@@ -117,7 +118,8 @@ public final class RecordService {
         byte[] input = record.inputCapsule().equals(Bytes32.ZERO)
                 ? record.input()
                 : capsules.read(record.inputCapsule(), Invocation.MOST_INPUT_BYTES);
-        ProgramRun run = runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, false));
+        ProgramRun run =
+                runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, Engine.QUICKEST));
         if (unfit(run).isPresent()) {
             return cannotTell(id, "The run here does not count: " + unfit(run).get() + ".");
         }
@@ -130,11 +132,12 @@ public final class RecordService {
                             + " and memory in " + own.steps() + " steps.",
                     id.hex());
         }
-        ProgramRun second = runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, true));
-        String opinion = second.failure()
-                .map(why -> "The interpreter gave no second opinion: " + why + ".")
+        Engine other = run.ended().orElseThrow().engine() == Engine.INTERPRETER ? Engine.BYTECODE : Engine.INTERPRETER;
+        ProgramRun second = runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, other));
+        String opinion = unfit(second)
+                .map(why -> "There is no second opinion: " + why + ".")
                 .orElseGet(() -> second.ended().orElseThrow().digest().equals(own)
-                        ? "The interpreter agrees with this node."
+                        ? "The interpreter agrees with the compiled run here."
                         : "The interpreter disagrees with the compiled run here, so this node's engine is at fault.");
         return new RerunJson(
                 "differs",

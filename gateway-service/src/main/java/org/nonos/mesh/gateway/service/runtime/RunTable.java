@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.capsule.CapsuleKind;
+import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.web.Params;
@@ -54,7 +55,8 @@ public final class RunTable {
             return begin(
                     program,
                     opened,
-                    new SandboxMessage.Run(Permissions.grant(opened, invocation, clock.getAsLong()), input, false),
+                    new SandboxMessage.Run(
+                            Permissions.grant(opened, invocation, clock.getAsLong()), input, Engine.QUICKEST),
                     patience);
         });
     }

@@ -11,6 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.net.URL;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.objectweb.asm.Type;
@@ -24,6 +25,7 @@ final class Confinement {
     private static final int SET_NO_NEW_PRIVS = 38;
     private static final int SECCOMP = 317;
     private static final int SET_MODE_FILTER = 1;
+    private static final int NO_OPERATION = -1;
     private static final int ALL_THREADS = 1;
     private static final int CLONE = 56;
     private static final long CLONE_THREAD = 0x10000;
@@ -50,13 +52,24 @@ final class Confinement {
     private Confinement() {}
 
     /** False where this system has no such thing, or does not allow it. */
-    @SuppressWarnings("restricted")
     static boolean enter() {
+        return call(SET_MODE_FILTER);
+    }
+
+    /** Takes the same way as {@link #enter}, but with an operation that the kernel does not know, so that nothing is confined. */
+    static void rehearse() {
+        call(NO_OPERATION);
+    }
+
+    @SuppressWarnings("restricted")
+    private static boolean call(int operation) {
         if (!System.getProperty("os.name").equals("Linux")
                 || !System.getProperty("os.arch").equals("amd64")) {
             return false;
         }
-        openWhatIsNeeded();
+        // Each of the two takes a fifth of a runner's start.
+        CompletableFuture<Void> opened =
+                CompletableFuture.runAsync(Confinement::openWhatIsNeeded, work -> new Thread(work).start());
         Linker linker = Linker.nativeLinker();
         MethodHandle call = linker.downcallHandle(
                 linker.defaultLookup().findOrThrow("syscall"),
@@ -69,8 +82,9 @@ final class Confinement {
                             filter.length,
                             arena.allocateFrom(JAVA_LONG, filter).address())
                     .address();
-            return succeeds(call, PRCTL, SET_NO_NEW_PRIVS, 1, 0)
-                    && succeeds(call, SECCOMP, SET_MODE_FILTER, ALL_THREADS, program);
+            boolean allowed = succeeds(call, PRCTL, SET_NO_NEW_PRIVS, 1, 0);
+            opened.join();
+            return allowed && succeeds(call, SECCOMP, operation, ALL_THREADS, program);
         }
     }
 

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.capsule.CapsuleKind;
+import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.wasi.GuestMemory;
 import org.nonos.mesh.capsule.wasi.Wasi;
@@ -15,11 +17,13 @@ import org.nonos.mesh.protocol.wire.Hashes;
 import run.endive.compiler.InterpreterFallback;
 import run.endive.compiler.MachineFactoryCompiler;
 import run.endive.runtime.ByteArrayMemory;
+import run.endive.runtime.ExecutionListener;
 import run.endive.runtime.GlobalInstance;
 import run.endive.runtime.HostFunction;
 import run.endive.runtime.ImportValues;
 import run.endive.runtime.Instance;
 import run.endive.runtime.InterpreterMachine;
+import run.endive.runtime.MStack;
 import run.endive.runtime.Machine;
 import run.endive.runtime.Memory;
 import run.endive.wasm.Parser;
@@ -27,28 +31,54 @@ import run.endive.wasm.WasmEngineException;
 import run.endive.wasm.WasmModule;
 import run.endive.wasm.types.FunctionImport;
 import run.endive.wasm.types.FunctionType;
+import run.endive.wasm.types.Instruction;
 
-/** A capsule's module, rewritten and compiled to bytecode; the only class that knows the engine. Each run has a new instance. */
+/**
+ * A capsule's module, rewritten; the only class that knows the engine. Each run has a new instance. Compiling takes longer than many
+ * programs run, so a small one begins on the interpreter, and begins again as bytecode if it does not end soon: a run has no effect but
+ * its answer.
+ */
 final class PreparedModule {
+    /** A larger module is compiled at once, within the time for preparing it and not within that of a run. */
+    private static final int SMALL_BYTES = 128 * 1024;
+
+    /** They take a cold interpreter a fraction of the time that compiling does. Steps would not bound that time. */
+    private static final int TRIAL_INSTRUCTIONS = 200_000;
+
+    private record Compiled(Function<Instance, Machine> machines, Engine engine) {}
+
     private final CapsulePackage capsule;
     private final WasmModule module;
-    private Function<Instance, Machine> machines;
-    private boolean compiled = true;
+    private final boolean small;
+    private @Nullable Compiled compiled;
+    private volatile boolean allBytecode;
 
     /** @throws IOException with a clause for people */
     PreparedModule(CapsulePackage capsule) throws IOException {
+        byte[] rewritten =
+                switch (ModuleRewriter.rewrite(
+                        capsule.module(), capsule.settings().memoryMib())) {
+                    case Decoded.Ok<byte[]>(byte[] bytes) -> bytes;
+                    case Decoded.Refused<byte[]>(String _, String detail) -> throw new IOException(detail);
+                };
         this.capsule = capsule;
-        this.module = switch (ModuleRewriter.rewrite(
-                capsule.module(), capsule.settings().memoryMib())) {
-            case Decoded.Ok<byte[]>(byte[] rewritten) -> Parser.parse(rewritten);
-            case Decoded.Refused<byte[]>(String _, String detail) -> throw new IOException(detail);
-        };
-        try {
-            machines = compile(InterpreterFallback.FAIL);
-        } catch (WasmEngineException tooLarge) {
-            compiled = false;
-            machines = compile(InterpreterFallback.SILENT);
+        this.module = Parser.parse(rewritten);
+        this.small = capsule.settings().kind() == CapsuleKind.PROGRAM && rewritten.length <= SMALL_BYTES;
+        if (!small) {
+            compiled();
         }
+    }
+
+    private synchronized Compiled compiled() {
+        if (compiled == null) {
+            try {
+                compiled = new Compiled(compile(InterpreterFallback.FAIL), Engine.BYTECODE);
+                allBytecode = true;
+            } catch (WasmEngineException tooLarge) {
+                compiled = new Compiled(compile(InterpreterFallback.SILENT), Engine.MIXED);
+            }
+        }
+        return compiled;
     }
 
     private Function<Instance, Machine> compile(InterpreterFallback fallback) {
@@ -57,8 +87,16 @@ final class PreparedModule {
                 .compile();
     }
 
-    boolean isCompiled() {
-        return compiled;
+    /** Stops the interpreter as a trap does. */
+    private static final class Trial implements ExecutionListener {
+        private int left = TRIAL_INSTRUCTIONS;
+
+        @Override
+        public void onExecution(Instruction instruction, MStack stack) {
+            if (--left < 0) {
+                throw new IllegalStateException("the trial is over");
+            }
+        }
     }
 
     private record EngineMemory(Memory memory) implements GuestMemory {
@@ -74,13 +112,31 @@ final class PreparedModule {
     }
 
     SandboxMessage.Ended run(SandboxMessage.Run run) {
+        if (run.engine() == Engine.INTERPRETER) {
+            return run(run, interpreter(), Engine.INTERPRETER);
+        }
+        // Also beside mixed code, so that whether a run gets a receipt does not depend on the runs before it.
+        if (run.engine() == Engine.QUICKEST && small && !allBytecode) {
+            SandboxMessage.Ended tried =
+                    run(run, interpreter().withUnsafeExecutionListener(new Trial()), Engine.INTERPRETER);
+            if (tried.trap().isEmpty()) {
+                return tried;
+            }
+        }
+        Compiled code = compiled();
+        return run(run, Instance.builder(module).withMachineFactory(code.machines), code.engine);
+    }
+
+    private Instance.Builder interpreter() {
+        return Instance.builder(module).withMachineFactory(InterpreterMachine::new);
+    }
+
+    private SandboxMessage.Ended run(SandboxMessage.Run run, Instance.Builder machine, Engine engine) {
         Memory memory = new ByteArrayMemory(
                 module.memorySection().orElseThrow().getMemory(0).limits());
         Wasi wasi = new Wasi(run.invocation(), run.input(), capsule.files(), new EngineMemory(memory));
-        Instance instance = Instance.builder(module)
-                .withImportValues(imports(wasi))
+        Instance instance = machine.withImportValues(imports(wasi))
                 .withMemoryFactory(_ -> memory)
-                .withMachineFactory(run.interpreted() ? InterpreterMachine::new : machines)
                 .withStart(false)
                 .build();
         long mostSteps = run.invocation().mostSteps();
@@ -102,7 +158,8 @@ final class PreparedModule {
                 mostSteps - Math.max(0, left.getValue()),
                 wasi.output(),
                 wasi.errors(),
-                hash);
+                hash,
+                engine);
     }
 
     /** Each has the type that the module says; one that lacks arguments traps when it is called. */

@@ -7,6 +7,7 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -23,26 +24,28 @@ public final class Runner {
     private static final int THREADS = 4;
     private static final long STACK_BYTES = 64 << 20;
 
-    private final DataOutputStream out =
-            new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
+    private final DataOutputStream out;
     private final ExecutorService threads = Executors.newFixedThreadPool(
             THREADS, Thread.ofPlatform().stackSize(STACK_BYTES).factory());
     private volatile Map<String, byte[]> files = Map.of();
     private volatile @Nullable PreparedModule module;
 
-    private Runner() {}
+    Runner(OutputStream answers) {
+        this.out = new DataOutputStream(new BufferedOutputStream(answers));
+    }
 
     /** Takes no arguments. */
     public static void main(String[] args) throws IOException {
         try {
             // Not System.in: its buffer asks how much there is to read, which a confined process may not.
-            new Runner().serve(Confinement.enter(), new DataInputStream(new FileInputStream(FileDescriptor.in)));
+            new Runner(new FileOutputStream(FileDescriptor.out))
+                    .serve(Confinement.enter(), new DataInputStream(new FileInputStream(FileDescriptor.in)));
         } finally {
             Runtime.getRuntime().halt(0);
         }
     }
 
-    private void serve(boolean confined, DataInputStream in) throws IOException {
+    void serve(boolean confined, DataInputStream in) throws IOException {
         begin(in.readNBytes(in.readInt()), confined);
         while (true) {
             SandboxFrame asked = SandboxFrame.read(in);
@@ -54,15 +57,13 @@ public final class Runner {
         answer(0, () -> {
             CapsulePackage capsule = CapsulePackage.open(bytes);
             CapsuleSettings said = capsule.settings();
-            PreparedModule prepared = said.kind() == CapsuleKind.SITE ? null : new PreparedModule(capsule);
-            module = prepared;
+            module = said.kind() == CapsuleKind.SITE ? null : new PreparedModule(capsule);
             files = capsule.files();
             return new SandboxMessage.Opened(
                     said.kind(),
                     said.asks().contains("clock"),
                     said.asks().contains("random"),
                     said.memoryMib(),
-                    prepared == null || prepared.isCompiled(),
                     confined);
         });
     }

@@ -9,12 +9,14 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.nonos.mesh.capsule.runner.Rehearsal;
 import org.nonos.mesh.capsule.runner.Runner;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -24,6 +26,8 @@ public final class ChildProcesses implements RunnerPipe.Origin {
 
     private static final String PLAIN_JAR = "jar:file:";
     private static final String IN_JAR = "!/";
+    private static final String CACHE = "runner.aot";
+    private static final Duration RECORDING = Duration.ofMinutes(3);
     private static final List<String> FLAGS = List.of(
             "-Xms16m",
             "-Xmx448m",
@@ -36,9 +40,12 @@ public final class ChildProcesses implements RunnerPipe.Origin {
             "-XX:-DontCompileHugeMethods",
             "-XX:+DisplayVMOutputToStderr",
             "-Xlog:disable",
+            // Machine code in a cache is for the processor that recorded it, and kills the JVM on a lesser one.
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-AOTAdapterCaching",
             "--enable-native-access=ALL-UNNAMED");
 
-    /** A class of each library that a runner needs. */
+    /** A class of each library that a runner needs, its own first. */
     private static final List<String> LIBRARIES = List.of(
             Runner.class.getName(),
             Bytes32.class.getName(),
@@ -53,37 +60,64 @@ public final class ChildProcesses implements RunnerPipe.Origin {
             "tools.jackson.core.JsonParser");
 
     private final Path scratch;
-    private String classPath = "";
+    private final List<Path> jars = new ArrayList<>();
 
     /** @param scratch a folder for libraries that are no plain jars here */
     public ChildProcesses(Path scratch) {
         this.scratch = scratch;
     }
 
+    /** Records the cache of the program whose unpacked jar is the class path; takes no arguments. */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        new ChildProcesses(Path.of(System.getProperty("java.io.tmpdir"), "mesh-runner")).recordCache();
+    }
+
+    /** Leaves an ahead-of-time cache (JEP 514) beside the runner's jar. The JVM passes over one that does not fit its jars. */
+    void recordCache() throws IOException, InterruptedException {
+        Process process = java(List.of("-XX:AOTCacheOutput=" + cache()), Rehearsal.class)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        if (!process.waitFor(RECORDING) || process.exitValue() != 0) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+            Files.deleteIfExists(cache());
+            throw new IOException("the runner's rehearsal has failed");
+        }
+    }
+
     @Override
     public RunnerPipe start() throws IOException {
+        Process process = java(Files.isReadable(cache()) ? List.of("-XX:AOTCache=" + cache()) : List.of(), Runner.class)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        return new RunnerPipe(process.getInputStream(), process.getOutputStream(), process.toHandle()::destroyForcibly);
+    }
+
+    private ProcessBuilder java(List<String> flags, Class<?> program) throws IOException {
         List<String> command =
                 new ArrayList<>(Files.isExecutable(NICE) ? List.of(NICE.toString(), "-n", "5") : List.of());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);
-        command.addAll(List.of("-cp", classPath(), Runner.class.getName()));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
+        command.addAll(flags);
+        String classPath = jars().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        command.addAll(List.of("-cp", classPath, program.getName()));
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
         // For letters beyond ASCII in the class path.
         builder.environment().put("LC_ALL", "C.UTF-8");
-        Process process = builder.start();
-        return new RunnerPipe(process.getInputStream(), process.getOutputStream(), process.toHandle()::destroyForcibly);
+        return builder;
     }
 
-    private synchronized String classPath() throws IOException {
-        if (classPath.isEmpty()) {
-            StringJoiner jars = new StringJoiner(File.pathSeparator);
-            for (String name : LIBRARIES) {
-                jars.add(jarOf(name).toString());
-            }
-            classPath = jars.toString();
+    private Path cache() throws IOException {
+        return jars().getFirst().resolveSibling(CACHE);
+    }
+
+    private synchronized List<Path> jars() throws IOException {
+        while (jars.size() < LIBRARIES.size()) {
+            jars.add(jarOf(LIBRARIES.get(jars.size())));
         }
-        return classPath;
+        return jars;
     }
 
     /** A confined runner opens no more files, so it cannot read a folder of classes; and no JVM reads a jar within a jar. */

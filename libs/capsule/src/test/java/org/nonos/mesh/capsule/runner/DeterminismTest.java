@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunDigest;
 import org.nonos.mesh.capsule.SandboxMessage;
@@ -45,11 +46,14 @@ class DeterminismTest {
         Invocation invocation = Invocation.of(List.of(arguments));
         byte[] input = {1, 2, 3};
         RunDigest other = onGraal(opened, invocation, input);
-        SandboxMessage.Ended ended = null;
+        SandboxMessage.Ended ended = module.run(new SandboxMessage.Run(invocation, input, Engine.QUICKEST));
+        assertThat(ended.digest()).as("the first run").isEqualTo(other);
         for (int i = 0; i < 2 * repeats; i++) {
-            ended = module.run(new SandboxMessage.Run(invocation, input, i % 2 == 1));
+            Engine engine = i % 2 == 0 ? Engine.BYTECODE : Engine.INTERPRETER;
+            ended = module.run(new SandboxMessage.Run(invocation, input, engine));
+            assertThat(ended.engine()).isEqualTo(engine);
             assertThat(ended.trap()).isEmpty();
-            assertThat(ended.digest()).as("run %d; odd ones are interpreted", i).isEqualTo(other);
+            assertThat(ended.digest()).as("run %d, %s", i, engine).isEqualTo(other);
         }
         return ended;
     }

@@ -3,11 +3,16 @@ package org.nonos.mesh.capsule.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.TestModules;
@@ -19,23 +24,46 @@ class SandboxTest {
     /** Whatever the JVM opens only when it is first needed must be open before the runner is confined. */
     @Test
     void aConfinedRunnerCompilesAndRunsAProgram(@TempDir Path scratch) throws Exception {
-        byte[] module = TestModules.compiled(Path.of("../../examples/hello.c"));
         try (Sandbox sandbox = new Sandbox(new ChildProcesses(scratch).start())) {
-            assertThat(sandbox.open(module.length, runner -> runner.write(module), PATIENCE)
-                            .join())
-                    .isInstanceOfSatisfying(
-                            SandboxMessage.Opened.class,
-                            opened -> assertThat(opened.compiled()).isTrue());
-
-            SandboxMessage answer = sandbox.ask(
-                            new SandboxMessage.Run(Invocation.of(List.of("you")), new byte[3], false), PATIENCE)
-                    .join();
-
-            assertThat(answer)
-                    .isInstanceOfSatisfying(
-                            SandboxMessage.Ended.class,
-                            ended -> assertThat(new String(ended.output(), StandardCharsets.UTF_8))
-                                    .isEqualTo("hello, you: 3 bytes of input\n"));
+            greets(sandbox);
         }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+    void aRunnerStartsFromItsCacheAndIsConfinedAllTheSame(@TempDir Path scratch) throws Exception {
+        ChildProcesses children = new ChildProcesses(scratch);
+        children.recordCache();
+        List<ProcessHandle> others = ProcessHandle.current().children().toList();
+        try (Sandbox sandbox = new Sandbox(children.start())) {
+            ProcessHandle runner = ProcessHandle.current()
+                    .children()
+                    .filter(it -> !others.contains(it))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(greets(sandbox).confined()).isTrue();
+            assertThat(Files.readString(Path.of("/proc/" + runner.pid() + "/maps")))
+                    .contains("runner.aot");
+        }
+    }
+
+    private static SandboxMessage.Opened greets(Sandbox sandbox) throws Exception {
+        byte[] module = TestModules.compiled(Path.of("../../examples/hello.c"));
+        SandboxMessage opened = sandbox.open(module.length, runner -> runner.write(module), PATIENCE)
+                .join();
+        assertThat(opened).isInstanceOf(SandboxMessage.Opened.class);
+        List<Engine> used = new ArrayList<>();
+        for (Engine engine : List.of(Engine.QUICKEST, Engine.BYTECODE)) {
+            SandboxMessage answer = sandbox.ask(
+                            new SandboxMessage.Run(Invocation.of(List.of("you")), new byte[3], engine), PATIENCE)
+                    .join();
+            assertThat(answer).isInstanceOfSatisfying(SandboxMessage.Ended.class, ended -> {
+                assertThat(new String(ended.output(), StandardCharsets.UTF_8))
+                        .isEqualTo("hello, you: 3 bytes of input\n");
+                used.add(ended.engine());
+            });
+        }
+        assertThat(used).containsExactly(Engine.INTERPRETER, Engine.BYTECODE);
+        return (SandboxMessage.Opened) opened;
     }
 }

@@ -57,9 +57,19 @@ public final class NodeTraining {
         }
         exercise.accept(data);
         process.terminate();
+        recordRunner(program);
         if (!process.waitFor(WRITE_MILLIS) || !Files.isReadable(cache)) {
             throw new CtlFailure(ExitCode.FAILED, "the node's training run left no cache");
         }
+    }
+
+    /** The cache of the processes that run capsules. Without it they only start more slowly. */
+    private static void recordRunner(NodeProgram program) throws IOException, InterruptedException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        new ProcessBuilder(java, "-cp", program.jar().toString(), "org.nonos.mesh.capsule.sandbox.ChildProcesses")
+                .inheritIO()
+                .start()
+                .waitFor();
     }
 
     private static void delete(Path folder) {
