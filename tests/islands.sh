@@ -20,7 +20,7 @@ begin() {
 }
 
 end() {
-  local name
+  local status=$? name logs
   for name in "${namespaces[@]}"; do
     ip netns pids "$name" | xargs -r kill -9 2>/dev/null || true
     ip netns delete "$name"
@@ -28,6 +28,10 @@ end() {
   for name in "${!pid[@]}"; do
     kill "${pid[$name]}" 2>/dev/null || true
   done
+  if [ "$status" != 0 ] && logs=$(mktemp -d -t mesh-logs-XXXXXX); then
+    cp "$folder"/*.log "$logs" || true
+    echo "the logs are kept in $logs"
+  fi
   rm -rf "$folder"
 } 2>/dev/null
 

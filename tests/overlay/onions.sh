@@ -7,44 +7,58 @@ relays=(1 2 3 4 5 6 7 8)
 configure() {
   mkdir -p -m 700 "$folder/onion-$1"
   printf '%s\n' "$terms" 'TestingTorNetwork 1' 'AssumeReachable 1' 'AddressDisableIPv6 1' 'EnforceDistinctSubnets 0' \
-    'PathsNeededToBuildCircuits 0.67' 'ShutdownWaitLength 0' 'Log notice stdout' "Nickname n$1" \
+    'PathsNeededToBuildCircuits 0.67' 'ShutdownWaitLength 0' 'Log [rend]info notice stdout' "Nickname n$1" \
     "DataDirectory $folder/onion-$1" "${authorities[@]}" "${@:2}" >"$folder/onion-$1/rc"
 }
 
 # run_daemon NAME ISLAND
 run_daemon() { behind "onion-$1" "$2" "$daemon" "$defaults_option" /dev/null -f "$folder/onion-$1/rc"; }
 
-authority() {
-  local home=$folder/onion-$1 identity
+# fingerprint NUMBER: makes the relay's keys.
+fingerprint() {
+  local home=$folder/onion-$1
   mkdir -p -m 700 "$home" "$home/keys"
-  echo test | "$daemon-gencert" --create-identity-key -m 12 -a "10.9.0.$1:7000" --passphrase-fd 0 \
-    -i "$home/keys/authority_identity_key" -s "$home/keys/authority_signing_key" -c "$home/keys/authority_certificate" 2>/dev/null
-  identity=$(awk '$1 == "fingerprint" { print $2 }' "$home/keys/authority_certificate")
   echo "$terms" >"$home/rc"
   on net "$daemon" --list-fingerprint --quiet "$defaults_option" /dev/null -f "$home/rc" --DataDirectory "$home" --Nickname "n$1" \
     --ORPort "10.9.0.$1:5000" --Address "10.9.0.$1" --DirAuthority "none 127.0.0.1:1 ffffffffffffffffffffffffffffffffffffffff" >/dev/null
-  authorities+=("DirAuthority n$1 orport=5000 no-v2 v3ident=$identity 10.9.0.$1:7000 $(cut -d ' ' -f 2 "$home/fingerprint")")
+  cut -d ' ' -f 2 "$home/fingerprint"
 }
 
+# authority NUMBER FINGERPRINT
+authority() {
+  local keys=$folder/onion-$1/keys identity
+  echo test | "$daemon-gencert" --create-identity-key -m 12 -a "10.9.0.$1:7000" --passphrase-fd 0 \
+    -i "$keys/authority_identity_key" -s "$keys/authority_signing_key" -c "$keys/authority_certificate" 2>/dev/null
+  identity=$(awk '$1 == "fingerprint" { print $2 }' "$keys/authority_certificate")
+  authorities+=("DirAuthority n$1 orport=5000 no-v2 v3ident=$identity 10.9.0.$1:7000 $2")
+}
+
+# All relays get one weight. Left to themselves, they report what they have carried in their first seconds, which is nothing for most, and
+# nearly every circuit takes the same relay. When that is killed, a service gives up one introduction point after the other, each for
+# five minutes, until it has too few to be published.
 start_onions() {
-  local number lines
+  local number lines print
   authorities=()
+  date +%s >"$folder/weights"
   for number in "${relays[@]}"; do
     on net ip address add "10.9.0.$number/32" dev lo
-    [ "$number" -gt 3 ] || authority "$number"
+    print=$(fingerprint "$number")
+    echo "node_id=\$$print bw=1000" >>"$folder/weights"
+    [ "$number" -gt 3 ] || authority "$number" "$print"
   done
   for number in "${relays[@]}"; do
     lines=('SocksPort 0' "ORPort 10.9.0.$number:5000" "Address 10.9.0.$number" "OutboundBindAddress 10.9.0.$number" 'ExitRelay 0')
     [ "$number" -gt 3 ] || lines+=("DirPort 10.9.0.$number:7000" 'AuthoritativeDirectory 1' 'V3AuthoritativeDirectory 1'
       'ContactInfo test@localhost' 'TestingV3AuthInitialVotingInterval 20' 'TestingV3AuthInitialVoteDelay 4'
       'TestingV3AuthInitialDistDelay 4' 'V3AuthVotingInterval 60' 'V3AuthVoteDelay 5' 'V3AuthDistDelay 5'
-      'TestingAuthDirTimeToLearnReachability 0' 'TestingDirAuthVoteGuard *' 'TestingDirAuthVoteHSDir *')
+      'TestingAuthDirTimeToLearnReachability 0' 'TestingDirAuthVoteGuard *' 'TestingDirAuthVoteHSDir *'
+      "V3BandwidthsFile $folder/weights" 'AuthDirDontVoteOnDirAuthBandwidth 0')
     configure "$number" "${lines[@]}"
     run_daemon "$number" net
   done
 }
 
-network_is_whole() { [ "$(grep -c '^r ' "$folder/onion-8/cached-microdesc-consensus")" = ${#relays[@]} ]; }
+network_is_whole() { [ "$(grep -c '^w Bandwidth=1000$' "$folder/onion-8/cached-microdesc-consensus")" = ${#relays[@]} ]; }
 
 # The daemon beside a node, as its operator would run it.
 client() {
