@@ -31,8 +31,11 @@ public final class FrameFile {
     private static final int MAX_OBJECTS = 256;
     private static final int MAX_DISTANCES = 4;
     private static final int LEAST_FRAME_BYTES = AirSymbol.OVERHEAD_BYTES + ObjectHead.LEAST_SYMBOL_BYTES;
+    /** A line that is too short for any frame was wrapped, as mail does, and goes on in the lines that hold only digits. */
     private static final Pattern CODE = Pattern.compile(
-            PREFIX + "([A-Z2-7]{1," + Base32.digits(AirFrame.MAX_BYTES) + "}+)", Pattern.CASE_INSENSITIVE);
+            PREFIX + "([A-Z2-7]{160," + Base32.digits(AirFrame.MAX_BYTES)
+                    + "}+|[A-Z2-7]{1,159}+(?:\\r?\\n[A-Z2-7]{1,200}+$){1,64}+)",
+            Pattern.CASE_INSENSITIVE | Pattern.MULTILINE);
 
     private FrameFile() {}
 
@@ -50,7 +53,8 @@ public final class FrameFile {
             CODE.matcher(SavedText.decode(file).asOptional().orElse(""))
                     .results()
                     .limit(MAX_FRAMES)
-                    .forEach(code -> Base32.decode(code.group(1).toLowerCase(Locale.ROOT))
+                    .forEach(code -> Base32.decode(
+                                    code.group(1).replaceAll("\\s", "").toLowerCase(Locale.ROOT))
                             .then(AirFrame::decode)
                             .asOptional()
                             .ifPresent(frames::add));

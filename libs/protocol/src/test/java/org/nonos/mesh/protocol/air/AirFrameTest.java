@@ -130,6 +130,19 @@ class AirFrameTest {
     }
 
     @Test
+    void codesThatMailHasWrappedAreRead() {
+        String text = (FrameFile.text(beacon()) + "\r\n" + FrameFile.text(symbol(3))).replaceAll(".{76}(?=.)", "$0\r\n")
+                + "\r\n" + FrameFile.text(symbol(4)) + "\r\nThanks\r\n";
+
+        assertThat(FrameFile.read(text.getBytes(StandardCharsets.UTF_8))
+                        .asOptional()
+                        .orElseThrow())
+                .extracting(AirFrame::encode)
+                .containsExactly(
+                        beacon().encode(), symbol(3).encode(), symbol(4).encode());
+    }
+
+    @Test
     void theTextsOfCodesAreReadAsScannersAndEditorsSaveThem() {
         String text = "\ufeffQR-Code:" + FrameFile.text(beacon()) + "\r\n\r\n\""
                 + FrameFile.text(symbol(3)).toLowerCase(Locale.ROOT) + "\";today\r\n";
