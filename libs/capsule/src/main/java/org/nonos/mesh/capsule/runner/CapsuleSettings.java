@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -48,7 +49,7 @@ record CapsuleSettings(CapsuleKind kind, String run, String folder, List<String>
             throw wrong("needs memoryMiB from 1 to " + MOST_MEMORY_MIB);
         }
         return new CapsuleSettings(
-                CapsuleKind.ofId(text.apply("as", "program"))
+                CapsuleKind.ofId(text.apply("as", "program").toLowerCase(Locale.ROOT))
                         .orElseThrow(() -> wrong("needs program, web or site for \"as\"")),
                 path(text.apply("run", USUAL_MODULE)),
                 path(text.apply("folder", "")),
@@ -67,16 +68,16 @@ record CapsuleSettings(CapsuleKind kind, String run, String folder, List<String>
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 throw wrong("must be an object {…}");
             }
-            List<String> values = new ArrayList<>();
-            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-                if (token == JsonToken.PROPERTY_NAME) {
-                    values = new ArrayList<>();
-                    if (!FIELDS.contains(json.getString()) || fields.put(json.getString(), values) != null) {
-                        throw wrong("has " + json.getString() + "; it takes each of " + FIELDS + " once");
-                    }
-                } else if (token.isScalarValue()) {
-                    values.add(json.getString().strip());
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+                String name = json.getString();
+                if (!FIELDS.contains(name) || fields.containsKey(name)) {
+                    throw wrong("has " + name + "; it takes each of " + FIELDS + " once");
                 }
+                fields.put(name, values(json, name));
+            }
+            if (json.nextToken() != null) {
+                throw wrong("goes on behind its object, in line "
+                        + json.currentLocation().getLineNr());
             }
         } catch (JacksonException e) {
             throw wrong("is broken"
@@ -85,6 +86,28 @@ record CapsuleSettings(CapsuleKind kind, String run, String folder, List<String>
                             : " in line " + e.getLocation().getLineNr()) + ": " + e.getOriginalMessage());
         }
         return fields;
+    }
+
+    private static List<String> values(JsonParser json, String name) throws IOException {
+        if (json.nextToken() != JsonToken.START_ARRAY) {
+            return List.of(value(json, name));
+        }
+        List<String> values = new ArrayList<>();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            values.add(value(json, name));
+        }
+        return values;
+    }
+
+    private static String value(JsonParser json, String name) throws IOException {
+        JsonToken token = json.currentToken();
+        if (token != JsonToken.VALUE_STRING && !token.isNumeric()) {
+            throw wrong("needs a text or a number for \"" + name + "\", not " + json.getString()
+                    + "; leave it out for its default");
+        }
+        return token == JsonToken.VALUE_NUMBER_FLOAT
+                ? json.getString().replaceFirst("\\.0+$", "")
+                : json.getString().strip();
     }
 
     private static IOException wrong(String what) {

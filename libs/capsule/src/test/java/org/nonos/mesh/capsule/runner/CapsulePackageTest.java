@@ -22,6 +22,11 @@ class CapsulePackageTest {
                 "capsule.json|{\"ask\": [\"network\"]}|clock and random",
                 "capsule.json|{\"format\": 2}|knows 1",
                 "capsule.json|{\"memoryMiB\": 65}|1 to 64",
+                "capsule.json|{\"folder\": null}|for \"folder\", not null",
+                "capsule.json|{\"folder\": {\"as\": \"site\"}}|for \"folder\", not {",
+                "capsule.json|{} {\"as\": \"site\"}|behind its object",
+                "capsule.json|{\"format\": 1.0, \"as\": \"Web\", \"memoryMiB\": 16.0}|no file main.wasm",
+                "capsule.json|{\"memoryMiB\": 1.5}|1 to 64",
                 "capsule.json|{}|no file main.wasm",
                 "../index.html|x|lies outside",
                 "site/index.html|x|at its top"
