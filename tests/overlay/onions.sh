@@ -1,7 +1,7 @@
-# A private network of three authorities and five relays on the loopback interface of the island net. Wants $daemon, which is
+# A private network of three authorities and eight relays on the loopback interface of the island net. Wants $daemon, which is
 # tor or anon, and $terms, a line for each configuration.
 
-relays=(1 2 3 4 5 6 7 8)
+relays=(1 2 3 4 5 6 7 8 9 10 11)
 
 # configure NAME LINE…
 configure() {
@@ -52,13 +52,17 @@ start_onions() {
       'ContactInfo test@localhost' 'TestingV3AuthInitialVotingInterval 20' 'TestingV3AuthInitialVoteDelay 4'
       'TestingV3AuthInitialDistDelay 4' 'V3AuthVotingInterval 60' 'V3AuthVoteDelay 5' 'V3AuthDistDelay 5'
       'TestingAuthDirTimeToLearnReachability 0' 'TestingDirAuthVoteGuard *' 'TestingDirAuthVoteHSDir *'
-      "V3BandwidthsFile $folder/weights" 'AuthDirDontVoteOnDirAuthBandwidth 0')
+      "V3BandwidthsFile $folder/weights")
     configure "$number" "${lines[@]}"
     run_daemon "$number" net
   done
 }
 
-network_is_whole() { [ "$(grep -c '^w Bandwidth=1000$' "$folder/onion-8/cached-microdesc-consensus")" = ${#relays[@]} ]; }
+# Authorities give themselves no weight.
+network_is_whole() {
+  local consensus=$folder/onion-8/cached-microdesc-consensus
+  [ "$(grep -c '^r ' "$consensus")" = ${#relays[@]} ] && [ "$(grep -c '^w Bandwidth=1000$' "$consensus")" = $((${#relays[@]} - 3)) ]
+}
 
 # The daemon beside a node, as its operator would run it.
 client() {
