@@ -2,8 +2,11 @@ package org.nonos.mesh.capsule.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -189,6 +192,23 @@ class DeterminismTest {
                         "random: %08x".formatted(Integer.reverseBytes((int)
                                 (Hashes.sha256(new byte[40]).start() >> 32))),
                         "socket: 52");
+    }
+
+    /** The two differ in the sign of a new NaN, and in which operand's payload goes on. */
+    @ParameterizedTest
+    @ValueSource(strings = {"amd64", "aarch64"})
+    void eachProcessorComesToTheSameNan(String processor) throws Exception {
+        assumeTrue(
+                System.getProperty("os.arch").replace("x86_64", "amd64").equals(processor),
+                "skipped without a processor of the kind " + processor);
+        String stores = TestModules.start("""
+                (f32.store (i32.const 0) (f32.div (f32.const 0) (f32.const 0)))
+                (f32.store (i32.const 4) (f32.add (f32.const nan:0x400001) (f32.const -nan:0x2)))
+                (f64.store (i32.const 8) (f64.sqrt (f64.const -1)))
+                """);
+        ByteBuffer memory = ByteBuffer.allocate(65_536).order(ByteOrder.LITTLE_ENDIAN);
+        memory.putInt(0x7fc0_0000).putInt(0x7fc0_0000).putLong(0x7ff8_0000_0000_0000L);
+        assertThat(sameEverywhere(TestModules.assembled(stores), 1).memory()).isEqualTo(Hashes.sha256(memory.array()));
     }
 
     /** Where the suite runs on one architecture only, this is what another has to come to. */
