@@ -1,10 +1,13 @@
 package org.nonos.mesh.ctl;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.demo.DemoProgram;
 import org.nonos.mesh.ctl.run.NodeTraining;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -22,7 +25,20 @@ final class TrainCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    /** Where no runner starts, the node still gets its cache. */
+    private static void runProgram(Path data) {
+        byte[] module = DemoProgram.module();
+        try (NodeClient client = NodeClient.ofDataFolder(data, "")) {
+            String id = client.publish(new ByteArrayInputStream(module), module.length, "hello.wasm", "1", 4)
+                    .path("capsule")
+                    .path("capsuleId")
+                    .asString("");
+            MeshCtl.run(new String[] {"capsule", "run", id, "--data=" + data});
+        }
+    }
+
     private static void ask(Path data) {
+        runProgram(data);
         for (String question : List.of("status", "peers", "capsule list", "trust", "circuits", "state")) {
             String[] words = (question + " --data=").split(" ", -1);
             words[words.length - 1] += data;
