@@ -10,6 +10,7 @@ import org.nonos.mesh.kit.local.Calls;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.ceremony.CeremonyGrpc;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
+import org.nonos.mesh.local.fees.FeesGrpc;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.routing.RoutingGrpc;
@@ -62,6 +63,11 @@ public final class LayerCalls {
     /** Asks the trust layer. */
     public <A, B> Mono<B> trust(Method<TrustGrpc.TrustStub, A, B> method, A request) {
         return call(TrustGrpc.newStub(channel(Layer.TRUST)), method, request, QUICK);
+    }
+
+    /** Asks the trust layer about fees. */
+    public <A, B> Mono<B> fees(Method<FeesGrpc.FeesStub, A, B> method, A request, Duration deadline) {
+        return call(FeesGrpc.newStub(channel(Layer.TRUST)), method, request, deadline);
     }
 
     /** Asks the routing layer. */

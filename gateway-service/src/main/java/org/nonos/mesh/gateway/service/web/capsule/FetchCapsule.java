@@ -1,12 +1,15 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.local.shared.FareChoice;
 import org.nonos.mesh.local.state.FetchProfile;
 import org.nonos.mesh.local.state.FetchRequest;
 import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.protocol.fee.Fares;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -18,7 +21,9 @@ import reactor.core.publisher.Mono;
         summary = "starts a fetch, or answers with the one that runs; 409 `conflict` where the node has the capsule"
                 + " already. legs: 1 to 4 circuits; 0 (default): 3 for 4+2, 4 for 6+2. profile: `frugal` (default:"
                 + " parities only where chunks are late or lost) or `fast` (parities with the chunks). Both apply"
-                + " to a new fetch only. unlisted: the copy is offered to nobody")
+                + " to a new fetch only. unlisted: the copy is offered to nobody. fare: 0 to 3, what the circuits of"
+                + " a new fetch pay (default: what ordinary ones do); atMost: units that they may spend together, after"
+                + " which they go on free")
 final class FetchCapsule {
 
     private static final int MAX_LEGS = 4;
@@ -35,7 +40,9 @@ final class FetchCapsule {
             @PathVariable String id,
             @RequestParam(defaultValue = "0") int legs,
             @RequestParam(defaultValue = "frugal") String profile,
-            @RequestParam(defaultValue = "false") boolean unlisted) {
+            @RequestParam(defaultValue = "false") boolean unlisted,
+            @RequestParam(required = false) @Nullable Integer fare,
+            @RequestParam(required = false) @Nullable Long atMost) {
         if (legs < 0 || legs > MAX_LEGS) {
             throw Problem.badRequest(
                     "bad-legs", "legs must be 1 to " + MAX_LEGS + ", or 0 for what the capsule's coding is made for.");
@@ -43,14 +50,33 @@ final class FetchCapsule {
         if (!profile.equals("frugal") && !profile.equals("fast")) {
             throw Problem.badRequest("bad-profile", "profile must be frugal or fast.");
         }
-        FetchRequest request = FetchRequest.newBuilder()
+        FetchRequest.Builder request = FetchRequest.newBuilder()
                 .setCapsuleId(Params.id(id, "capsule"))
                 .setLegs(legs)
                 .setUnlisted(unlisted)
-                .setProfile(profile.equals("fast") ? FetchProfile.FAST : FetchProfile.FRUGAL)
-                .build();
-        return layers.state(StateGrpc.StateStub::fetch, request, LayerCalls.LONG)
+                .setProfile(profile.equals("fast") ? FetchProfile.FAST : FetchProfile.FRUGAL);
+        if (fare != null || atMost != null) {
+            request.setFare(choice(fare, atMost));
+        }
+        return layers.state(StateGrpc.StateStub::fetch, request.build(), LayerCalls.LONG)
                 .onErrorMap(Problem.UNKNOWN_CAPSULE)
                 .map(TransferJson::of);
+    }
+
+    private static FareChoice choice(@Nullable Integer fare, @Nullable Long atMost) {
+        FareChoice.Builder choice = FareChoice.newBuilder();
+        if (fare != null) {
+            if (fare < 0 || fare > Fares.HIGHEST) {
+                throw Problem.badRequest("bad-fare", "fare must be 0 to " + Fares.HIGHEST + ".");
+            }
+            choice.setFare(fare);
+        }
+        if (atMost != null) {
+            if (atMost < 0) {
+                throw Problem.badRequest("bad-at-most", "atMost is a number of units, 0 or more.");
+            }
+            choice.setAtMostUnits(atMost);
+        }
+        return choice.build();
     }
 }

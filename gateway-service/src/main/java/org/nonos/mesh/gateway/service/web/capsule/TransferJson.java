@@ -12,6 +12,7 @@ import org.nonos.mesh.local.state.TransferView;
  * @param readableBytes content that may be read already, from the beginning
  * @param endedAtMillis null while it runs
  * @param path of the first leg that has one
+ * @param fare what its circuits pay, or why they go free, for people; empty while unknown
  */
 public record TransferJson(
         String transferId,
@@ -31,7 +32,8 @@ public record TransferJson(
         String profile,
         int legsWanted,
         List<LegJson> legs,
-        List<String> path) {
+        List<String> path,
+        String fare) {
 
     /** As the state layer tells of it. */
     public static TransferJson of(TransferView transfer) {
@@ -61,6 +63,7 @@ public record TransferJson(
                         .findFirst()
                         .map(leg ->
                                 leg.getPathList().stream().map(Params::onion).toList())
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                transfer.getFare());
     }
 }

@@ -16,7 +16,10 @@ record CircuitJson(
         int openStreams,
         boolean reducedAnonymity,
         String anonymity,
-        boolean proven) {
+        boolean proven,
+        int fare,
+        int paidHops,
+        long spentUnits) {
 
     static CircuitJson of(CircuitView circuit) {
         return new CircuitJson(
@@ -30,6 +33,9 @@ record CircuitJson(
                 circuit.getOpenStreams(),
                 circuit.getReducedAnonymity(),
                 circuit.getAnonymity(),
-                circuit.getProven());
+                circuit.getProven(),
+                circuit.getFare(),
+                circuit.getPaidHops(),
+                circuit.getSpentUnits());
     }
 }

@@ -1,0 +1,35 @@
+package org.nonos.mesh.gateway.service.web.fee;
+
+import com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.local.fees.FeesGrpc;
+import org.nonos.mesh.local.fees.MakeBillRequest;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "bills a linked peer now, for the largest round sum that it owes")
+final class MakeBill {
+
+    private final LayerCalls layers;
+
+    MakeBill(LayerCalls layers) {
+        this.layers = layers;
+    }
+
+    record NewBillJson(@Nullable String peer) {}
+
+    @PostMapping("/fees/bills")
+    @ResponseStatus(HttpStatus.CREATED)
+    Mono<BillJson> make(@RequestBody NewBillJson asked) {
+        MakeBillRequest request = MakeBillRequest.newBuilder()
+                .setPeer(ByteString.copyFrom(Params.node(asked.peer()).toArray()))
+                .build();
+        return Bills.answer(layers.fees(FeesGrpc.FeesStub::makeBill, request, LayerCalls.LONG));
+    }
+}

@@ -1,0 +1,25 @@
+package org.nonos.mesh.gateway.service.web.fee;
+
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.local.fees.FeesGrpc;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "the money for a bill of this node has come in some other way: its units are taken off what the peer owes, for good")
+final class MarkBillPaid {
+
+    private final LayerCalls layers;
+
+    MarkBillPaid(LayerCalls layers) {
+        this.layers = layers;
+    }
+
+    @PutMapping("/fees/bills/{id}/paid")
+    Mono<BillJson> markPaid(@PathVariable String id) {
+        return Bills.answer(layers.fees(FeesGrpc.FeesStub::markPaid, Bills.named(id), LayerCalls.LONG));
+    }
+}
