@@ -1,0 +1,140 @@
+// Two wallets and the test mint, each a process. Between them and the mint stands a proxy that can lose an answer.
+
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer, request as httpRequest } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { PaymentRequest } from '@cashu/cashu-ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'ecash-wallet-'));
+const money = { method: 'cashu', currency: 'sat' };
+let mint, payer, payee, proxy, mintUrl;
+let afterNextSwap;
+
+async function listening(server) {
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return server.address().port;
+}
+
+async function program(script, ...more) {
+  const probe = createServer();
+  const port = await listening(probe);
+  await once(probe.close(), 'close');
+  let child;
+  const it = {
+    port,
+    async start() {
+      child = spawn(process.execPath, [fileURLToPath(new URL(script, import.meta.url)), '--port', port, '--file', join(folder, `${port}.json`), ...more],
+        { stdio: ['ignore', 'pipe', 'ignore'], timeout: 120_000 });
+      await Promise.race([once(child.stdout, 'data'), once(child, 'exit').then(() => assert.fail(`${script} has ended`))]);
+    },
+    kill: () => child.kill('SIGKILL') && once(child, 'exit'),
+    async call(path, body, headers) {
+      const answer = await fetch(`http://127.0.0.1:${port}${path}`,
+        { method: body ? 'POST' : 'GET', body: JSON.stringify(body), headers: { Connection: 'close', ...headers } });
+      return { status: answer.status, ...await answer.json() };
+    },
+  };
+  await it.start();
+  return it;
+}
+
+before(async () => {
+  mint = await program('test-mint.js');
+  proxy = createServer((request, response) => request.pipe(httpRequest(
+    { host: '127.0.0.1', port: mint.port, path: request.url, method: request.method, agent: false }, async answer => {
+      const instead = request.url === '/v1/swap' && afterNextSwap;
+      if (!instead) return answer.pipe(response.writeHead(answer.statusCode, answer.headers));
+      afterNextSwap = undefined;
+      answer.resume();
+      await instead();
+      response.destroy();
+    }).on('error', () => response.destroy())));
+  mintUrl = `http://127.0.0.1:${await listening(proxy)}`;
+  payer = await program('wallet.js', '--mint', mintUrl);
+  payee = await program('wallet.js', '--mint', mintUrl);
+  assert.equal((await payer.call('/deposit', await mint.call('/faucet', { amount: 1000, mint: mintUrl }))).received, 1000);
+});
+
+after(async () => {
+  await Promise.all([mint, payer, payee].map(each => each?.kill()));
+  proxy?.close().closeAllConnections();
+  rmSync(folder, { recursive: true });
+});
+
+async function billFor(amount) {
+  const call = { bill: randomBytes(16).toString('hex'), amount, atMost: amount, ...money };
+  return { ...call, request: (await payee.call('/bill', call)).request };
+}
+
+const balances = () => Promise.all([payer, payee].map(async wallet => (await wallet.call('/balance')).balance));
+
+async function moves(amount, work) {
+  const [has, got] = await balances();
+  await work();
+  assert.deepEqual(await balances(), [has - amount, got + amount]);
+}
+
+const check = async (bill, proof) => (await payee.call('/check', { ...bill, proof })).paid;
+
+test('a bill is paid once however often it is asked for, and its token pays no other', () => moves(137, async () => {
+  const bill = await billFor(137);
+  assert.equal((await payee.call('/bill', bill)).request, bill.request);
+  const proofs = await Promise.all([1, 2, 3].map(async () => (await payer.call('/pay', bill)).proof));
+  assert.equal(new Set(proofs).size, 1);
+  assert.deepEqual([await check(bill, proofs[0]), await check(bill, proofs[0])], ['yes', 'yes']);
+  assert.equal(await check(await billFor(137), proofs[0]), 'no');
+}));
+
+test('wallets that are killed after the mint has swapped lose nothing and pay nothing twice', () => moves(21, async () => {
+  const bill = await billFor(21);
+  afterNextSwap = payer.kill;
+  await assert.rejects(payer.call('/pay', bill));
+  await payer.start();
+  const { proof } = await payer.call('/pay', bill);
+  afterNextSwap = payee.kill;
+  await assert.rejects(check(bill, proof));
+  await payee.start();
+  assert.equal(await check(bill, proof), 'yes');
+}));
+
+test('while the mint is away the answer is later', () => moves(5, async () => {
+  const bill = await billFor(5);
+  await mint.kill();
+  assert.equal((await payer.call('/pay', bill)).status, 503);
+  await mint.start();
+  const { proof } = await payer.call('/pay', bill);
+  await mint.kill();
+  assert.equal(await check(bill, proof), 'later');
+  await mint.start();
+  assert.equal(await check(bill, proof), 'yes');
+}));
+
+test('a request for too much, for another bill or mint, or none at all is a final no', () => moves(0, async () => {
+  const bill = await billFor(8);
+  const elsewhere = new PaymentRequest(undefined, bill.bill, 8, 'sat', [`http://127.0.0.1:${mint.port}`]).toEncodedRequest();
+  for (const wrong of [{ atMost: 7 }, { atMost: undefined }, { bill: '0'.repeat(32) }, { request: elsewhere }, { request: 'pay me' },
+    { currency: 'eur' }, await billFor(1_000_000)]) {
+    assert.equal((await payer.call('/pay', { ...bill, ...wrong })).status, 402, JSON.stringify(wrong));
+  }
+}));
+
+test('a token that is too small, of another mint or none at all has not paid', () => moves(0, async () => {
+  const bill = await billFor(8);
+  const tokens = await Promise.all([{ amount: 7, mint: mintUrl }, { amount: 8 }].map(async asked => (await mint.call('/faucet', asked)).token));
+  for (const proof of [...tokens, 'cashuB', '']) assert.equal(await check(bill, proof), 'no', proof);
+}));
+
+test('a withdrawal is the same token under the same name, and not for web pages', () => moves(3, async () => {
+  const asked = { name: 'may', amount: 3 };
+  assert.equal((await payer.call('/withdraw', { ...asked, name: 'june' }, { Origin: 'null' })).status, 403);
+  const { token } = await payer.call('/withdraw', asked);
+  assert.equal((await payer.call('/withdraw', asked)).token, token);
+  assert.equal((await payee.call('/deposit', { token })).received, 3);
+}));
