@@ -1,5 +1,6 @@
 // Asks the node's admin API and shows what it says. Everything is text: nothing from a peer becomes markup.
 
+import { refreshFees } from './fees.js';
 import { List } from './list.js';
 import { action, api, byId, made, pages, size, tell } from './page.js';
 import { refreshPeers } from './peers.js';
@@ -247,7 +248,7 @@ async function refresh() {
     api('ceremony').then(now => showCeremonies(now.items)),
     api('doctor').then(now => showChecks(now.checks)),
     api('services').then(showServices),
-    refreshPeers(topology.circuits), refreshRadio(), refreshRunning(), refreshUsage()]);
+    refreshFees(), refreshPeers(topology.circuits), refreshRadio(), refreshRunning(), refreshUsage()]);
 }
 
 function note(type, detail, atMillis) {

@@ -65,6 +65,9 @@ class PageIT {
 
             showsACeremony(browser, mesh, fetcher);
             drawsAThousandNodesApart(browser);
+            shows(browser, "document.querySelector('#fares tr')?.cells[1].textContent", "739,101 units");
+            drawsAMonthOfEarningsByTheDay(browser);
+            fitsATelephone(browser);
 
             assertThat(fetcher.client().get("capsules/" + id).path("held").asBoolean(false))
                     .isTrue();
@@ -89,6 +92,29 @@ class PageIT {
                   window.drawn = [marks.length, apart, marks.some(mark => mark.textContent.startsWith('n999'))].join();
                 })""");
         shows(browser, "String(window.drawn)", "37,true,true");
+    }
+
+    /** Two hours of the last day make one bar, and relaying at a loss goes below the line with what is spent. */
+    private static void drawsAMonthOfEarningsByTheDay(Browser browser) {
+        browser.evaluate("""
+                void import('./fees.js').then(({ showEarnings }) => {
+                  const hour = (ago, relaying, seeding, spentOnCircuits) =>
+                    ({ fromMillis: Date.now() - ago * 3600000, relaying, seeding, proofs: 0, spentOnCircuits, spentOnProofs: 0 });
+                  showEarnings({ hours: [hour(710, -10, 0, 30), hour(5, 100, 0, 0), hour(1, 200, 50, 0)], total: hour(0, 0, 0, 0) });
+                  window.bars = ['relaying', 'seeding', 'spent'].map(name => document.getElementById(`fees-${name}`).getBBox())
+                    .map(box => [box.x, box.y, box.y + box.height].map(Math.floor).join(' ')).join();
+                })""");
+        shows(browser, "String(window.bars)", "0 -300 10,29 -350 -300,0 10 40");
+    }
+
+    /** No part of the page has to be scrolled sideways. */
+    static void fitsATelephone(Browser browser) {
+        browser.resize(390, 2_400);
+        shows(
+                browser,
+                "[document.documentElement, ...document.querySelectorAll('#wide section')]"
+                        + ".filter(part => part.scrollWidth > part.clientWidth).map(part => part.innerText)",
+                "");
     }
 
     /** By the keyboard alone, in both schemes. */
