@@ -208,9 +208,13 @@ final class CapsuleCommand {
                 description = "frugal: parities only where something is late (default); fast: always")
         String profile = "frugal";
 
+        @Mixin
+        FareOptions fare = new FareOptions();
+
         @Override
         public Integer call() {
             String id = id(capsuleId);
+            fare.check(System.err);
             Target target = output == null ? null : Target.of(output);
             PrintStream out = target != null && target.isStandardOutput() ? System.err : System.out;
             boolean terminal = Terminal.isInteractive() && !node.json;
@@ -220,7 +224,10 @@ final class CapsuleCommand {
                 if (target != null) {
                     save(client, id, target, terminal);
                 }
-                node.show(out, done, answer -> out.println(summary(answer)));
+                node.show(out, done, answer -> {
+                    out.println(summary(answer));
+                    fare.tell(out, answer);
+                });
             }
             return ExitCode.OK;
         }
@@ -248,7 +255,7 @@ final class CapsuleCommand {
         }
 
         private String query() {
-            java.util.List<String> wanted = new java.util.ArrayList<>();
+            java.util.List<String> wanted = new java.util.ArrayList<>(fare.parameters());
             if (legs != 0) {
                 wanted.add("legs=" + legs);
             }

@@ -27,7 +27,8 @@ final class CircuitsCommand implements Callable<Integer> {
     }
 
     private static void print(JsonNode answer) {
-        Table circuits = new Table("CIRCUIT", "STATE", "PATH", "BUILT IN", "IN", "OUT", "STREAMS", "CYCLE", "PRIVACY");
+        Table circuits =
+                new Table("CIRCUIT", "STATE", "PATH", "BUILT IN", "IN", "OUT", "STREAMS", "CYCLE", "FARE", "PRIVACY");
         for (JsonNode circuit : answer.path("items")) {
             circuits.row(
                     circuit.path("handle").asString(""),
@@ -43,8 +44,19 @@ final class CircuitsCommand implements Callable<Integer> {
                     Sizes.bytes(circuit.path("bytesOut").asLong(0)),
                     circuit.path("openStreams").asString("0"),
                     circuit.path("proven").asBoolean(false) ? "proven" : "unproven",
+                    fare(circuit),
                     circuit.path("anonymity").asString(""));
         }
         circuits.print(System.out, "");
+    }
+
+    private static String fare(JsonNode circuit) {
+        int fare = circuit.path("fare").asInt(0);
+        long spent = circuit.path("spentUnits").asLong(0);
+        String paid = fare == 0
+                ? "free"
+                : fare + ", " + circuit.path("paidHops").asInt(0) + " of "
+                        + circuit.path("path").size() + " hops paid";
+        return spent == 0 ? paid : paid + ", " + Sizes.count(spent) + " units";
     }
 }

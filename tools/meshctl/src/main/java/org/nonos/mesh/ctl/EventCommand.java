@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
@@ -63,9 +63,6 @@ final class EventCommand {
             mixinStandardHelpOptions = true,
             description = "Lists the events that this node has sent or heard, the last to arrive first.")
     static final class Listing implements Callable<Integer> {
-        /** With these a stranger's text could break its row, or turn what stands beside it around. */
-        private static final Pattern LAYOUT = Pattern.compile("[\\p{Cc}\\x{2028}-\\x{202e}\\x{2066}-\\x{2069}]");
-
         @Mixin
         NodeOptions node = new NodeOptions();
 
@@ -90,13 +87,9 @@ final class EventCommand {
                 event.path("own").asBoolean(false)
                         ? "this node"
                         : Sizes.brief(event.path("issuer").asString("")),
-                plain(event.path("type").asString("")),
-                plain(text)
+                PeerText.plain(event.path("type").asString("")),
+                PeerText.plain(text)
             };
-        }
-
-        private static String plain(CharSequence text) {
-            return LAYOUT.matcher(text).replaceAll("?").strip();
         }
     }
 }

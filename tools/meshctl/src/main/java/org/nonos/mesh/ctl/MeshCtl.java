@@ -29,6 +29,8 @@ import picocli.CommandLine.Command;
             ProofCommand.class,
             TrustCommand.class,
             CircuitsCommand.class,
+            FeesCommand.class,
+            MarketCommand.class,
             CeremonyCommand.class,
             ExposeCommand.class,
             StateCommand.class,

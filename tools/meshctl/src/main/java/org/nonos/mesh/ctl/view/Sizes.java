@@ -21,6 +21,11 @@ public final class Sizes {
         return String.format(Locale.ROOT, "%." + decimals + "f %s", value, UNITS[unit]);
     }
 
+    /** Every digit, in groups of three: "1,234,567". */
+    public static String count(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
     public static String rate(long bytes, long millis) {
         return bytes(bytes * 1000 / Math.max(1, millis)) + "/s";
     }

@@ -1,0 +1,61 @@
+package org.nonos.mesh.ctl;
+
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.protocol.fee.Fares;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
+/** What the circuits of a fetch are to pay. */
+final class FareOptions {
+
+    @Option(
+            names = "--fare",
+            paramLabel = "N",
+            description = "1, 2 or 3: pay 1, 4 or 16 units a cell and node for precedence on busy links; 0: nothing"
+                    + " (default: what this node's ordinary circuits pay; see mesh market)")
+    @Nullable
+    Integer fare;
+
+    @Option(
+            names = "--at-most",
+            paramLabel = "UNITS",
+            converter = TypedUnits.class,
+            description = "spend no more than this, such as 2,000,000 or 2M, and then go on free")
+    @Nullable
+    Long atMost;
+
+    /** Refuses what is no fare, and warns of one that stands out. */
+    void check(PrintStream err) {
+        if (fare != null && (fare < 0 || fare > Fares.HIGHEST)) {
+            throw new CtlFailure(ExitCode.USAGE, "--fare is 0 (free) to " + Fares.HIGHEST + ", not " + fare);
+        }
+        if (fare != null && fare > 1) {
+            err.println(
+                    "warning: few others pay fare " + fare + ", so hops can tell these circuits from ordinary ones");
+        }
+    }
+
+    /** Of the call that starts the fetch. */
+    List<String> parameters() {
+        List<String> parameters = new ArrayList<>();
+        if (fare != null) {
+            parameters.add("fare=" + fare);
+        }
+        if (atMost != null) {
+            parameters.add("atMost=" + atMost);
+        }
+        return parameters;
+    }
+
+    /** That a fetch was free is no news to somebody who has not asked for a fare. */
+    void tell(PrintStream out, JsonNode transfer) {
+        String paid = transfer.path("fare").asString("");
+        if (!paid.isEmpty() && (fare != null || atMost != null || !paid.startsWith("free"))) {
+            out.println("circuits: " + paid);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package org.nonos.mesh.ctl;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.view.FeeStatement;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.TypedText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** What the node has earned, spent and owes; its bills. */
+@Command(
+        name = "fees",
+        mixinStandardHelpOptions = true,
+        description = "Shows what this node has earned and spent, who owes and is owed, and its bills.")
+final class FeesCommand implements Callable<Integer> {
+
+    private static final String BILL = "its id, as mesh fees shows it";
+
+    @Mixin
+    NodeOptions statement = new NodeOptions();
+
+    @Override
+    public Integer call() {
+        try (NodeClient client = statement.connect()) {
+            statement.show(System.out, client.get("fees"), new FeeStatement(System.out)::print);
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(
+            name = "bill",
+            mixinStandardHelpOptions = true,
+            description = "Bills a linked peer for the largest round sum that it owes.")
+    int bill(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "PEER", description = "its onion address, or the beginning that mesh fees shows")
+                    String peer) {
+        return change(
+                node,
+                client -> client.post(
+                        "fees/bills",
+                        client.json().put("peer", address(client, peer)).toString()));
+    }
+
+    @Command(
+            name = "pay",
+            mixinStandardHelpOptions = true,
+            description = "Has the wallet program pay a peer's bill, whatever the daily limit says.")
+    int pay(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
+        String path = path(bill);
+        return change(node, client -> client.post(path + "/payment", "{}"));
+    }
+
+    @Command(
+            name = "paid",
+            mixinStandardHelpOptions = true,
+            description = "Notes that the money for a bill of this node has come. It cannot be taken back.")
+    int paid(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
+        String path = path(bill);
+        return change(node, client -> client.put(path + "/paid", "{}"));
+    }
+
+    private static int change(NodeOptions node, Function<NodeClient, JsonNode> call) {
+        try (NodeClient client = node.connect()) {
+            node.show(System.out, call.apply(client), new FeeStatement(System.out)::printBill);
+        }
+        return ExitCode.OK;
+    }
+
+    private static String path(String bill) {
+        String id = word(bill);
+        if (!id.matches("[0-9a-f]{32}")) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "\"" + bill + "\" is no bill's id; one has 32 hexadecimal digits, see mesh fees");
+        }
+        return "fees/bills/" + id;
+    }
+
+    private static String address(NodeClient client, String typed) {
+        if (NodeId.parse(typed).asOptional().isPresent()) {
+            return typed;
+        }
+        String beginning = word(typed);
+        List<String> fitting = client.get("fees").path("accounts").findValuesAsString("peer").stream()
+                .filter(peer -> !beginning.isEmpty() && peer.startsWith(beginning))
+                .toList();
+        return switch (fitting.size()) {
+            case 1 -> fitting.getFirst();
+            case 0 ->
+                throw new CtlFailure(
+                        ExitCode.NOT_FOUND, "this node has no account with \"" + typed + "\"; mesh fees lists them");
+            default ->
+                throw new CtlFailure(
+                        ExitCode.USAGE, "several peers begin with \"" + typed + "\": " + String.join(", ", fitting));
+        };
+    }
+
+    private static String word(String typed) {
+        return TypedText.word(typed).toLowerCase(Locale.ROOT);
+    }
+}
