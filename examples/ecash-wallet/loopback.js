@@ -1,10 +1,13 @@
 // What the wallet and the test mint share: a JSON server on loopback, and a file that survives kill -9.
 
+import { createHash } from 'node:crypto';
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { dirname } from 'node:path';
 
 const MAX_BODY_BYTES = 65_536;
+
+export const hash = text => createHash('sha256').update(String(text)).digest('hex').slice(0, 32);
 
 /** An answer other than 200. */
 export class Refusal extends Error {
@@ -53,14 +56,20 @@ async function read(request) {
   }
 }
 
-/** @param routes functions of the body by "METHOD /path"; one runs at a time. What they throw is 503, unless a Refusal */
+/**
+ * @param routes functions of the body by "METHOD /path"; one runs at a time. What they throw is 503, unless a Refusal
+ * @param listening is called once the port is taken, and may answer a secret beginning of all paths
+ */
 export function serve(port, routes, listening) {
+  let secret = '';
   let last = Promise.resolve();
   const server = createServer(async (request, response) => {
+    const path = request.url.slice(secret.length).replace(/^\/+/, '/');
     let status = 200, answer;
     try {
+      if (hash(request.url.slice(0, secret.length)) !== hash(secret)) throw new Refusal(403, 'the address lacks its secret');
       const body = await read(request);
-      const route = routes[`${request.method} ${request.url}`];
+      const route = routes[`${request.method} ${path}`];
       if (!route) throw new Refusal(404, `there is only ${Object.keys(routes).join(', ')}`);
       const turn = last.then(() => route(body));
       last = turn.catch(() => {});
@@ -69,13 +78,13 @@ export function serve(port, routes, listening) {
       const refused = error instanceof Refusal;
       status = refused ? error.status : 503;
       answer = { detail: error.message, code: refused ? error.code : undefined };
-      console.error(`${status} ${JSON.stringify(`${request.url}: ${error.message}`)}`);
+      console.error(`${status} ${JSON.stringify(error.message)}`);
     }
     response.writeHead(status, { 'Content-Type': 'application/json' }).end(JSON.stringify(answer));
   });
   server.on('error', error => fail(error.message));
   server.listen(port, '127.0.0.1', () => {
-    listening?.();
+    secret = listening?.() ?? '';
     console.log(`listening at http://127.0.0.1:${server.address().port}`);
   });
 }

@@ -1,9 +1,10 @@
 // A wallet program for a node: its three calls, and three for the operator. See README.md.
 
-import { createHash } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { decodePaymentRequest, normalizeMintUrl, PaymentRequest } from '@cashu/cashu-ts';
-import { fail, Refusal, serve } from './loopback.js';
+import { fail, hash, Refusal, serve } from './loopback.js';
 import { Purse } from './purse.js';
 
 const METHOD = 'cashu';
@@ -23,7 +24,16 @@ function options() {
 const { mint, currency, port, file } = options();
 let purse;
 
-const hash = text => createHash('sha256').update(String(text)).digest('hex').slice(0, 32);
+/** Whoever can call the wallet can spend from it, so its address has a secret path, in a file for its owner alone. */
+function secretPath() {
+  const addressFile = `${file}.url`;
+  if (!existsSync(addressFile)) {
+    writeFileSync(addressFile, `http://127.0.0.1:${port}/${randomBytes(16).toString('hex')}\n`, { mode: 0o600, flush: true });
+  }
+  const path = readFileSync(addressFile, 'utf8').match(/\/[0-9a-f]{32}\b/)?.[0];
+  if (!path) throw new Error(`${addressFile} holds no address; delete it, and a new one is made`);
+  return path;
+}
 
 function coins(amount) {
   if (!Number.isSafeInteger(amount) || amount < 1) throw new Refusal(400, 'an amount is a whole number above 0');
@@ -85,6 +95,7 @@ serve(port, {
   // Only now: a file keeps its port, so the port is the lock that keeps a second process off it.
   try {
     purse = new Purse(file, { mint, currency, port });
+    return secretPath();
   } catch (error) {
     fail(error.message);
   }

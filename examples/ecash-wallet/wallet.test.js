@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer, request as httpRequest } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -26,17 +26,19 @@ async function program(script, ...more) {
   const probe = createServer();
   const port = await listening(probe);
   await once(probe.close(), 'close');
+  const file = join(folder, `${port}.json`);
   let child;
   const it = {
     port,
     async start() {
-      child = spawn(process.execPath, [fileURLToPath(new URL(script, import.meta.url)), '--port', port, '--file', join(folder, `${port}.json`), ...more],
-        { stdio: ['ignore', 'pipe', 'ignore'], timeout: 120_000 });
+      child = spawn(process.execPath, [fileURLToPath(new URL(script, import.meta.url)), '--port', port, '--file', file, ...more],
+        { stdio: ['ignore', 'pipe', 'ignore'], timeout: 240_000 });
       await Promise.race([once(child.stdout, 'data'), once(child, 'exit').then(() => assert.fail(`${script} has ended`))]);
     },
     kill: () => child.kill('SIGKILL') && once(child, 'exit'),
     async call(path, body, headers) {
-      const answer = await fetch(`http://127.0.0.1:${port}${path}`,
+      const address = existsSync(`${file}.url`) ? readFileSync(`${file}.url`, 'utf8').trim() : `http://127.0.0.1:${port}`;
+      const answer = await fetch(address + path,
         { method: body ? 'POST' : 'GET', body: JSON.stringify(body), headers: { Connection: 'close', ...headers } });
       return { status: answer.status, ...await answer.json() };
     },
@@ -131,9 +133,12 @@ test('a token that is too small, of another mint or none at all has not paid', (
   for (const proof of [...tokens, 'cashuB', '']) assert.equal(await check(bill, proof), 'no', proof);
 }));
 
-test('a withdrawal is the same token under the same name, and not for web pages', () => moves(3, async () => {
+test('a withdrawal is the same token under the same name, and not for web pages or without the secret', () => moves(3, async () => {
   const asked = { name: 'may', amount: 3 };
   assert.equal((await payer.call('/withdraw', { ...asked, name: 'june' }, { Origin: 'null' })).status, 403);
+  for (const path of ['/withdraw', `/${'0'.repeat(32)}/withdraw`]) {
+    assert.equal((await fetch(`http://127.0.0.1:${payer.port}${path}`, { method: 'POST', body: JSON.stringify(asked) })).status, 403);
+  }
   const { token } = await payer.call('/withdraw', asked);
   assert.equal((await payer.call('/withdraw', asked)).token, token);
   assert.equal((await payee.call('/deposit', { token })).received, 3);

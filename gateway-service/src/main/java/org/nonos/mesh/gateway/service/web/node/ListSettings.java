@@ -15,14 +15,20 @@ final class ListSettings {
         this.environment = environment;
     }
 
-    /** No setting holds a secret; they name files that do. */
+    /** Settings name the files that hold secrets. The one that may hold one itself is shown without it. */
     record SettingJson(String key, String value) {}
 
     @GetMapping("/settings")
     Page<SettingJson> list() {
         return Page.of(ConfigurationKeys.onClassPath(getClass().getClassLoader()).all().stream()
-                .map(key -> new SettingJson(key, environment.getProperty(key, "")))
+                .map(key -> new SettingJson(key, shown(key)))
                 .filter(it -> !it.value().isEmpty())
                 .toList());
+    }
+
+    /** Who knows the path of the wallet program may be able to spend from it, and the read-only token gets here. */
+    private String shown(String key) {
+        String value = environment.getProperty(key, "");
+        return key.equals("mesh.trust.settlement.desk") ? value.replaceFirst("(:\\d+)/.+", "$1/…") : value;
     }
 }
