@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
         name = "demo",
         mixinStandardHelpOptions = true,
         description = "Starts five nodes on this machine: they find each other, one publishes a file as a capsule, "
-                + "another fetches it over onion circuits, one is killed and comes back, and all agree. "
+                + "another fetches it over onion circuits, one is killed and comes back, all agree, "
+                + "and one pays for precedence on a narrow link. "
                 + "With --ceremony: three nodes make a Groth16 key and use it.")
 final class DemoCommand implements Callable<Integer> {
 
@@ -83,6 +84,6 @@ final class DemoCommand implements Callable<Integer> {
     private DemoMesh mesh(Path home) throws IOException {
         return ceremony
                 ? new DemoMesh(home, CEREMONY_NODES, keep == null, number -> CeremonyDemo.settings(depth))
-                : new DemoMesh(home, NODES, keep == null);
+                : new DemoMesh(home, NODES, keep == null, number -> Demo.SETTINGS);
     }
 }

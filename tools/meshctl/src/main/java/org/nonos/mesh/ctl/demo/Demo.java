@@ -25,6 +25,9 @@ import tools.jackson.databind.JsonNode;
 /** The steps of the demo. Each checks what it says; the first that does not hold ends the demo. */
 public final class Demo {
 
+    /** Credit goes by trust, and a demo cannot wait the five minutes in which a link first earns some. */
+    public static final List<String> SETTINGS = List.of("--mesh.trust.uptime-probe=3s");
+
     private final DemoMesh mesh;
     private final PrintStream out;
     private final boolean terminal;
@@ -59,6 +62,9 @@ public final class Demo {
                     mesh.node(5),
                     mesh.node(2)));
             killAndReturn();
+            title("Fees: node 3, back with a cap of " + Sizes.bytes(NarrowLink.BYTES_PER_SECOND)
+                    + "/s, keeps one link only; five fetches share it, and then one of them pays for precedence");
+            new FeeSteps(mesh, out, waiting).run();
             return true;
         } catch (CtlFailure e) {
             out.println("  FAILED: " + e.getMessage());
@@ -270,7 +276,7 @@ public final class Demo {
         } finally {
             Files.delete(note);
         }
-        victim.start();
+        victim.start(NarrowLink.CAP);
         await("ready", 1, "node", ignored -> victim.isReady() ? 1 : 0);
         Set<String> after = new HashSet<>();
         await("answers", 1, "node", ignored -> {

@@ -35,8 +35,10 @@ public final class DemoNode {
         return folder;
     }
 
-    public void start() throws IOException {
-        process = NodeProcess.start(folder, arguments, NodeProcess.Output.FILE);
+    /** @param more settings for this start only */
+    public void start(String... more) throws IOException {
+        List<String> all = Stream.concat(arguments.stream(), Stream.of(more)).toList();
+        process = NodeProcess.start(folder, all, NodeProcess.Output.FILE);
     }
 
     /** Ready to answer; fails at once when the process has ended. */
