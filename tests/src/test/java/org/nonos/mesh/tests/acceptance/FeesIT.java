@@ -1,0 +1,451 @@
+package org.nonos.mesh.tests.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.nonos.mesh.tests.acceptance.PageIT.shows;
+import static org.nonos.mesh.tests.acceptance.TestMesh.address;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.demo.DemoNode;
+import org.nonos.mesh.ctl.demo.NarrowLink;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * Fees among five real nodes. Bans leave the payer one way to the holder, whose only link is narrow: payer, payee,
+ * neighbour, holder. Payer and payee have the example wallet, the neighbour takes money by hand, the fifth takes no fees.
+ */
+class FeesIT {
+
+    private static final String NOTE = "<em>cash</em> &amp; carry " + "w".repeat(200);
+    private static final long FIRST_CREDIT_UNITS = 65_536;
+
+    /** Some 5,000 units at fare 3 over three nodes: enough for a bill, and for a cheque at once. */
+    private static final int DEBT_BYTES = 600_000;
+
+    @TempDir
+    static Path folder;
+
+    private static final List<AutoCloseable> STARTED = new ArrayList<>();
+    private static Optional<String> noWallet;
+    private static EcashProgram mint;
+    private static WalletTap payersWallet;
+    private static WalletTap payeesWallet;
+    private static TestMesh mesh;
+    private static DemoNode feeless;
+    private static DemoNode neighbour;
+    private static DemoNode holder;
+    private static DemoNode payee;
+    private static DemoNode payer;
+    private static NarrowLink link;
+    private static String debtCapsule;
+
+    @BeforeAll
+    static void start() throws Exception {
+        startWallets();
+        mesh = closedAtTheEnd(TestMesh.start(5, FeesIT::settings));
+        feeless = mesh.node(1);
+        neighbour = mesh.node(2);
+        holder = mesh.node(3);
+        payee = mesh.node(4);
+        payer = mesh.node(5);
+        mesh.awaitLinked();
+        link = new NarrowLink(holder, payer, List.of(feeless, payee));
+        debtCapsule = published(holder, payer);
+        soon("capsules known").until(link::isKnown);
+        Stream.of(feeless, payee, payer).forEach(other -> holder.client().put("bans/" + address(other), "{}"));
+        payer.client().put("bans/" + address(feeless), "{}");
+        awaitTheWay();
+    }
+
+    private static void startWallets() throws Exception {
+        noWallet = EcashProgram.install();
+        assertThat("true".equals(System.getenv("MESH_REQUIRE_WALLET")) ? noWallet : Optional.empty())
+                .isEmpty();
+        mint = closedAtTheEnd(new EcashProgram(folder, "test-mint.js"));
+        EcashProgram paying = new EcashProgram(folder, "wallet.js", "--mint=" + mint.url());
+        EcashProgram paid = new EcashProgram(folder, "wallet.js", "--mint=" + mint.url());
+        payersWallet = closedAtTheEnd(new WalletTap(paying));
+        payeesWallet = closedAtTheEnd(new WalletTap(paid));
+        if (noWallet.isEmpty()) {
+            mint.start();
+            paying.start();
+            paid.start();
+            paying.call("/deposit", mint.call("/faucet", "{\"amount\":10000}").toString());
+        }
+    }
+
+    private static List<String> settings(int number) {
+        List<String> own =
+                switch (number) {
+                    case 1 -> List.of("--mesh.trust.fees.enabled=false");
+                    case 2 -> List.of("--mesh.trust.settlement.note=" + NOTE);
+                    case 3 -> List.of(NarrowLink.CAP);
+                    case 4 -> List.of("--mesh.trust.settlement.desk=" + payeesWallet.url());
+                    default -> List.of("--mesh.trust.settlement.desk=" + payersWallet.url());
+                };
+        List<String> common = List.of(
+                "--mesh.trust.uptime-probe=1s",
+                "--mesh.trust.loss-grace=1h",
+                "--mesh.trust.settlement.method=cashu",
+                "--mesh.trust.settlement.currency=sat",
+                "--mesh.trust.settlement.price=10000");
+        return Stream.concat(own.stream(), common.stream()).toList();
+    }
+
+    private static <T extends AutoCloseable> T closedAtTheEnd(T started) {
+        STARTED.addFirst(started);
+        return started;
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        for (AutoCloseable started : STARTED) {
+            started.close();
+        }
+    }
+
+    @Test
+    void onANarrowLinkAFareBuysThreeQuartersAndFreeTrafficKeepsOne() throws Exception {
+        long earnedBefore = fees(holder).path("total").path("seeding").asLong(0);
+
+        NarrowLink.Race free = link.race(0);
+        NarrowLink.Race paid = link.race(1);
+
+        System.out.println("free " + free + "\npaid " + paid);
+        assertThat(free.freeShare()).as("four of five free fetches").isBetween(0.7, 0.9);
+        assertThat(paid.freeShare()).as("four free fetches beside a paid one").isBetween(0.2, 0.4);
+        assertThat(paid.transfer().path("fare").asString("")).startsWith("fare 1");
+        awaitBalancesThatAddUp();
+        assertThat(fees(holder).path("total").path("seeding").asLong(0) - earnedBefore)
+                .as("a unit for each cell of the paid fetch but its first 32")
+                .isGreaterThan(NarrowLink.CAPSULE_BYTES / 4_096 - 32);
+    }
+
+    @Test
+    void aFetchSpendsNoMoreThanItMayAndEndsFree() throws IOException {
+        long before = awaitBalancesThatAddUp();
+
+        Typed fetched =
+                Typed.mesh(payer.folder(), "capsule", "fetch", debtCapsule, "--legs=1", "--fare=3", "--at-most=3k");
+
+        assertThat(fetched.done()).contains("verified", "circuits: ");
+        assertThat(fetched.err()).contains("few others pay fare 3");
+        payer.client().delete("capsules/" + debtCapsule);
+        soon("something spent").until(() -> spent() > before);
+        assertThat(awaitBalancesThatAddUp() - before).isBetween(1L, 3_000L);
+    }
+
+    @Test
+    void aNodeWithoutFeesFetchesAndServesAsFreeTraffic() throws IOException {
+        String its = published(feeless, payee);
+
+        assertThat(fetch(feeless, debtCapsule, 1).path("fare").asString("")).startsWith("free");
+        fetch(payee, its, 1);
+
+        JsonNode fees = fees(feeless);
+        assertThat(fees.path("enabled").asBoolean(true)).isFalse();
+        assertThat(fees.path("total").valueStream()).allMatch(units -> units.asLong(1) == 0);
+        awaitBalancesThatAddUp();
+        assertThat(mesh.nodes()).allMatch(node -> owes(feeless, node) == 0);
+    }
+
+    @Test
+    void theExampleWalletPassesItsOwnTests() throws IOException {
+        assumeAWallet();
+        EcashProgram.npm("test").done();
+    }
+
+    @Test
+    void aBillIsPaidInEcashAndItsTokenPaysNoSecondOne() throws Exception {
+        Settlement first = new Settlement();
+        String readOnly = "--token-file=" + payer.folder().resolve("gateway/read-token");
+        String url = "--url=" + payer.client().url();
+        assertThat(Typed.mesh(folder, "fees", url, readOnly).done()).contains("mesh fees pay " + first.id);
+        assertThat(Typed.mesh(folder, "fees", "pay", first.id, url, readOnly).status())
+                .isEqualTo(ExitCode.DENIED);
+        assertThat(payersWallet.answers("/pay", first.id)).isEmpty();
+        assertThat(payer.client().get("settings").toString())
+                .contains("settlement.desk")
+                .doesNotContain(WalletTap.SECRET);
+
+        Typed.mesh(payer.folder(), "fees", "pay", first.id).done();
+        first.awaitPaidOnce();
+
+        Settlement second = new Settlement();
+        payersWallet.atNext("/pay", _ -> payersWallet.answers("/pay", first.id).getFirst());
+        second.pay();
+        awaitBill(payee, second.id, "refused");
+        assertThat(payeesWallet.answers("/check", second.id)).containsOnly("{\"paid\":\"no\"}");
+        assertThat(payeesWallet.coins()).isEqualTo(second.payeesCoins);
+        assertThat(owes(payer, payee)).isGreaterThanOrEqualTo(second.debt - Settlement.PROOF_UNITS);
+    }
+
+    @Test
+    void aTokenCountsOnlyOnceTheMintIsBackAndHasConfirmedIt() throws Exception {
+        Settlement bill = new Settlement();
+        payersWallet.atNext("/pay", token -> {
+            mint.kill();
+            return token;
+        });
+        try {
+            bill.pay();
+            soon("asked twice")
+                    .until(() -> payeesWallet.answers("/check", bill.id).size() >= 2);
+            assertThat(bill(payee, bill.id).path("state").asString("")).isEqualTo("checking");
+        } finally {
+            mint.kill();
+            mint.start();
+        }
+        bill.awaitPaidOnce();
+    }
+
+    @Test
+    void nodesThatAreKilledBetweenPayingAndNotingItPayOnce() throws Exception {
+        Settlement bill = new Settlement();
+        Semaphore billed = new Semaphore(0);
+        Semaphore killed = new Semaphore(0);
+        payersWallet.atNext("/pay", token -> {
+            billed.acquire();
+            payer.kill();
+            killed.release();
+            return token;
+        });
+        payeesWallet.atNext("/check", yes -> {
+            payee.kill();
+            killed.release();
+            return yes;
+        });
+
+        bill.pay();
+        billed.release();
+        for (DemoNode node : List.of(payer, payee)) {
+            assertThat(killed.tryAcquire(2, TimeUnit.MINUTES)).isTrue();
+            node.start();
+            soon("back").until(node::isReady);
+        }
+
+        bill.awaitPaidOnce();
+        assertThat(payersWallet.answers("/pay", bill.id)).hasSizeGreaterThan(1);
+        assertThat(payeesWallet.answers("/check", bill.id)).hasSizeGreaterThan(1);
+        awaitTheWay();
+    }
+
+    /** By the keyboard, on the creditor's page; the debtor's shows the creditor's words as text. */
+    @Test
+    void aBillIsMadeAndMarkedPaidByHand(@TempDir(cleanup = CleanupMode.NEVER) Path profile) throws Exception {
+        String program = Browser.program().orElse("");
+        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
+        fetch(payer, debtCapsule, 3);
+        awaitBalancesThatAddUp();
+        long debt = owes(payee, neighbour);
+        try (Browser browser = Browser.start(program, profile)) {
+            browser.open(neighbour.client().loginUrl());
+            press(browser, "#accounts button[aria-label='Bill " + address(payee).substring(0, 8) + "']");
+            shows(browser, "document.querySelector('#bills button')?.textContent", "Mark paid…");
+            JsonNode bill = fees(neighbour).path("bills").path(0);
+            String id = bill.path("billId").asString("");
+            shows(browser, "document.getElementById('fees-relaying').getBBox().height > 0", "true");
+            shows(browser, "document.querySelector('#fares tr').cells[1].textContent", "739,101 units, 7,049 sat");
+            browser.evaluate("document.getElementById('fees').scrollIntoView()");
+            browser.screenshot(Path.of("target", "page-fees.png"));
+
+            awaitBill(payee, id, "open");
+            browser.open(payee.client().loginUrl());
+            browser.darken();
+            press(
+                    browser,
+                    "#bills button[aria-label$='from " + address(neighbour).substring(0, 8) + "']");
+            shows(browser, "document.querySelector('#details code')?.textContent", NOTE);
+            shows(browser, "document.querySelectorAll('em').length", "0");
+            browser.screenshot(Path.of("target", "page-bill.png"));
+            browser.press("Escape");
+            PageIT.fitsATelephone(browser);
+            browser.screenshot(Path.of("target", "page-fees-telephone.png"));
+            assertThat(new RawHttp(payee)
+                            .call("PUT", "fees/bills/" + id + "/paid", "", "")
+                            .status())
+                    .as("a debtor marks its own debt paid")
+                    .isBetween(400, 409);
+
+            browser.open(neighbour.client().loginUrl());
+            press(browser, "#bills button[aria-label^='Mark paid']");
+            press(browser, "#details-body button");
+            shows(browser, "document.querySelector('#bills tr').cells[2].textContent", "paid");
+            awaitBill(payee, id, "paid");
+            assertTakenOff(payee, neighbour, debt, bill);
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    private static void press(Browser browser, String selector) {
+        String button = "document.querySelector(\"" + selector + "\")";
+        shows(browser, "(" + button + "?.focus(), document.activeElement === " + button + ")", "true");
+        browser.press("Enter");
+    }
+
+    /** A bill of the payee that has reached the payer, and how things stood then. */
+    private static final class Settlement {
+
+        /** What bringing receipts can add to an account meanwhile. */
+        static final long PROOF_UNITS = 64;
+
+        final String id;
+        final long debt;
+        final long payersCoins;
+        final long payeesCoins;
+
+        Settlement() throws Exception {
+            assumeAWallet();
+            fetch(payer, debtCapsule, 3);
+            awaitBalancesThatAddUp();
+            debt = owes(payer, payee);
+            payersCoins = payersWallet.coins();
+            payeesCoins = payeesWallet.coins();
+            String asked = payee.client().json().put("peer", address(payer)).toString();
+            id = payee.client().post("fees/bills", asked).path("billId").asString("");
+            awaitBill(payer, id, "open");
+        }
+
+        void pay() {
+            payer.client().post("fees/bills/" + id + "/payment", "{}");
+        }
+
+        void awaitPaidOnce() throws Exception {
+            awaitBill(payee, id, "paid");
+            JsonNode bill = awaitBill(payer, id, "paid");
+            long amount = bill.path("amount").asLong(0);
+            assertThat(amount).isEqualTo(Math.ceilDiv(bill.path("units").asLong(0) * 10_000, 1 << 20));
+            assertThat(payersWallet.coins()).isEqualTo(payersCoins - amount);
+            assertThat(payeesWallet.coins()).isEqualTo(payeesCoins + amount);
+            assertTakenOff(payer, payee, debt, bill);
+        }
+    }
+
+    private static void assertTakenOff(DemoNode debtor, DemoNode creditor, long debt, JsonNode bill) {
+        long units = bill.path("units").asLong(0);
+        assertThat(units).isBetween(1_024L, debt + Settlement.PROOF_UNITS);
+        awaitBalancesThatAddUp();
+        assertThat(owes(debtor, creditor) - (debt - units)).isBetween(-Settlement.PROOF_UNITS, Settlement.PROOF_UNITS);
+    }
+
+    private static void assumeAWallet() {
+        noWallet.ifPresent(why -> Assumptions.abort("The example wallet needs Node 20.19 or later, and npm: " + why));
+    }
+
+    /** Until each node of the way has credit from the next, and the payer knows that there is no other. */
+    private static void awaitTheWay() {
+        List<DemoNode> way = List.of(payer, payee, neighbour, holder);
+        for (int i = 1; i < way.size(); i++) {
+            DemoNode debtor = way.get(i - 1);
+            DemoNode creditor = way.get(i);
+            soon("credit")
+                    .untilAsserted(() -> assertThat(
+                                    account(debtor, creditor).path("creditGot").asLong(0))
+                            .isGreaterThanOrEqualTo(FIRST_CREDIT_UNITS));
+        }
+        for (DemoNode node : List.of(feeless, payee, payer)) {
+            soon("ten links less four that are banned")
+                    .untilAsserted(() -> assertThat(
+                                    node.client().get("topology").path("edges").valueStream())
+                            .filteredOn(edge -> edge.path("bothSigned").asBoolean(false))
+                            .hasSize(6));
+        }
+    }
+
+    /** Until all that was counted is in cheques, and those have arrived. Answers what the payer has spent by then. */
+    private static long awaitBalancesThatAddUp() {
+        soon("balances that add up").during(Duration.ofSeconds(1)).untilAsserted(() -> {
+            List<JsonNode> all = mesh.nodes().stream().map(FeesIT::fees).toList();
+            assertThat(all.stream().flatMap(fees -> fees.path("accounts").valueStream()))
+                    .allMatch(account -> account.path("uncovered").asLong(1) == 0);
+            assertThat(all.stream()
+                            .mapToLong(fees -> fees.path("balance").asLong(0))
+                            .sum())
+                    .as("the sum of the balances in %s", all)
+                    .isZero();
+        });
+        return spent();
+    }
+
+    private static long spent() {
+        return fees(payer).path("total").path("spentOnCircuits").asLong(0);
+    }
+
+    private static String published(DemoNode publisher, DemoNode fetcher) throws IOException {
+        byte[] bytes = new byte[DEBT_BYTES];
+        new Random(publisher.number()).nextBytes(bytes);
+        String id = TestMesh.publish(publisher, bytes, "owed-for")
+                .path("capsule")
+                .path("capsuleId")
+                .asString("");
+        soon("the manifest")
+                .until(() -> TestMesh.ids(fetcher, "capsules", "capsuleId").contains(id));
+        return id;
+    }
+
+    /** Keeps no copy. */
+    private static JsonNode fetch(DemoNode node, String capsule, int fare) {
+        String id = node.client()
+                .post("capsules/" + capsule + "/fetch?legs=1&unlisted=true&fare=" + fare, "{}")
+                .path("transferId")
+                .asString("");
+        JsonNode ended = soon("the fetch")
+                .until(() -> node.client().get("transfers/" + id), now -> now.hasNonNull("endedAtMillis"));
+        assertThat(ended.path("state").asString("")).as(ended.toString()).isEqualTo("done");
+        node.client().delete("capsules/" + capsule);
+        return ended;
+    }
+
+    private static JsonNode awaitBill(DemoNode node, String id, String state) {
+        soon("the bill at node " + node.number())
+                .untilAsserted(() ->
+                        assertThat(bill(node, id).path("state").asString("")).isEqualTo(state));
+        return bill(node, id);
+    }
+
+    private static JsonNode bill(DemoNode node, String id) {
+        return find(fees(node).path("bills"), "billId", id);
+    }
+
+    /** As the creditor sees it. */
+    private static long owes(DemoNode debtor, DemoNode creditor) {
+        return account(creditor, debtor).path("balance").asLong(0);
+    }
+
+    private static JsonNode account(DemoNode node, DemoNode peer) {
+        return find(fees(node).path("accounts"), "peer", address(peer));
+    }
+
+    private static JsonNode find(JsonNode list, String field, String value) {
+        return list.valueStream()
+                .filter(item -> item.path(field).asString("").equals(value))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    private static JsonNode fees(DemoNode node) {
+        return node.client().get("fees");
+    }
+
+    private static ConditionFactory soon(String what) {
+        return await(what).atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(200));
+    }
+}
