@@ -25,8 +25,8 @@ import tools.jackson.databind.JsonNode;
 /** The steps of the demo. Each checks what it says; the first that does not hold ends the demo. */
 public final class Demo {
 
-    /** Credit goes by trust, and a demo cannot wait the five minutes in which a link first earns some. */
-    public static final List<String> SETTINGS = List.of("--mesh.trust.uptime-probe=3s");
+    /** A demo cannot wait five minutes for a link to earn the trust that credit goes by, nor one for the last cheque. */
+    public static final List<String> SETTINGS = List.of("--mesh.trust.uptime-probe=3s", "--mesh.cycle-seconds=10");
 
     private final DemoMesh mesh;
     private final PrintStream out;

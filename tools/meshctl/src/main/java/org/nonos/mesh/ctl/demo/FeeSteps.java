@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
 
     /** A quarter, less what counting in whole chunks of 64 KiB can miss. */
-    private static final double LEAST_FREE_SHARE = 0.2;
+    private static final double LEAST_FREE_SHARE = 0.22;
 
     /** More than the paid fetch costs on any link. */
     private static final long CREDIT_UNITS = 4_096;
@@ -47,7 +47,9 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
     private void compare(Race free, Race paid) {
         String fare = paid.transfer().path("fare").asString("");
         require(fare.startsWith("fare 1"), "the circuit did not pay: " + fare);
-        require(2 * paid.millis() <= free.millis(), "paying did not halve the time");
+        require(
+                2 * paid.millis() <= free.millis(),
+                "paying did not halve the time; on a machine too busy to fill the link, precedence buys nothing");
         require(paid.freeShare() >= LEAST_FREE_SHARE, "free traffic did not keep its quarter");
         out.println(String.format(
                 Locale.ROOT,

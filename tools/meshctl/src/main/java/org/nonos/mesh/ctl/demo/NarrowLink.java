@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class NarrowLink {
 
-    public static final int BYTES_PER_SECOND = 1_000_000;
+    public static final int BYTES_PER_SECOND = 600_000;
     public static final int CAPSULE_BYTES = 2_500_000;
 
     /** What the holder is started with. */
@@ -30,6 +30,7 @@ public final class NarrowLink {
     private static final long PATIENCE_MILLIS = 120_000;
     private static final long POLL_MILLIS = 100;
 
+    private final DemoNode holder;
     private final DemoNode payer;
     private final List<DemoNode> rivals;
     private final String payersCapsule;
@@ -39,7 +40,7 @@ public final class NarrowLink {
      * How the payer's fetch went.
      *
      * @param transfer as it ended
-     * @param freeShare the rivals' part of all bytes that came during the last three quarters of it
+     * @param freeShare of all bytes on the link during the last three quarters of it, those that were not its content
      */
     public record Race(JsonNode transfer, double freeShare) {
 
@@ -79,6 +80,7 @@ public final class NarrowLink {
 
     /** Has the holder publish what is to be fetched. */
     public NarrowLink(DemoNode holder, DemoNode payer, List<DemoNode> rivals) {
+        this.holder = holder;
         this.payer = payer;
         this.rivals = rivals;
         this.payersCapsule = publish(holder, "race-1", CAPSULE_BYTES);
@@ -116,40 +118,47 @@ public final class NarrowLink {
         List<Fetch> free = new ArrayList<>();
         rivals.forEach(rival -> rivalsCapsules.forEach(capsule -> free.add(Fetch.start(rival, capsule, 0))));
         Fetch paid = Fetch.start(payer, payersCapsule, fare);
-        Race race = watch(paid, free);
+        Race race = watch(paid);
         free.forEach(Fetch::forget);
         paid.forget();
         return race;
     }
 
-    private record Progress(long paidBytes, long freeBytes) {}
+    private record Progress(long paidBytes, long linkBytes) {}
 
-    private static Race watch(Fetch paid, List<Fetch> free) throws InterruptedException {
+    private Race watch(Fetch paid) throws InterruptedException {
         @Nullable Progress first = null;
         @Nullable Progress last = null;
         long begun = System.nanoTime();
         while (System.nanoTime() - begun < PATIENCE_MILLIS * 1_000_000) {
-            long freeBytes = free.stream()
-                    .mapToLong(fetch -> fetch.look().path("doneBytes").asLong(0))
-                    .sum();
             JsonNode transfer = paid.look();
             if (transfer.path("state").asString("").equals("done")) {
                 return new Race(transfer, freeShare(first, last));
             }
-            last = new Progress(transfer.path("doneBytes").asLong(0), freeBytes);
-            if (first == null && last.paidBytes() >= SETTLED_BYTES) {
-                first = last;
+            // A fetch counts whole chunks, so it is compared with the link just after one has come.
+            long paidBytes = transfer.path("doneBytes").asLong(0);
+            if (paidBytes >= SETTLED_BYTES && (last == null || paidBytes > last.paidBytes())) {
+                last = new Progress(paidBytes, linkBytes());
+                first = first == null ? last : first;
             }
             Thread.sleep(POLL_MILLIS);
         }
         throw new CtlFailure(ExitCode.FAILED, "the fetch over the narrow link does not end: " + paid.look());
     }
 
+    private long linkBytes() {
+        return holder.client()
+                .get("peers")
+                .path("items")
+                .valueStream()
+                .mapToLong(peer -> peer.path("bytesOut").asLong(0))
+                .sum();
+    }
+
     private static double freeShare(@Nullable Progress first, @Nullable Progress last) {
-        if (first == null || last == null || last.paidBytes() == first.paidBytes()) {
+        if (first == null || last == null || last.linkBytes() == first.linkBytes()) {
             throw new CtlFailure(ExitCode.FAILED, "the fetch was over before it could be watched: no link was narrow");
         }
-        double freeBytes = (double) (last.freeBytes() - first.freeBytes());
-        return freeBytes / (freeBytes + (double) (last.paidBytes() - first.paidBytes()));
+        return 1 - (double) (last.paidBytes() - first.paidBytes()) / (double) (last.linkBytes() - first.linkBytes());
     }
 }
