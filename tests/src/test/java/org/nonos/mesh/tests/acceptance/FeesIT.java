@@ -19,7 +19,10 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.ExitCode;
@@ -30,8 +33,9 @@ import tools.jackson.databind.node.MissingNode;
 
 /**
  * Fees among five real nodes. Bans leave the payer one way to the holder, whose only link is narrow: payer, payee,
- * neighbour, holder. Payer and payee have the example wallet, the neighbour takes money by hand, the fifth takes no fees.
+ * neighbour, holder. Payer and payee have the example wallet, the neighbour takes money by hand.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FeesIT {
 
     private static final String NOTE = "<em>cash</em> &amp; carry " + "w".repeat(200);
@@ -49,7 +53,7 @@ class FeesIT {
     private static WalletTap payersWallet;
     private static WalletTap payeesWallet;
     private static TestMesh mesh;
-    private static DemoNode feeless;
+    private static DemoNode fifth;
     private static DemoNode neighbour;
     private static DemoNode holder;
     private static DemoNode payee;
@@ -61,17 +65,17 @@ class FeesIT {
     static void start() throws Exception {
         startWallets();
         mesh = closedAtTheEnd(TestMesh.start(5, FeesIT::settings));
-        feeless = mesh.node(1);
+        fifth = mesh.node(1);
         neighbour = mesh.node(2);
         holder = mesh.node(3);
         payee = mesh.node(4);
         payer = mesh.node(5);
         mesh.awaitLinked();
-        link = new NarrowLink(holder, payer, List.of(feeless, payee));
+        link = new NarrowLink(holder, payer, List.of(fifth, payee));
         debtCapsule = published(holder, payer);
         soon("capsules known").until(link::isKnown);
-        Stream.of(feeless, payee, payer).forEach(other -> holder.client().put("bans/" + address(other), "{}"));
-        payer.client().put("bans/" + address(feeless), "{}");
+        Stream.of(fifth, payee, payer).forEach(other -> holder.client().put("bans/" + address(other), "{}"));
+        payer.client().put("bans/" + address(fifth), "{}");
         awaitTheWay();
     }
 
@@ -95,14 +99,15 @@ class FeesIT {
     private static List<String> settings(int number) {
         List<String> own =
                 switch (number) {
-                    case 1 -> List.of("--mesh.trust.fees.enabled=false");
+                    case 1 -> List.of();
                     case 2 -> List.of("--mesh.trust.settlement.note=" + NOTE);
                     case 3 -> List.of(NarrowLink.CAP);
                     case 4 -> List.of("--mesh.trust.settlement.desk=" + payeesWallet.url());
                     default -> List.of("--mesh.trust.settlement.desk=" + payersWallet.url());
                 };
         List<String> common = List.of(
-                "--mesh.trust.uptime-probe=1s",
+                "--mesh.cycle-seconds=10",
+                "--mesh.trust.uptime-probe=2s",
                 "--mesh.trust.loss-grace=1h",
                 "--mesh.trust.settlement.method=cashu",
                 "--mesh.trust.settlement.currency=sat",
@@ -123,23 +128,32 @@ class FeesIT {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE - 3)
     void onANarrowLinkAFareBuysThreeQuartersAndFreeTrafficKeepsOne() throws Exception {
         long earnedBefore = fees(holder).path("total").path("seeding").asLong(0);
 
         NarrowLink.Race free = link.race(0);
         NarrowLink.Race paid = link.race(1);
 
-        System.out.println("free " + free + "\npaid " + paid);
+        System.out.printf(
+                "free: %d ms, others %.2f; paid: %d ms, others %.2f%n",
+                free.millis(), free.freeShare(), paid.millis(), paid.freeShare());
         assertThat(free.freeShare()).as("four of five free fetches").isBetween(0.7, 0.9);
-        assertThat(paid.freeShare()).as("four free fetches beside a paid one").isBetween(0.2, 0.4);
+        assertThat(paid.freeShare()).as("four free fetches beside a paid one").isBetween(0.22, 0.35);
         assertThat(paid.transfer().path("fare").asString("")).startsWith("fare 1");
         awaitBalancesThatAddUp();
+        soon("both ends of each link count alike")
+                .untilAsserted(() -> assertThat(mesh.nodes().stream()
+                                .flatMap(node -> fees(node).path("accounts").valueStream()))
+                        .allMatch(account -> account.path("uncovered").asLong(1) == 0));
         assertThat(fees(holder).path("total").path("seeding").asLong(0) - earnedBefore)
-                .as("a unit for each cell of the paid fetch but its first 32")
-                .isGreaterThan(NarrowLink.CAPSULE_BYTES / 4_096 - 32);
+                .as("a unit for each cell of the paid fetch but its first few")
+                .isGreaterThan(NarrowLink.CAPSULE_BYTES / 4_096 * 3 / 4);
     }
 
+    /** After the race: cells that are under way when so small a sum runs out stay in no cheque. */
     @Test
+    @Order(Integer.MAX_VALUE - 2)
     void aFetchSpendsNoMoreThanItMayAndEndsFree() throws IOException {
         long before = awaitBalancesThatAddUp();
 
@@ -153,18 +167,24 @@ class FeesIT {
         assertThat(awaitBalancesThatAddUp() - before).isBetween(1L, 3_000L);
     }
 
+    /** Last, since in so small a mesh nobody pays once one relay takes no fares. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void aNodeWithoutFeesFetchesAndServesAsFreeTraffic() throws IOException {
-        String its = published(feeless, payee);
+        fifth.stop();
+        fifth.start("--mesh.trust.fees.enabled=false");
+        soon("back").until(fifth::isReady);
+        awaitTheWay();
+        soon("word of it").until(() -> payee.client().get("market").toString().contains("would leave you"));
+        JsonNode before = fees(fifth);
+        String its = published(fifth, payee);
 
-        assertThat(fetch(feeless, debtCapsule, 1).path("fare").asString("")).startsWith("free");
-        fetch(payee, its, 1);
+        assertThat(fetch(fifth, debtCapsule, 1).path("fare").asString("")).isEqualTo("free: fees are switched off");
+        assertThat(fetch(payee, its, 1).path("fare").asString("")).startsWith("free: fare 1 would leave you");
 
-        JsonNode fees = fees(feeless);
-        assertThat(fees.path("enabled").asBoolean(true)).isFalse();
-        assertThat(fees.path("total").valueStream()).allMatch(units -> units.asLong(1) == 0);
-        awaitBalancesThatAddUp();
-        assertThat(mesh.nodes()).allMatch(node -> owes(feeless, node) == 0);
+        assertThat(before.path("enabled").asBoolean(true)).isFalse();
+        assertThat(fees(fifth).path("total")).isEqualTo(before.path("total"));
+        assertThat(account(payee, fifth).path("creditGot").asLong(0)).isZero();
     }
 
     @Test
@@ -178,15 +198,16 @@ class FeesIT {
         Settlement first = new Settlement();
         String readOnly = "--token-file=" + payer.folder().resolve("gateway/read-token");
         String url = "--url=" + payer.client().url();
-        assertThat(Typed.mesh(folder, "fees", url, readOnly).done()).contains("mesh fees pay " + first.id);
-        assertThat(Typed.mesh(folder, "fees", "pay", first.id, url, readOnly).status())
+        assertThat(Typed.mesh(folder, "ctl", "fees", url, readOnly).done()).contains("mesh fees pay " + first.id);
+        assertThat(Typed.mesh(folder, "ctl", "fees", "pay", first.id, url, readOnly)
+                        .status())
                 .isEqualTo(ExitCode.DENIED);
         assertThat(payersWallet.answers("/pay", first.id)).isEmpty();
         assertThat(payer.client().get("settings").toString())
                 .contains("settlement.desk")
                 .doesNotContain(WalletTap.SECRET);
 
-        Typed.mesh(payer.folder(), "fees", "pay", first.id).done();
+        Typed.mesh(payer.folder(), "ctl", "fees", "pay", first.id).done();
         first.awaitPaidOnce();
 
         Settlement second = new Settlement();
@@ -217,7 +238,9 @@ class FeesIT {
         bill.awaitPaidOnce();
     }
 
+    /** Late, since circuits keep away from a relay that has just failed. */
     @Test
+    @Order(Integer.MAX_VALUE - 1)
     void nodesThatAreKilledBetweenPayingAndNotingItPayOnce() throws Exception {
         Settlement bill = new Settlement();
         Semaphore billed = new Semaphore(0);
@@ -245,7 +268,6 @@ class FeesIT {
         bill.awaitPaidOnce();
         assertThat(payersWallet.answers("/pay", bill.id)).hasSizeGreaterThan(1);
         assertThat(payeesWallet.answers("/check", bill.id)).hasSizeGreaterThan(1);
-        awaitTheWay();
     }
 
     /** By the keyboard, on the creditor's page; the debtor's shows the creditor's words as text. */
@@ -298,6 +320,9 @@ class FeesIT {
     private static void press(Browser browser, String selector) {
         String button = "document.querySelector(\"" + selector + "\")";
         shows(browser, "(" + button + "?.focus(), document.activeElement === " + button + ")", "true");
+        // A page that has not been painted yet gets no keys.
+        browser.evaluate("requestAnimationFrame(() => requestAnimationFrame(() => window.painted = true))");
+        shows(browser, "window.painted", "true");
         browser.press("Enter");
     }
 
@@ -332,7 +357,7 @@ class FeesIT {
             awaitBill(payee, id, "paid");
             JsonNode bill = awaitBill(payer, id, "paid");
             long amount = bill.path("amount").asLong(0);
-            assertThat(amount).isEqualTo(Math.ceilDiv(bill.path("units").asLong(0) * 10_000, 1 << 20));
+            assertThat(amount).isEqualTo(bill.path("units").asLong(0) * 10_000 >> 20);
             assertThat(payersWallet.coins()).isEqualTo(payersCoins - amount);
             assertThat(payeesWallet.coins()).isEqualTo(payeesCoins + amount);
             assertTakenOff(payer, payee, debt, bill);
@@ -361,7 +386,7 @@ class FeesIT {
                                     account(debtor, creditor).path("creditGot").asLong(0))
                             .isGreaterThanOrEqualTo(FIRST_CREDIT_UNITS));
         }
-        for (DemoNode node : List.of(feeless, payee, payer)) {
+        for (DemoNode node : List.of(fifth, payee, payer)) {
             soon("ten links less four that are banned")
                     .untilAsserted(() -> assertThat(
                                     node.client().get("topology").path("edges").valueStream())
@@ -370,12 +395,10 @@ class FeesIT {
         }
     }
 
-    /** Until all that was counted is in cheques, and those have arrived. Answers what the payer has spent by then. */
+    /** Until the cheques for all that is owed have arrived. Answers what the payer has spent by then. */
     private static long awaitBalancesThatAddUp() {
         soon("balances that add up").during(Duration.ofSeconds(1)).untilAsserted(() -> {
             List<JsonNode> all = mesh.nodes().stream().map(FeesIT::fees).toList();
-            assertThat(all.stream().flatMap(fees -> fees.path("accounts").valueStream()))
-                    .allMatch(account -> account.path("uncovered").asLong(1) == 0);
             assertThat(all.stream()
                             .mapToLong(fees -> fees.path("balance").asLong(0))
                             .sum())

@@ -112,7 +112,7 @@ class PageIT {
         browser.resize(390, 2_400);
         shows(
                 browser,
-                "[document.documentElement, ...document.querySelectorAll('#wide section')]"
+                "[document.documentElement, ...document.querySelectorAll('section')]"
                         + ".filter(part => part.scrollWidth > part.clientWidth).map(part => part.innerText)",
                 "");
     }
