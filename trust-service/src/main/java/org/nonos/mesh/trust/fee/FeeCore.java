@@ -45,7 +45,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
     private final Ledger ledger;
     private final LowestFare lowestFare;
     private final Cheques cheques;
-    private final RingLocks locks;
+    private final HashLocks locks;
     private final Clearing clearing;
     private final Bills settlement;
     private final FeeFrames frames;
@@ -59,7 +59,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
     /** What trust thinks of peers now. */
     public interface Standings {
 
-        /** 0 to 1. */
+        /** 0 to 1; below 0 where more bad than good was seen. */
         double scoreNow(NodeId peer, long wallMillis);
 
         boolean isTrusted(NodeId peer);
@@ -82,8 +82,8 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
         this.standings = standings;
         this.ledger = new Ledger(this::isInUse);
         this.cheques = new Cheques(ledger, links, earnings, realm, cycles.lengthMillis());
-        this.locks = new RingLocks(ledger, links);
-        RingSearch search = new RingSearch(ledger, links, locks, random);
+        this.locks = new HashLocks(ledger, links);
+        ClearingSearch search = new ClearingSearch(ledger, links, locks, random);
         this.clearing = new Clearing(ledger, links, locks, search, random);
         this.settlement = new Bills(settings.settlement(), ledger, links, random);
         this.frames = new FeeFrames(settings, cheques, locks, search, clearing, settlement);
@@ -264,7 +264,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
 
     private void limit(FeeLink link, FeeStep step) {
         long claim = ledger.of(link.peer).claim();
-        long mayEarn = Math.min(link.creditGiven - claim - locks.heldFrom(link.peer), ledger.creditLeft());
+        long mayEarn = Math.min(link.creditGiven - claim - locks.heldFrom(link.peer), ledger.creditLeft(link.creditGiven));
         long mayOwe = link.creditGot() + claim - locks.givenTo(link.peer);
         CreditLimit limit = new CreditLimit(link.peer, Math.max(0, mayEarn), Math.max(0, mayOwe), link.mark);
         if (!limit.equals(link.limit)) {

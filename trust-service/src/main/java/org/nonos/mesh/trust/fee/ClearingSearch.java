@@ -21,7 +21,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * <p>Only those asked first can tell that their neighbour is an end of the debt. So they are few: somebody who links with all
  * nodes must be drawn at both ends to learn who owes whom.
  */
-final class RingSearch {
+final class ClearingSearch {
 
     private static final int ASKED_FIRST = 3;
     private static final int ASKED_NEXT = 16;
@@ -29,7 +29,7 @@ final class RingSearch {
 
     private final Ledger ledger;
     private final FeeLinks links;
-    private final RingLocks locks;
+    private final HashLocks locks;
     private final RandomGenerator random;
     private final Map<Bytes32, Trace> traces = new NewestMap<>(MOST_TRACES);
 
@@ -52,7 +52,7 @@ final class RingSearch {
         }
     }
 
-    RingSearch(Ledger ledger, FeeLinks links, RingLocks locks, RandomGenerator random) {
+    ClearingSearch(Ledger ledger, FeeLinks links, HashLocks locks, RandomGenerator random) {
         this.ledger = ledger;
         this.links = links;
         this.locks = locks;
@@ -60,13 +60,13 @@ final class RingSearch {
     }
 
     /**
-     * How much more one end of a link may come to owe the other by a ring. No ring takes a debt beyond half of its credit, where
+     * How much more one end of a link may come to owe the other by a ring. No ring takes a debt beyond what may stand, where
      * it would be cleared in turn.
      *
      * @param byUs whether this node is that end
      */
     long room(FeeLink link, boolean byUs) {
-        return byUs ? link.creditGot() / 2 + owed(link, true) : Math.max(0, link.creditGiven) / 2 + owed(link, false);
+        return Credit.standing(byUs ? link.creditGot() : link.creditGiven) + owed(link, byUs);
     }
 
     /** What that end is owed, less the locks that it has given. */
@@ -100,7 +100,7 @@ final class RingSearch {
     private boolean ask(FeeMessage.Seek seek, NodeId except, FeeStep step) {
         List<FeeLink> able = links.partners()
                 .filter(link -> !link.peer.equals(except) && room(link, seek.fromDebtor()) >= seek.units())
-                .filter(link -> !seek.passOn() || link.creditGiven > 0)
+                .filter(link -> !seek.passOn() || !Credit.isStrangers(link.creditGiven))
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.shuffle(able, random);
         able.sort(Comparator.comparing(link -> owed(link, seek.fromDebtor()) < seek.units()));
@@ -147,7 +147,7 @@ final class RingSearch {
     void locked(FeeLink from, FeeMessage.Lock lock, FeeStep step) {
         Trace trace = traces.remove(lock.hash());
         Optional<FeeLink> next = Optional.ofNullable(trace)
-                .filter(it -> it.units == lock.units() && RingLocks.isInTime(lock, step) && mayHold(from, lock.units()))
+                .filter(it -> it.units == lock.units() && HashLocks.isInTime(lock, step) && mayHold(from, lock.units()))
                 .map(it -> it.to)
                 .flatMap(links::partner)
                 .filter(to -> !to.peer.equals(from.peer) && locks.hasPlace(from.peer, to.peer))
@@ -160,6 +160,6 @@ final class RingSearch {
     }
 
     private boolean mayHold(FeeLink from, long units) {
-        return Math.min(Math.max(0, from.creditGiven), ledger.creditLeft()) + owed(from, false) >= units;
+        return Math.min(Math.max(0, from.creditGiven), ledger.creditLeft(from.creditGiven)) + owed(from, false) >= units;
     }
 }
