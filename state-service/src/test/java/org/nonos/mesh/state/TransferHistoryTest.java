@@ -23,7 +23,8 @@ class TransferHistoryTest {
                 startedAtMillis,
                 state == TransferState.RUNNING ? 0 : startedAtMillis + 1,
                 "",
-                List.of(), "");
+                List.of(),
+                "");
     }
 
     private List<String> newestFirst(String... live) {

@@ -1,6 +1,5 @@
 package org.nonos.mesh.routing.service;
 
-import org.nonos.mesh.routing.CircuitFare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -16,6 +15,7 @@ import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Core;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.CircuitFare;
 import org.nonos.mesh.routing.LentCircuit;
 import org.nonos.mesh.routing.LentSet;
 import org.nonos.mesh.routing.RoutingEffect;

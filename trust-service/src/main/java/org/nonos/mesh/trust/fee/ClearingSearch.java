@@ -160,6 +160,7 @@ final class ClearingSearch {
     }
 
     private boolean mayHold(FeeLink from, long units) {
-        return Math.min(Math.max(0, from.creditGiven), ledger.creditLeft(from.creditGiven)) + owed(from, false) >= units;
+        return Math.min(Math.max(0, from.creditGiven), ledger.creditLeft(from.creditGiven)) + owed(from, false)
+                >= units;
     }
 }

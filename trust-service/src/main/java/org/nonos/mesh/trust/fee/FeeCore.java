@@ -264,7 +264,8 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
 
     private void limit(FeeLink link, FeeStep step) {
         long claim = ledger.of(link.peer).claim();
-        long mayEarn = Math.min(link.creditGiven - claim - locks.heldFrom(link.peer), ledger.creditLeft(link.creditGiven));
+        long mayEarn =
+                Math.min(link.creditGiven - claim - locks.heldFrom(link.peer), ledger.creditLeft(link.creditGiven));
         long mayOwe = link.creditGot() + claim - locks.givenTo(link.peer);
         CreditLimit limit = new CreditLimit(link.peer, Math.max(0, mayEarn), Math.max(0, mayOwe), link.mark);
         if (!limit.equals(link.limit)) {

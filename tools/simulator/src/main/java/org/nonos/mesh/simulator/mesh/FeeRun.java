@@ -1,6 +1,5 @@
 package org.nonos.mesh.simulator.mesh;
 
-import java.util.function.BiConsumer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -9,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.simulation.VirtualTime;
@@ -106,7 +105,7 @@ final class FeeRun {
     }
 
     /** @param progress told the number of each hour of downloads that is over, and the share of them that were paid in full */
- Result run(BiConsumer<Long, Double> progress) {
+    Result run(BiConsumer<Long, Double> progress) {
         return plan.settings().cryptography().within(() -> {
             time.afterMillis(
                     population.join(plan.nodes(), Conduct.HONEST) + 60_000,
@@ -120,7 +119,7 @@ final class FeeRun {
             for (long hour = 1; hour * HOUR_MILLIS <= plan.millis(); hour++) {
                 time.runUntil(1_000 * (QUIET_MILLIS + hour * HOUR_MILLIS));
                 progress.accept(hour, (double) lastHour.inFull / Math.max(1, lastHour.all));
- lastHour = new Payments();
+                lastHour = new Payments();
             }
             time.runUntil(1_000 * endMillis);
             operators.stop();

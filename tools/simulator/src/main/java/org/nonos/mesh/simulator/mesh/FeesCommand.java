@@ -82,7 +82,9 @@ public final class FeesCommand implements Callable<Integer> {
         long began = System.nanoTime();
         FeeRun.Load load = new FeeRun.Load((mebibytes << 20) / RelayMessage.MAX_DATA_BYTES, downloads, takers, ordered);
         FeeRun.Result found = new FeeRun(plan(nodes, hours, nat, !noRings, seed), load)
-                .run((hour, paid) -> out.printf("hour %d of %d, %.0f %% paid in full, %.0f s%n", hour, hours, 100 * paid, (System.nanoTime() - began) / 1e9));
+                .run((hour, paid) -> out.printf(
+                        "hour %d of %d, %.0f %% paid in full, %.0f s%n",
+                        hour, hours, 100 * paid, (System.nanoTime() - began) / 1e9));
         print(found, out);
         return found.balances() == found.underWay() ? 0 : 1;
     }
