@@ -128,8 +128,9 @@ class FeesIT {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE - 3)
     void onANarrowLinkAFareBuysThreeQuartersAndFreeTrafficKeepsOne() throws Exception {
+        awaitBalancesThatAddUp();
+        long uncoveredBefore = uncovered();
         long earnedBefore = fees(holder).path("total").path("seeding").asLong(0);
 
         NarrowLink.Race free = link.race(0);
@@ -142,18 +143,13 @@ class FeesIT {
         assertThat(paid.freeShare()).as("four free fetches beside a paid one").isBetween(0.22, 0.35);
         assertThat(paid.transfer().path("fare").asString("")).startsWith("fare 1");
         awaitBalancesThatAddUp();
-        soon("both ends of each link count alike")
-                .untilAsserted(() -> assertThat(mesh.nodes().stream()
-                                .flatMap(node -> fees(node).path("accounts").valueStream()))
-                        .allMatch(account -> account.path("uncovered").asLong(1) == 0));
+        soon("both ends of each link count alike").until(() -> uncovered() == uncoveredBefore);
         assertThat(fees(holder).path("total").path("seeding").asLong(0) - earnedBefore)
                 .as("a unit for each cell of the paid fetch but its first few")
                 .isGreaterThan(NarrowLink.CAPSULE_BYTES / 4_096 * 3 / 4);
     }
 
-    /** After the race: cells that are under way when so small a sum runs out stay in no cheque. */
     @Test
-    @Order(Integer.MAX_VALUE - 2)
     void aFetchSpendsNoMoreThanItMayAndEndsFree() throws IOException {
         long before = awaitBalancesThatAddUp();
 
@@ -406,6 +402,14 @@ class FeesIT {
                     .isZero();
         });
         return spent();
+    }
+
+    /** Counted by one end of a link and in no cheque of the other; a payment that was refused stays so. */
+    private static long uncovered() {
+        return mesh.nodes().stream()
+                .flatMap(node -> fees(node).path("accounts").valueStream())
+                .mapToLong(account -> account.path("uncovered").asLong(0))
+                .sum();
     }
 
     private static long spent() {

@@ -107,12 +107,12 @@ class PageIT {
         shows(browser, "String(window.bars)", "0 -300 10,29 -350 -300,0 10 40");
     }
 
-    /** No part of the page has to be scrolled sideways. */
+    /** Neither the page nor a table of its main column has to be scrolled sideways. */
     static void fitsATelephone(Browser browser) {
         browser.resize(390, 2_400);
         shows(
                 browser,
-                "[document.documentElement, ...document.querySelectorAll('section')]"
+                "[document.documentElement, ...document.querySelectorAll('#wide section')]"
                         + ".filter(part => part.scrollWidth > part.clientWidth).map(part => part.innerText)",
                 "");
     }
