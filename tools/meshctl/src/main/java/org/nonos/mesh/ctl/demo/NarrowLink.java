@@ -70,11 +70,25 @@ public final class NarrowLink {
             return now;
         }
 
-        void forget() {
+        void cancel() {
             if (look().path("state").asString("").equals("running")) {
                 node.client().delete("capsules/" + capsule + "/fetch");
             }
-            node.client().delete("capsules/" + capsule);
+        }
+
+        /** For a moment after a fetch has ended, its node still checks what came, and refuses. */
+        void forget() throws InterruptedException {
+            for (long waitedMillis = 0; ; waitedMillis += POLL_MILLIS) {
+                try {
+                    node.client().delete("capsules/" + capsule);
+                    return;
+                } catch (CtlFailure refusal) {
+                    if (refusal.exitCode() != ExitCode.FAILED || waitedMillis >= PATIENCE_MILLIS / 4) {
+                        throw refusal;
+                    }
+                }
+                Thread.sleep(POLL_MILLIS);
+            }
         }
     }
 
@@ -119,7 +133,10 @@ public final class NarrowLink {
         rivals.forEach(rival -> rivalsCapsules.forEach(capsule -> free.add(Fetch.start(rival, capsule, 0))));
         Fetch paid = Fetch.start(payer, payersCapsule, fare);
         Race race = watch(paid);
-        free.forEach(Fetch::forget);
+        free.forEach(Fetch::cancel);
+        for (Fetch fetch : free) {
+            fetch.forget();
+        }
         paid.forget();
         return race;
     }
