@@ -35,6 +35,17 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>meshctl</artifactId>
     </dependency>
+    <!-- The forwarding plane alone, which needs no framework. -->
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-service</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Not linked against: its jar is started as a process, so it must be built first. -->
     <dependency>
       <groupId>org.nonos.mesh</groupId>

@@ -25,6 +25,10 @@ import org.nonos.mesh.ctl.demo.DemoMesh;
 public final class CapsuleRuns {
 
     private static final int RUNS = 12;
+
+    /** Until both nodes have verified a publication. */
+    private static final long PAUSE_MILLIS = 2_000;
+
     private static final String MEBIBYTES = "64";
 
     private final Path folder;
@@ -42,6 +46,7 @@ public final class CapsuleRuns {
             Waiting.linked(mesh);
             CapsuleRuns runs = new CapsuleRuns(home, mesh.node(1).client());
             return runs.programs().markdown()
+                    + runs.firstRuns().markdown()
                     + runs.requests().markdown()
                     + runs.besideHostile().markdown();
         }
@@ -86,6 +91,22 @@ public final class CapsuleRuns {
                     String.format(Locale.ROOT, "%.1f", median(asCapsule) / median(natively)));
         }
         return report;
+    }
+
+    /** Each copy is another capsule, and so gets a sandbox of its own. */
+    private Report firstRuns() throws Exception {
+        String expected = command(folder.resolve("hello"), MEBIBYTES);
+        List<Double> times = new ArrayList<>();
+        for (int i = 0; i < RUNS; i++) {
+            String id = publish(Files.copy(folder.resolve("hello.wasm"), folder.resolve("hello-" + i + ".wasm")));
+            Thread.sleep(PAUSE_MILLIS);
+            times.add(seconds(() -> output(begin(id)), expected));
+        }
+        return new Report("First runs of " + RUNS + " capsules", "program", "median", "worst")
+                .row(
+                        "hello",
+                        String.format(Locale.ROOT, "%.3f s", median(times)),
+                        String.format(Locale.ROOT, "%.3f s", Collections.max(times)));
     }
 
     private static List<Double> onGraal(Path jars, Path module) throws Exception {
