@@ -99,7 +99,8 @@ public final class Relay {
 
     /** From which it gives precedence; 0: it takes no fares. Its line is the same for everybody, and so counts first. */
     public int lowestFare() {
-        return line != null ? line.lowestFare() : lowestFare;
+        // A record tells sooner that fees were switched off.
+        return line == null || (hasOnionKey() && lowestFare == 0) ? lowestFare : line.lowestFare();
     }
 
     /** Whether it answers handshakes that do not say when they were made. */

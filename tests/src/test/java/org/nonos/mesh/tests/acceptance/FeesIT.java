@@ -391,12 +391,14 @@ class FeesIT {
         }
     }
 
-    /** Until the cheques for all that is owed have arrived. Answers what the payer has spent by then. */
+    /** Until the cheques for all that is owed have arrived; none crosses a link that is gone. Answers what the payer has spent by then. */
     private static long awaitBalancesThatAddUp() {
         soon("balances that add up").during(Duration.ofSeconds(1)).untilAsserted(() -> {
             List<JsonNode> all = mesh.nodes().stream().map(FeesIT::fees).toList();
             assertThat(all.stream()
-                            .mapToLong(fees -> fees.path("balance").asLong(0))
+                            .flatMap(fees -> fees.path("accounts").valueStream())
+                            .filter(account -> account.path("linked").asBoolean(false))
+                            .mapToLong(account -> account.path("balance").asLong(0))
                             .sum())
                     .as("the sum of the balances in %s", all)
                     .isZero();

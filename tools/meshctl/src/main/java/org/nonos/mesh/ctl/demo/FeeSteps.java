@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.demo.NarrowLink.Race;
@@ -63,11 +64,11 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
             statements.clear();
             mesh.nodes().forEach(node -> statements.add(node.client().get("fees")));
             boolean covered = statements.stream()
-                    .flatMap(fees -> fees.path("accounts").valueStream())
+                    .flatMap(FeeSteps::linked)
                     .allMatch(account -> account.path("uncovered").asLong(0) == 0);
             return covered && sum(statements) == 0 ? 1 : 0;
         });
-        Table table = new Table("UNITS", "RELAYING", "SEEDING", "PROOFS", "SPENT", "BALANCE");
+        Table table = new Table("UNITS", "RELAYING", "SEEDING", "PROOFS", "SPENT", "BALANCE WITH LINKED PEERS");
         for (DemoNode node : mesh.nodes()) {
             JsonNode fees = statements.get(node.number() - 1);
             table.row(
@@ -76,7 +77,7 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
                     Sizes.count(total(fees, "seeding")),
                     Sizes.count(total(fees, "proofs")),
                     Sizes.count(total(fees, "spentOnCircuits") + total(fees, "spentOnProofs")),
-                    Sizes.count(fees.path("balance").asLong(0)));
+                    Sizes.count(sum(List.of(fees))));
         }
         table.row("sum", "", "", "", "", Sizes.count(sum(statements))).print(out, "  ");
         require(total(statements.get(4), "spentOnCircuits") > 0, "node 5 has spent nothing");
@@ -86,8 +87,16 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
 
     private static long sum(List<JsonNode> statements) {
         return statements.stream()
-                .mapToLong(fees -> fees.path("balance").asLong(0))
+                .flatMap(FeeSteps::linked)
+                .mapToLong(account -> account.path("balance").asLong(0))
                 .sum();
+    }
+
+    /** The last cheques over the links that node 3 has ended wait for the next ones. */
+    private static Stream<JsonNode> linked(JsonNode fees) {
+        return fees.path("accounts")
+                .valueStream()
+                .filter(account -> account.path("linked").asBoolean(false));
     }
 
     private static long total(JsonNode fees, String what) {
