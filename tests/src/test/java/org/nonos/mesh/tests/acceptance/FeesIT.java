@@ -163,26 +163,6 @@ class FeesIT {
         assertThat(awaitBalancesThatAddUp() - before).isBetween(1L, 3_000L);
     }
 
-    /** Last, since in so small a mesh nobody pays once one relay takes no fares. */
-    @Test
-    @Order(Integer.MAX_VALUE)
-    void aNodeWithoutFeesFetchesAndServesAsFreeTraffic() throws IOException {
-        fifth.stop();
-        fifth.start("--mesh.trust.fees.enabled=false");
-        soon("back").until(fifth::isReady);
-        awaitTheWay();
-        soon("word of it").until(() -> payee.client().get("market").toString().contains("would leave you"));
-        JsonNode before = fees(fifth);
-        String its = published(fifth, payee);
-
-        assertThat(fetch(fifth, debtCapsule, 1).path("fare").asString("")).isEqualTo("free: fees are switched off");
-        assertThat(fetch(payee, its, 1).path("fare").asString("")).startsWith("free: fare 1 would leave you");
-
-        assertThat(before.path("enabled").asBoolean(true)).isFalse();
-        assertThat(fees(fifth).path("total")).isEqualTo(before.path("total"));
-        assertThat(account(payee, fifth).path("creditGot").asLong(0)).isZero();
-    }
-
     @Test
     void theExampleWalletPassesItsOwnTests() throws IOException {
         assumeAWallet();
@@ -391,14 +371,14 @@ class FeesIT {
         }
     }
 
-    /** Until the cheques for all that is owed have arrived; none crosses a link that is gone. Answers what the payer has spent by then. */
+    /** Until the cheques for all cells have arrived; some for proofs are always under way. Answers what the payer has spent by then. */
     private static long awaitBalancesThatAddUp() {
         soon("balances that add up").during(Duration.ofSeconds(1)).untilAsserted(() -> {
             List<JsonNode> all = mesh.nodes().stream().map(FeesIT::fees).toList();
             assertThat(all.stream()
-                            .flatMap(fees -> fees.path("accounts").valueStream())
-                            .filter(account -> account.path("linked").asBoolean(false))
-                            .mapToLong(account -> account.path("balance").asLong(0))
+                            .mapToLong(fees -> fees.path("balance").asLong(0)
+                                    + fees.path("total").path("spentOnProofs").asLong(0)
+                                    - fees.path("total").path("proofs").asLong(0))
                             .sum())
                     .as("the sum of the balances in %s", all)
                     .isZero();

@@ -4,7 +4,6 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.demo.NarrowLink.Race;
@@ -64,11 +63,11 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
             statements.clear();
             mesh.nodes().forEach(node -> statements.add(node.client().get("fees")));
             boolean covered = statements.stream()
-                    .flatMap(FeeSteps::linked)
+                    .flatMap(fees -> fees.path("accounts").valueStream())
                     .allMatch(account -> account.path("uncovered").asLong(0) == 0);
             return covered && sum(statements) == 0 ? 1 : 0;
         });
-        Table table = new Table("UNITS", "RELAYING", "SEEDING", "PROOFS", "SPENT", "BALANCE WITH LINKED PEERS");
+        Table table = new Table("UNITS", "RELAYING", "SEEDING", "PROOFS", "SPENT", "BALANCE WITHOUT PROOFS");
         for (DemoNode node : mesh.nodes()) {
             JsonNode fees = statements.get(node.number() - 1);
             table.row(
@@ -77,7 +76,7 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
                     Sizes.count(total(fees, "seeding")),
                     Sizes.count(total(fees, "proofs")),
                     Sizes.count(total(fees, "spentOnCircuits") + total(fees, "spentOnProofs")),
-                    Sizes.count(sum(List.of(fees))));
+                    Sizes.count(balance(fees)));
         }
         table.row("sum", "", "", "", "", Sizes.count(sum(statements))).print(out, "  ");
         require(total(statements.get(4), "spentOnCircuits") > 0, "node 5 has spent nothing");
@@ -86,17 +85,12 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
     }
 
     private static long sum(List<JsonNode> statements) {
-        return statements.stream()
-                .flatMap(FeeSteps::linked)
-                .mapToLong(account -> account.path("balance").asLong(0))
-                .sum();
+        return statements.stream().mapToLong(FeeSteps::balance).sum();
     }
 
-    /** The last cheques over the links that node 3 has ended wait for the next ones. */
-    private static Stream<JsonNode> linked(JsonNode fees) {
-        return fees.path("accounts")
-                .valueStream()
-                .filter(account -> account.path("linked").asBoolean(false));
+    /** Receipts never stop coming, so some cheques for proofs are always under way. */
+    private static long balance(JsonNode fees) {
+        return fees.path("balance").asLong(0) + total(fees, "spentOnProofs") - total(fees, "proofs");
     }
 
     private static long total(JsonNode fees, String what) {
