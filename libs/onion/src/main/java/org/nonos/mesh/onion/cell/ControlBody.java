@@ -1,7 +1,7 @@
 package org.nonos.mesh.onion.cell;
 
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Supplier;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -71,7 +71,10 @@ public final class ControlBody {
         int what = reader.u8();
         int fare = reader.u8();
         int shares = reader.u8();
-        if (what < 1 || what > FARE_KINDS.size() || !FareTerms.exist(fare, shares) || (what == FARE_KINDS.size() && fare > 0)) {
+        if (what < 1
+                || what > FARE_KINDS.size()
+                || !FareTerms.exist(fare, shares)
+                || (what == FARE_KINDS.size() && fare > 0)) {
             reader.fail("fare", "kind " + what + ", fare " + fare + ", " + shares + " shares");
         }
         return finish(reader, cell, () -> new Fare(FARE_KINDS.get(what - 1), new FareTerms(fare, shares)));

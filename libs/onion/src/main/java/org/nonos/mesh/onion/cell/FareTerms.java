@@ -22,7 +22,11 @@ public record FareTerms(int fare, int shares) {
     }
 
     static boolean exist(int fare, int shares) {
-        return fare >= 0 && fare <= Fares.HIGHEST && shares >= 0 && shares <= MAX_SHARES && (fare == 0) == (shares == 0);
+        return fare >= 0
+                && fare <= Fares.HIGHEST
+                && shares >= 0
+                && shares <= MAX_SHARES
+                && (fare == 0) == (shares == 0);
     }
 
     /** {@link #NONE} where there is no share. */
