@@ -163,6 +163,26 @@ class FeesIT {
         assertThat(awaitBalancesThatAddUp() - before).isBetween(1L, 3_000L);
     }
 
+    /** Last, since in so small a mesh nobody pays once one relay takes no fares. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aNodeWithoutFeesFetchesAndServesAsFreeTraffic() throws IOException {
+        fifth.stop();
+        fifth.start("--mesh.trust.fees.enabled=false");
+        soon("back").until(fifth::isReady);
+        awaitTheWay();
+        soon("word of it").until(() -> payee.client().get("market").toString().contains("would leave you"));
+        JsonNode before = fees(fifth);
+        String its = published(fifth, payee);
+
+        assertThat(fetch(fifth, debtCapsule, 1).path("fare").asString("")).isEqualTo("free: fees are switched off");
+        assertThat(fetch(payee, its, 1).path("fare").asString("")).startsWith("free: fare 1 would leave you");
+
+        assertThat(before.path("enabled").asBoolean(true)).isFalse();
+        assertThat(fees(fifth).path("total")).isEqualTo(before.path("total"));
+        assertThat(account(payee, fifth).path("creditGot").asLong(0)).isZero();
+    }
+
     @Test
     void theExampleWalletPassesItsOwnTests() throws IOException {
         assumeAWallet();
