@@ -274,8 +274,8 @@ public final class Tables {
         ByteReader reader = new ByteReader(value);
         Bytes32 capsuleId = reader.bytes32();
         FetchOptions options = new FetchOptions(
-                Math.min(reader.u8(), FetchOptions.MAX_LEGS), read(reader, FetchOptions.Profile.values()));
-        TransferState state = read(reader, TransferState.values());
+                Math.min(reader.u8(), FetchOptions.MAX_LEGS), reader.named(FetchOptions.Profile.values()));
+        TransferState state = reader.named(TransferState.values());
         TransferProgress progress = new TransferProgress(
                 reader.u63(), reader.u63(), reader.u63(), (int) reader.u32(), (int) reader.u32(), (int) reader.u32());
         String failure = reader.text(MAX_FAILURE_BYTES);
@@ -290,17 +290,6 @@ public final class Tables {
         String id = new String(key, StandardCharsets.US_ASCII);
         return reader.finish(() -> new TransferInfo(
                 id, capsuleId, options, state, progress, failure, holders, started, ended, anonymity, List.of(), ""));
-    }
-
-    private static <E extends Enum<E>> E read(ByteReader reader, E[] values) {
-        String name = reader.text(MAX_FAILURE_BYTES);
-        for (E value : values) {
-            if (value.name().equals(name)) {
-                return value;
-            }
-        }
-        reader.fail("unknown-value", "a transfer with a value that this node does not know");
-        return values[0];
     }
 
     /** Short, and printable, whatever another layer said. */

@@ -59,9 +59,10 @@ final class Account {
         return -claim() - Math.max(0, own.proofs() - signed().proofs());
     }
 
-    /** Likewise, what the peer has signed for. */
+    /** Likewise, what the peer has signed for and does not dispute, as it would a payment that was refused here. */
     long firmClaim() {
-        return balance() - Math.max(0, signed().proofs() - own.proofs());
+        Sums owed = cheque == null ? own : own.max(cheque.statement().seen);
+        return signed().total() - owed.total() - Math.max(0, signed().proofs() - owed.proofs());
     }
 
     byte[] bytes() {

@@ -97,7 +97,7 @@ public record Bill(
                     id,
                     new NodeId(in.bytes32()),
                     in.u8() == 1,
-                    StoredNames.read(in, State.values()),
+                    in.named(State.values()),
                     in.u63(),
                     Price.read(in),
                     in.text(FeeMessage.MAX_REQUEST_BYTES),

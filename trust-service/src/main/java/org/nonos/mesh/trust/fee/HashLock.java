@@ -83,7 +83,7 @@ final class HashLock {
                 new NodeId(in.bytes32()),
                 in.i64(),
                 in.i64(),
-                StoredNames.read(in, Stage.values()));
+                in.named(Stage.values()));
         lock.preimage = in.bytes32();
         return in.finish(() -> lock);
     }

@@ -130,6 +130,25 @@ class BillsTest {
     }
 
     @Test
+    void aPaymentInDisputeIsLeftOutOfLaterBills() {
+        redeemed.put("token 0", new BillId(0, 0));
+        owe(40_000, settings(PRICE, true, 1_000), settings(PRICE, true, 0));
+        mesh.pass(60_000);
+        mesh.serve(debtor, creditor, 10_000);
+        mesh.pass(10_000);
+
+        assertThat(creditor.<Decoded<Bill>>ask(ask -> new FeeInput.MakeBill(debtor.id(), ask))
+                        .isOk())
+                .isTrue();
+        mesh.pass(30_000);
+
+        assertThat(creditor.statement().bills().getFirst())
+                .extracting(Bill::state, Bill::units)
+                .containsExactly(Bill.State.PAID, 16_384L);
+        assertThat(creditor.isOwedBy(debtor)).isEqualTo(50_000 - 16_384);
+    }
+
+    @Test
     void aCreditorThatKeepsTheMoneyAndBillsAgainOrAsksTooMuchGetsNothing() {
         owe(40_000, settings(PRICE, true, 1_000_000), settings(PRICE, true, 0));
         mesh.tap = (from, _, message) -> from == debtor || message instanceof FeeMessage.Billed;

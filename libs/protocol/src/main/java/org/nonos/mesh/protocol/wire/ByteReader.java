@@ -15,6 +15,8 @@ import java.util.function.Supplier;
  */
 public final class ByteReader {
 
+    private static final int MAX_NAME_BYTES = 64;
+
     private static final byte[] EMPTY = new byte[0];
 
     private final byte[] bytes;
@@ -104,6 +106,18 @@ public final class ByteReader {
             fail("bad-text", "text that ends at " + at + " is not UTF-8");
             return "";
         }
+    }
+
+    /** A {@link #text} that is the name of one of the constants. */
+    public <E extends Enum<E>> E named(E[] constants) {
+        String name = text(MAX_NAME_BYTES);
+        for (E constant : constants) {
+            if (constant.name().equals(name)) {
+                return constant;
+            }
+        }
+        fail("unknown-value", "the name that ends at " + at + " is not known to this release");
+        return constants[0];
     }
 
     public int remaining() {
