@@ -138,7 +138,7 @@ final class Scores implements FeeCore.Standings {
     /** Credit follows scores that are too small to be told, so those are computed afresh. */
     @Override
     public double scoreNow(NodeId peer, long wallMillis) {
-        if (of(peer).tier() > TrustScore.UNKNOWN_TIER) {
+        if (level(peer) == TrustLevel.DISTRUSTED) {
             return -1;
         }
         double known = of(peer).score();

@@ -26,7 +26,7 @@ final class Credit {
     /**
      * A power of two, so that it changes seldom and tells the peer little of its score.
      *
-     * @param score below 0 for a peer of which more bad than good was seen: that gets none
+     * @param score below 0 for a peer that is distrusted: that gets none
      */
     static long of(double score, long repaid) {
         long earned = Long.highestOneBit(Math.min(FIRST_UNITS + repaid, (long) (MOST_UNITS * score)));

@@ -59,7 +59,7 @@ public final class FeeCore implements LayerCore<FeeInput, FeeEffect> {
     /** What trust thinks of peers now. */
     public interface Standings {
 
-        /** 0 to 1; below 0 where more bad than good was seen. */
+        /** 0 to 1; below 0 for a peer that is distrusted. */
         double scoreNow(NodeId peer, long wallMillis);
 
         boolean isTrusted(NodeId peer);
