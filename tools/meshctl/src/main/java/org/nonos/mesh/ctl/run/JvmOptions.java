@@ -44,6 +44,10 @@ record JvmOptions(List<String> arguments, List<String> variables) {
         if (COLLECTOR.matcher(option).matches()) {
             return "collector";
         }
+        if (option.startsWith("-XX:CompileCommand=")) {
+            // These add up.
+            return option;
+        }
         if (FIRST_HEAP.matcher(option).matches()) {
             return "first heap";
         }

@@ -40,6 +40,17 @@ record NodeProgram(Path jar, @Nullable Path cache) {
             // Moved to a random address, all of the cache becomes this process's own memory.
             "-XX:ArchiveRelocationMode=0");
 
+    /** The optimising compiler takes cryptography first, and all else ten times later: docs/adr/0016-where-speed-comes-from.md. */
+    private static final List<String> COMPILER_FLAGS = List.of(
+            "-XX:Tier4InvocationThreshold=50000",
+            "-XX:Tier4MinInvocationThreshold=6000",
+            "-XX:Tier4CompileThreshold=150000",
+            "-XX:Tier4BackEdgeThreshold=400000",
+            "-XX:CompileCommand=quiet",
+            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.005",
+            "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.005",
+            "-XX:CompileCommand=CompileThresholdScaling,org.nonos.mesh.onion.relay.*::*,0.005");
+
     /** The heap grows with what is alive. A young generation sized by the machine's memory is filled once and kept for good. */
     private static final long FIRST_HEAP_MIB = 48;
 
@@ -74,6 +85,7 @@ record NodeProgram(Path jar, @Nullable Path cache) {
      */
     List<String> command(String java, long heapMib, JvmOptions own) {
         List<String> ours = new ArrayList<>(JVM_FLAGS);
+        ours.addAll(COMPILER_FLAGS);
         ours.add("-Xmx" + heapMib + "m");
         if (!own.decide(ours.getLast())) {
             ours.add("-Xms" + Math.min(heapMib, FIRST_HEAP_MIB) + "m");

@@ -2,6 +2,8 @@ package org.nonos.mesh.ctl.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,17 @@ class NodeProgramTest {
         for (String own : List.of("-Xms100m", "-Xmx40m", "-XX:InitialRAMPercentage=5")) {
             assertThat(command(Map.of("JDK_JAVA_OPTIONS", own))).as(own).doesNotContain("-Xms48m");
         }
+    }
+
+    @Test
+    void theCompilerIsToldAsInTheImagesAndAnOperatorsCommandsAreAdded() throws IOException {
+        List<String> ofImages = Files.readAllLines(Path.of("../../docker/java-options")).stream()
+                .filter(line -> line.startsWith("-XX:Tier") || line.startsWith("-XX:CompileCommand"))
+                .toList();
+
+        assertThat(command(Map.of("MESH_JAVA_OPTS", "-XX:CompileCommand=exclude,A::b")))
+                .containsSequence(ofImages)
+                .contains("-XX:CompileCommand=quiet", "-XX:CompileCommand=exclude,A::b");
     }
 
     @Test
