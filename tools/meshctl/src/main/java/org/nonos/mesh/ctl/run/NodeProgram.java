@@ -40,12 +40,12 @@ record NodeProgram(Path jar, @Nullable Path cache) {
             // Moved to a random address, all of the cache becomes this process's own memory.
             "-XX:ArchiveRelocationMode=0");
 
-    /** The optimising compiler takes cryptography first, and all else ten times later: docs/adr/0016-where-speed-comes-from.md. */
+    /** The optimising compiler takes cryptography first, and all else three times later: docs/adr/0016-where-speed-comes-from.md. */
     private static final List<String> COMPILER_FLAGS = List.of(
-            "-XX:Tier4InvocationThreshold=50000",
-            "-XX:Tier4MinInvocationThreshold=6000",
-            "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000",
+            "-XX:Tier4InvocationThreshold=15000",
+            "-XX:Tier4MinInvocationThreshold=1800",
+            "-XX:Tier4CompileThreshold=45000",
+            "-XX:Tier4BackEdgeThreshold=120000",
             "-XX:CompileCommand=quiet",
             "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.005",
             "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.005",
