@@ -82,6 +82,8 @@ final class Podman implements AutoCloseable {
         String bridge = run("network", "inspect", "--format", "{{.NetworkInterface}}", NETWORK)
                 .done();
         Typed.other("ip", "address", "replace", SUBNET + "1/24", "dev", bridge).done();
+        // A pod that was replaced has its old IP address, but a new hardware address.
+        Typed.other("ip", "neighbour", "flush", "dev", bridge).done();
         assertThat(Typed.other("ip", "route", "get", address(number)).done()).contains(" dev " + bridge + " ");
         return address(number);
     }
