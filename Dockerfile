@@ -15,7 +15,7 @@ FROM eclipse-temurin:25-jre AS base
 RUN groupadd --gid 10001 mesh \
  && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/nonos-mesh --shell /usr/sbin/nologin mesh \
  && install -d -m 0700 -o 10001 -g 10001 /var/lib/nonos-mesh /run/nonos-mesh /run/nonos-mesh-runtime
-COPY docker/check-mesh docker/healthcheck docker/java-options docker/runtime /opt/mesh/
+COPY docker/check-mesh docker/compiler-options docker/healthcheck docker/java-options docker/runtime /opt/mesh/
 WORKDIR /opt/mesh
 
 FROM base AS cached
@@ -47,4 +47,4 @@ ENV NODE_SERVICE=${SERVICE} \
 
 USER 10001:10001
 HEALTHCHECK --interval=5s --timeout=5s --start-period=180s --retries=6 CMD ["/opt/mesh/healthcheck"]
-ENTRYPOINT ["java", "@java-options", "-XX:AOTCache=app.aot", "-Xlog:aot=off", "-jar", "app.jar"]
+ENTRYPOINT ["java", "@java-options", "@compiler-options", "-XX:AOTCache=app.aot", "-Xlog:aot=off", "-jar", "app.jar"]

@@ -49,6 +49,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>../../docker</directory>
+        <targetPath>org/nonos/mesh/ctl/run</targetPath>
+        <includes>
+          <include>compiler-options</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.springframework.boot</groupId>

@@ -1,6 +1,9 @@
 package org.nonos.mesh.ctl.run;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -40,17 +43,6 @@ record NodeProgram(Path jar, @Nullable Path cache) {
             // Moved to a random address, all of the cache becomes this process's own memory.
             "-XX:ArchiveRelocationMode=0");
 
-    /** The optimising compiler takes cryptography first, and all else three times later: docs/adr/0016-where-speed-comes-from.md. */
-    private static final List<String> COMPILER_FLAGS = List.of(
-            "-XX:Tier4InvocationThreshold=15000",
-            "-XX:Tier4MinInvocationThreshold=1800",
-            "-XX:Tier4CompileThreshold=45000",
-            "-XX:Tier4BackEdgeThreshold=120000",
-            "-XX:CompileCommand=quiet",
-            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.005",
-            "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.005",
-            "-XX:CompileCommand=CompileThresholdScaling,org.nonos.mesh.onion.relay.*::*,0.005");
-
     /** The heap grows with what is alive. A young generation sized by the machine's memory is filled once and kept for good. */
     private static final long FIRST_HEAP_MIB = 48;
 
@@ -85,7 +77,7 @@ record NodeProgram(Path jar, @Nullable Path cache) {
      */
     List<String> command(String java, long heapMib, JvmOptions own) {
         List<String> ours = new ArrayList<>(JVM_FLAGS);
-        ours.addAll(COMPILER_FLAGS);
+        ours.addAll(compilerFlags());
         ours.add("-Xmx" + heapMib + "m");
         if (!own.decide(ours.getLast())) {
             ours.add("-Xms" + Math.min(heapMib, FIRST_HEAP_MIB) + "m");
@@ -101,6 +93,18 @@ record NodeProgram(Path jar, @Nullable Path cache) {
         command.add("-jar");
         command.add(jar.toString());
         return command;
+    }
+
+    /** The lines of {@code docker/compiler-options}, which the build puts beside this class. */
+    private static List<String> compilerFlags() {
+        try (InputStream file = Objects.requireNonNull(NodeProgram.class.getResourceAsStream("compiler-options"))) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("-"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A package has the unpacked jar alone. */

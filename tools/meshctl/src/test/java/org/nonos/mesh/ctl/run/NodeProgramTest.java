@@ -50,8 +50,8 @@ class NodeProgramTest {
 
     @Test
     void theCompilerIsToldAsInTheImagesAndAnOperatorsCommandsAreAdded() throws IOException {
-        List<String> ofImages = Files.readAllLines(Path.of("../../docker/java-options")).stream()
-                .filter(line -> line.startsWith("-XX:Tier") || line.startsWith("-XX:CompileCommand"))
+        List<String> ofImages = Files.readAllLines(Path.of("../../docker/compiler-options")).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
 
         assertThat(command(Map.of("MESH_JAVA_OPTS", "-XX:CompileCommand=exclude,A::b")))
