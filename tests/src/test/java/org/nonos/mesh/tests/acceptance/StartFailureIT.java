@@ -109,6 +109,25 @@ class StartFailureIT {
         assertRefused(start("--mesh.gateway.passphrase-file=" + home.resolve("nowhere")), "nowhere");
     }
 
+    @Test
+    void aServiceThatStillWaitsForTheGatewayCanBeStopped() throws Exception {
+        Process service = process("--mesh.gateway.enabled=false", "--mesh.local.mode=network", "--server.port=0");
+        try {
+            Path out = home.resolve("out");
+            String waiting = "waiting for the local token";
+            for (int i = 0; i < LIMIT_SECONDS * 10 && !Files.readString(out).contains(waiting); i++) {
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
+            assertThat(out).content().contains(waiting);
+
+            service.destroy();
+
+            assertThat(service.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            service.destroyForcibly().waitFor();
+        }
+    }
+
     private Path secret(String name, String text) throws IOException {
         Path file = Files.createFile(
                 home.resolve(name), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

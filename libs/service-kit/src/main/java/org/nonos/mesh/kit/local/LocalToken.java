@@ -22,11 +22,13 @@ import java.util.HexFormat;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreTrouble;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The secret that the services of one node show each other, so that no other local process can ask them for signatures. */
 public final class LocalToken {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LocalToken.class);
     private static final Metadata.Key<String> HEADER =
             Metadata.Key.of("mesh-local-token", Metadata.ASCII_STRING_MARSHALLER);
     private static final int TOKEN_BYTES = 32;
@@ -59,7 +61,7 @@ public final class LocalToken {
                     // Another process of this node was quicker: its token serves.
                 }
             }
-            return new LocalToken(readWhenThere(file));
+            return new LocalToken(readUnlessStopped(file));
         } catch (IOException e) {
             if (StoreTrouble.of(e, file) == StoreTrouble.FULL) {
                 throw DataFolder.unusable("the local token file " + file + " cannot be written", e, file);
@@ -72,7 +74,23 @@ public final class LocalToken {
         }
     }
 
-    private static String readWhenThere(Path file) throws IOException {
+    /** The framework ends a process only when its start is over, so the wait has to notice a signal by itself. */
+    private static String readUnlessStopped(Path file) throws IOException {
+        Thread stop = new Thread(Thread.currentThread()::interrupt);
+        Runtime.getRuntime().addShutdownHook(stop);
+        try {
+            String token = readWhenThere(file);
+            Runtime.getRuntime().removeShutdownHook(stop);
+            return token;
+        } catch (InterruptedException e) {
+            throw new OperatorError("stopped", "stopped while waiting for the local token in " + file, e);
+        }
+    }
+
+    private static String readWhenThere(Path file) throws IOException, InterruptedException {
+        if (!Files.exists(file)) {
+            LOG.info("waiting for the local token in {}", file);
+        }
         long deadline = System.currentTimeMillis() + WAIT_MILLIS;
         while (true) {
             if (Files.exists(file)) {
@@ -82,16 +100,10 @@ public final class LocalToken {
                 }
             }
             if (System.currentTimeMillis() > deadline) {
-                LoggerFactory.getLogger(LocalToken.class)
-                        .warn("still no local token in {}; start the gateway service, which makes it", file);
+                LOG.warn("still no local token in {}; start the gateway service, which makes it", file);
                 deadline += WAIT_MILLIS;
             }
-            try {
-                Thread.sleep(200);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException(e);
-            }
+            Thread.sleep(200);
         }
     }
 
