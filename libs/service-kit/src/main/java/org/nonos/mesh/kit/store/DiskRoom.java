@@ -1,7 +1,6 @@
 package org.nonos.mesh.kit.store;
 
-import java.io.IOException;
-import java.nio.file.FileStore;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -16,16 +15,13 @@ public final class DiskRoom {
 
     /** What this user may still write on the disk of a place, which need not exist yet; empty where it cannot be told. */
     public static OptionalLong freeBytes(Path place) {
-        try {
-            for (Path there = place.toAbsolutePath(); there != null; there = there.getParent()) {
-                if (Files.exists(there)) {
-                    FileStore disk = Files.getFileStore(there);
-                    // Some network file systems do not know their size, and say 0 of 0.
-                    return disk.getTotalSpace() == 0 ? OptionalLong.empty() : OptionalLong.of(disk.getUsableSpace());
-                }
+        for (Path there = place.toAbsolutePath(); there != null; there = there.getParent()) {
+            if (Files.exists(there)) {
+                // Asked for every chunk that is written; a FileStore would first read the table of mounts.
+                File disk = there.toFile();
+                // Some network file systems do not know their size, and say 0 of 0.
+                return disk.getTotalSpace() == 0 ? OptionalLong.empty() : OptionalLong.of(disk.getUsableSpace());
             }
-        } catch (IOException e) {
-            return OptionalLong.empty();
         }
         return OptionalLong.empty();
     }
