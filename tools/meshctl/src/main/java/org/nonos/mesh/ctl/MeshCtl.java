@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Objects;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.file.FileTrouble;
@@ -16,7 +17,15 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         version = "mesh 0.1.0",
         description = "A node for a network without authorities.",
-        subcommands = {
+        footer = {
+            "",
+            "Exit status: 0 done, 1 the node could not do it, 64 wrong command line, 66 not found,",
+            "69 no node answers, 77 token refused, 78 a data folder or setting is wrong."
+        })
+public final class MeshCtl {
+
+    /** In the order of the help. */
+    public static final List<Class<?>> COMMANDS = List.of(
             DemoCommand.class,
             UpCommand.class,
             InitCommand.class,
@@ -48,14 +57,7 @@ import picocli.CommandLine.Command;
             BackupCommands.Identity.class,
             AutoComplete.GenerateCompletion.class,
             ManualCommand.class,
-            TrainCommand.class
-        },
-        footer = {
-            "",
-            "Exit status: 0 done, 1 the node could not do it, 64 wrong command line, 66 not found,",
-            "69 no node answers, 77 token refused, 78 a data folder or setting is wrong."
-        })
-public final class MeshCtl {
+            TrainCommand.class);
 
     private MeshCtl() {}
 
@@ -65,6 +67,7 @@ public final class MeshCtl {
 
     static int run(String... args) {
         CommandLine line = new CommandLine(new MeshCtl());
+        needed(args).forEach(line::addSubcommand);
         line.setExitCodeExceptionMapper(e -> e instanceof CtlFailure failure ? failure.exitCode() : ExitCode.FAILED);
         line.setExecutionExceptionHandler((e, command, parsed) -> {
             PrintWriter err = command.getErr();
@@ -84,6 +87,16 @@ public final class MeshCtl {
             return ExitCode.USAGE;
         }
         return line.execute(args);
+    }
+
+    /** Reading the options of all commands takes longer than most of them run, so only those that describe all get all. */
+    private static List<Class<?>> needed(String[] args) {
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(command -> command != ManualCommand.class && command != AutoComplete.GenerateCompletion.class)
+                .filter(command -> args.length > 0
+                        && command.getAnnotation(Command.class).name().equals(args[0]))
+                .toList();
+        return named.isEmpty() ? COMMANDS : named;
     }
 
     /** Anything but a refusal or a file is a mistake of this program, whose name helps to report it. */

@@ -4,9 +4,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Finds the name that was probably meant: "did you mean …?". */
 public final class Spelling {
+
+    private static final Pattern SIGNS = Pattern.compile("[^\\p{L}\\p{N}]");
 
     private Spelling() {}
 
@@ -17,13 +20,14 @@ public final class Spelling {
     public static Optional<String> nearest(String typed, Collection<String> known, int edits) {
         String wanted = letters(typed);
         return known.stream()
+                .filter(name -> Math.abs(letters(name).length() - wanted.length()) <= edits)
                 .min(Comparator.comparingInt(name -> distance(letters(name), wanted)))
                 .filter(name -> distance(letters(name), wanted) <= edits);
     }
 
     /** Its letters and digits, in lower case. */
     public static String letters(String name) {
-        return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
+        return SIGNS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
     }
 
     /** Levenshtein's edit distance. */

@@ -8,11 +8,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,15 +33,39 @@ public final class ConfigurationKeys {
     private static final String METADATA = "META-INF/spring-configuration-metadata.json";
     private static final String ANY = ".*";
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]$");
+    private static final Pattern VARIABLE_INDEX = Pattern.compile("(_\\d+)+_?$");
 
     /** A setting that exists, and what it takes. */
     record Setting(String key, SettingValue.Kind kind) {}
+
+    /** A setting's key in the forms that names are compared with; of a map, the key before ".*". */
+    private record Spellings(Setting setting, ConfigurationPropertyName name, String variable, String parted) {
+
+        static Spellings of(Setting setting) {
+            String key = setting.key();
+            String name = key.endsWith(ANY) ? key.substring(0, key.length() - ANY.length()) : key;
+            String capitals = name.toUpperCase(Locale.ROOT).replace('.', '_');
+            return new Spellings(
+                    setting, ConfigurationPropertyName.of(name), capitals.replace("-", ""), capitals.replace('-', '_'));
+        }
+
+        boolean isNamed(ConfigurationPropertyName other) {
+            return setting.key().endsWith(ANY) ? name.isAncestorOf(other) : name.equals(other);
+        }
+
+        boolean isSetBy(String other) {
+            return setting.key().endsWith(ANY)
+                    ? other.startsWith(variable + "_")
+                    : other.equals(variable) || other.equals(parted);
+        }
+    }
 
     private record Known(ClassLoader loader, ConfigurationKeys keys) {}
 
     private static volatile @Nullable Known lastRead;
 
     private final TreeMap<String, Setting> settings = new TreeMap<>();
+    private final List<Spellings> spellings;
     private final Set<String> others;
 
     /**
@@ -48,6 +74,7 @@ public final class ConfigurationKeys {
      */
     ConfigurationKeys(Map<String, String> types, Set<String> others) {
         types.forEach((key, type) -> settings.put(key, new Setting(key, SettingValue.Kind.of(key, type))));
+        this.spellings = settings.values().stream().map(Spellings::of).toList();
         this.others = others;
     }
 
@@ -104,11 +131,7 @@ public final class ConfigurationKeys {
     Optional<Setting> named(String name) {
         ConfigurationPropertyName key =
                 ConfigurationPropertyName.adapt(INDEX.matcher(name).replaceAll(""), '.');
-        return settings.values().stream()
-                .filter(setting -> setting.key().endsWith(ANY)
-                        ? prefix(setting).isAncestorOf(key)
-                        : prefix(setting).equals(key))
-                .findFirst();
+        return first(known -> known.isNamed(key));
     }
 
     /** Whether the name belongs to a layer that this process does not run. */
@@ -122,21 +145,12 @@ public final class ConfigurationKeys {
 
     /** The setting that an environment variable of this name sets. */
     Optional<Setting> variable(String name) {
-        String wanted = name.toUpperCase(Locale.ROOT).replaceAll("(_\\d+)+_?$", "");
-        return settings.values().stream()
-                .filter(setting -> {
-                    String known =
-                            prefix(setting).toString().toUpperCase(Locale.ROOT).replace('.', '_');
-                    return setting.key().endsWith(ANY)
-                            ? wanted.startsWith(known.replace("-", "") + "_")
-                            : wanted.equals(known.replace("-", "")) || wanted.equals(known.replace('-', '_'));
-                })
-                .findFirst();
+        String wanted = VARIABLE_INDEX.matcher(name.toUpperCase(Locale.ROOT)).replaceAll("");
+        return first(known -> known.isSetBy(wanted));
     }
 
-    private static ConfigurationPropertyName prefix(Setting setting) {
-        String key = setting.key();
-        return ConfigurationPropertyName.of(key.endsWith(ANY) ? key.substring(0, key.length() - ANY.length()) : key);
+    private Optional<Setting> first(Predicate<Spellings> fits) {
+        return spellings.stream().filter(fits).map(Spellings::setting).findFirst();
     }
 
     /** The known key that was probably meant: at most {@code edits} characters differ. */

@@ -34,6 +34,23 @@ public final class MeshApplication {
      */
     private static final String LEAK_DETECTION = "io.netty.leakDetection.level";
 
+    /** What libraries would set up, or look into, at every start although nothing here uses it. */
+    private static final List<String> UNUSED = List.of(
+            "org.springframework.boot.autoconfigure.aop.AopAutoConfiguration",
+            "org.springframework.boot.actuate.autoconfigure.endpoint.jackson.Jackson2EndpointAutoConfiguration",
+            "org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration",
+            "org.springdoc.core.configuration.SpringDocDataRestConfiguration",
+            "org.springdoc.core.configuration.SpringDocFunctionCatalogConfiguration",
+            "org.springdoc.core.configuration.SpringDocGroovyConfiguration",
+            "org.springdoc.core.configuration.SpringDocHateoasConfiguration",
+            "org.springdoc.core.configuration.SpringDocJacksonKotlinModuleConfiguration",
+            "org.springdoc.core.configuration.SpringDocJavadocConfiguration",
+            "org.springdoc.core.configuration.SpringDocKotlinConfiguration",
+            "org.springdoc.core.configuration.SpringDocKotlinxConfiguration",
+            "org.springdoc.core.configuration.SpringDocPageableConfiguration",
+            "org.springdoc.core.configuration.SpringDocSecurityConfiguration",
+            "org.springdoc.core.configuration.SpringDocSortConfiguration");
+
     private MeshApplication() {}
 
     /** Runs the application with these layers; all six make a whole node. */
@@ -84,10 +101,7 @@ public final class MeshApplication {
         defaults.put("spring.config.additional-location", "optional:" + DataFolderSettings.LOCATION);
         defaults.put("spring.main.banner-mode", "off");
         defaults.put("spring.main.web-application-type", "reactive");
-        // It comes with springdoc, and would make a validator at every start that nothing uses.
-        defaults.put(
-                "spring.autoconfigure.exclude",
-                "org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration");
+        defaults.put("spring.autoconfigure.exclude", String.join(",", UNUSED));
         defaults.put("server.address", "127.0.0.1");
         defaults.put("server.port", BASE_HTTP_PORT + layers.getFirst().wireNumber());
         defaults.put("server.shutdown", "graceful");

@@ -111,7 +111,8 @@ public final class NodeProcess {
     }
 
     public boolean isReady() {
-        if (!Files.exists(data.resolve("gateway").resolve("admin-token"))) {
+        Path folder = data.resolve("gateway");
+        if (!Files.exists(folder.resolve("admin-token")) || !Files.exists(folder.resolve("admin-url"))) {
             return false;
         }
         try (NodeClient client = NodeClient.ofDataFolder(data, "")) {

@@ -66,7 +66,7 @@ class LauncherTest {
 
     @Test
     void everyVerbOfMeshctlIsPassedOn() throws Exception {
-        for (Class<?> verb : MeshCtl.class.getAnnotation(Command.class).subcommands()) {
+        for (Class<?> verb : MeshCtl.COMMANDS) {
             Command command = verb.getAnnotation(Command.class);
             if (!command.hidden() && !command.helpCommand()) {
                 assertThat(run(Map.of(), command.name(), "--help")).endsWith(command.name(), "--help");
