@@ -76,7 +76,10 @@ public final class NodeProcess {
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             data.resolve("node.log").toFile()));
         }
-        return new NodeProcess(data, builder.start());
+        NodeProcess node = new NodeProcess(data, builder.start());
+        // A JVM's first client takes long to make. Now nobody waits for it; once the node answers, somebody would.
+        new NodeClient(NodeClient.DEFAULT_URL, "").close();
+        return node;
     }
 
     /** The node would say so itself, but meanwhile the one that runs there would be taken for the new one. */
