@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.nonos.mesh.protocol.core.Rows;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /** What one layer of a node has synced. It outlives the node's process. */
 public final class SimulatedDisk implements Rows {
@@ -32,7 +34,7 @@ public final class SimulatedDisk implements Rows {
             if (value == null) {
                 table(write.table()).remove(write.key());
             } else {
-                table(write.table()).put(write.key(), value);
+                table(write.table()).put(shared(write.key()), shared(value));
             }
         }
     }
@@ -72,6 +74,11 @@ public final class SimulatedDisk implements Rows {
     public void restore(List<Write> rows) {
         tables.clear();
         write(rows);
+    }
+
+    /** Most rows are on every node's disk. */
+    private static byte[] shared(byte[] bytes) {
+        return SharedValues.of(bytes, Function.identity());
     }
 
     private NavigableMap<byte[], byte[]> table(String name) {

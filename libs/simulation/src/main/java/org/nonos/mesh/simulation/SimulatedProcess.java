@@ -1,12 +1,19 @@
 package org.nonos.mesh.simulation;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.nonos.mesh.protocol.core.Clocks;
 
 /** One run of a program on a {@link SimulatedHost}, from its start to its end. */
 public final class SimulatedProcess {
 
+    private static final long DISTANT_MICROS = 60_000_000;
+
     private final SimulatedHost host;
     private final VirtualTime time;
+    /** Kept here and not among the events, where one of them would hold all of a dead program until its time. */
+    private final Map<Long, Runnable> distant = new HashMap<>();
+
     private boolean alive = true;
 
     SimulatedProcess(SimulatedHost host, VirtualTime time) {
@@ -24,11 +31,18 @@ public final class SimulatedProcess {
 
     /** Happens unless the process has ended before. */
     public void after(long delayMicros, Runnable action) {
+        Runnable due = delayMicros < DISTANT_MICROS ? action : keep(action);
         time.after(delayMicros, () -> {
             if (alive) {
-                action.run();
+                due.run();
             }
         });
+    }
+
+    private Runnable keep(Runnable action) {
+        long number = time.planned();
+        distant.put(number, action);
+        return () -> distant.remove(number).run();
     }
 
     public void afterMillis(long delayMillis, Runnable action) {
@@ -37,5 +51,6 @@ public final class SimulatedProcess {
 
     void end() {
         alive = false;
+        distant.clear();
     }
 }

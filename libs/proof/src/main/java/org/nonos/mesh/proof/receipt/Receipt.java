@@ -7,6 +7,7 @@ import org.nonos.mesh.proof.Statement;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * An attestation about a capsule with a proof by whichever system. Nothing is checked yet but lengths; {@link
@@ -34,7 +35,7 @@ public record Receipt(ProofSystemId system, Attestation attestation, PublicBytes
 
     /** From bytes of unknown origin. Codes: those of {@code ByteReader}, and those in {@link ReceiptCodec}. */
     public static Decoded<Receipt> decode(byte[] encoding) {
-        return ReceiptCodec.decode(encoding);
+        return SharedValues.of(encoding, ReceiptCodec::decode);
     }
 
     /** The one encoding of this receipt. */

@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * "I hold all of this capsule, from this cycle to that one", signed (domain {@code holder}). Wire form, {@value #BYTES}
@@ -59,6 +60,10 @@ public final class Holder {
 
     /** From bytes of unknown origin: canonical, signature verified. Whether it still stands is the reader's question. */
     public static Decoded<Holder> decode(byte[] bytes) {
+        return SharedValues.of(bytes, Holder::parse);
+    }
+
+    private static Decoded<Holder> parse(byte[] bytes) {
         ByteReader reader = new ByteReader(bytes);
         if (reader.u8() != FORMAT) {
             reader.fail("unknown-version", "a holder record of a version that this node does not know");

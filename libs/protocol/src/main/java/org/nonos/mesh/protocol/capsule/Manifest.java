@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * A capsule's description with its publisher's signature over it (domain {@code manifest}). Wire form: the signed part,
@@ -59,6 +60,10 @@ public final class Manifest {
 
     /** From bytes of unknown origin: bounded, canonical, signature verified. */
     public static Decoded<Manifest> decode(byte[] bytes) {
+        return SharedValues.of(bytes, Manifest::parse);
+    }
+
+    private static Decoded<Manifest> parse(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
             return Decoded.refused("manifest-too-long", bytes.length + " bytes, at most " + MAX_BYTES);
         }

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * All that a node says about itself: a beacon's facts with every endpoint, the previous anchor, the proof key and the
@@ -89,7 +90,9 @@ public final class NodeRecord {
 
     /** Takes the bytes apart without looking at the signature. */
     public static Decoded<Unverified<NodeRecord>> peek(byte[] bytes) {
-        return TlvFrame.decode(bytes, FrameType.NODE_RECORD, MAX_BYTES).then(frame -> read(frame, bytes));
+        return SharedValues.of(
+                bytes,
+                it -> TlvFrame.decode(it, FrameType.NODE_RECORD, MAX_BYTES).then(frame -> read(frame, it)));
     }
 
     /** The record, if it is well-formed and its signature is good. Age and realm are the reader's to judge. */

@@ -3,11 +3,13 @@ package org.nonos.mesh.protocol.gossip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /** Payloads of the gossip frames; one canonical form for each frame, in {@code docs/spec/gossip.md}. */
 public final class GossipFrameCodec {
@@ -104,7 +106,7 @@ public final class GossipFrameCodec {
                 break;
             }
             if (kind.isPresent()) {
-                items.add(new GossipItem(kind.get(), payload));
+                items.add(new GossipItem(kind.get(), SharedValues.of(payload, Function.identity())));
             } else {
                 skipped++;
             }

@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * The relays with which a node keeps links so that circuits reach it without dialling it. {@code form u8 (2) | node id 32 |
@@ -52,10 +53,14 @@ public record DoorList(NodeId node, long issuedMillis, List<NodeId> doors, byte[
 
     /** Refuses "door-list-doors", "bad-signature", "number-too-large", "truncated" and "trailing-bytes". */
     static Decoded<DoorList> decode(byte[] bytes) {
-        return read(bytes).then(DoorList::verify);
+        return SharedValues.of(bytes, it -> read(it).then(DoorList::verify));
     }
 
     static Decoded<DoorList> read(byte[] bytes) {
+        return SharedValues.of(bytes, DoorList::parse);
+    }
+
+    private static Decoded<DoorList> parse(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         in.u8();
         NodeId node = new NodeId(in.bytes32());

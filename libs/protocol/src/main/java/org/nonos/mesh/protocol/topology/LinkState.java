@@ -10,6 +10,7 @@ import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * A node's signed list of its links. An edge counts only when both of its ends sign it, so nobody can claim a
@@ -73,6 +74,10 @@ public record LinkState(
      * itself), "bad-signature", "truncated", "trailing-bytes" and "number-too-large". Freshness is the caller's to ask.
      */
     public static Decoded<LinkState> decode(byte[] bytes) {
+        return SharedValues.of(bytes, LinkState::parse);
+    }
+
+    private static Decoded<LinkState> parse(byte[] bytes) {
         ByteReader reader = new ByteReader(bytes);
         if (reader.u8() != VERSION) {
             reader.fail("link-state-version", "this node knows version " + VERSION);

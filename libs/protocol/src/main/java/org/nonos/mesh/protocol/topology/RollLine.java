@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * A node's line on the roll: the list, the same for everybody, of all nodes that can be dialled. {@code version u8 (1) |
@@ -154,11 +155,15 @@ public record RollLine(
      * "bad-signature", "truncated" and "trailing-bytes". Whether it holds now is the caller's to ask.
      */
     public static Decoded<RollLine> decode(byte[] bytes) {
-        return read(bytes).then(RollLine::verify);
+        return SharedValues.of(bytes, it -> read(it).then(RollLine::verify));
     }
 
     /** As {@link #decode} for a line that was verified before it was stored. */
     public static Decoded<RollLine> read(byte[] bytes) {
+        return SharedValues.of(bytes, RollLine::parse);
+    }
+
+    private static Decoded<RollLine> parse(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
             return Decoded.refused("trailing-bytes", "a line has at most " + MAX_BYTES + " bytes");
         }

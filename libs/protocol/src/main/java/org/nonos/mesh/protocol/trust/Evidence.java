@@ -10,6 +10,7 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * A signed statement: always {@value #ENCODED_BYTES} bytes, the statement and then the issuer's Ed25519 signature over
@@ -42,12 +43,12 @@ public final class Evidence {
 
     /** From a peer: bounded, canonical and verified. */
     public static Decoded<Evidence> decode(byte[] bytes) {
-        return parse(bytes).then(Evidence::verified);
+        return decodeStored(bytes).then(Evidence::verified);
     }
 
     /** From this node's own storage, where only verified evidence goes: everything is checked but the signature. */
     public static Decoded<Evidence> decodeStored(byte[] bytes) {
-        return parse(bytes);
+        return SharedValues.of(bytes, Evidence::parse);
     }
 
     public EvidenceStatement statement() {

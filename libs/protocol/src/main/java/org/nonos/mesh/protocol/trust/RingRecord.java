@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * A signed proposal of a ring: the statement and then the proposer's Ed25519 signature over it in the domain
@@ -38,12 +39,12 @@ public final class RingRecord {
 
     /** From a peer: bounded, canonical and verified. */
     public static Decoded<RingRecord> decode(byte[] bytes) {
-        return parse(bytes).then(RingRecord::verified);
+        return SharedValues.of(bytes, it -> decodeStored(it).then(RingRecord::verified));
     }
 
     /** From this node's own storage, where only verified records go: everything is checked but the signature. */
     public static Decoded<RingRecord> decodeStored(byte[] bytes) {
-        return parse(bytes);
+        return SharedValues.of(bytes, RingRecord::parse);
     }
 
     public RingStatement statement() {
