@@ -114,7 +114,7 @@ final class EvidenceIntake {
     }
 
     /** What an issuer's place is worth when there are too many: ourselves, linked peers, then by score. */
-    private double rank(NodeId issuer) {
+    double rank(NodeId issuer) {
         if (self.is(issuer)) {
             return Double.POSITIVE_INFINITY;
         }

@@ -87,7 +87,7 @@ final class EvidencePublisher {
         if (mayState(cycle) && pace.isSmall()) {
             sign(rules.inSmallMesh(registers(self), cycle), true, cycle, out);
         } else if (mayState(cycle)) {
-            sign(rules.grave(registers(self), cycle), true, cycle, out);
+            sign(rules.grave(registers(self), cycle), pace.gossipsOffences(), cycle, out);
             if (now.steadyMillis() >= batchAtMillis()) {
                 batchedAtMillis = now.steadyMillis();
                 batchWait = 1;

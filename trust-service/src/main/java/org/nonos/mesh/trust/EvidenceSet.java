@@ -126,6 +126,15 @@ final class EvidenceSet {
         contradictions -= slot instanceof EvidenceSlot.Contradicted ? 1 : 0;
     }
 
+    /** The issuers that have a place, or would get one. */
+    Predicate<NodeId> room(ToDoubleFunction<NodeId> rank) {
+        if (issuers.size() < limits.maxIssuers()) {
+            return _ -> true;
+        }
+        double lowest = issuers.keySet().stream().mapToDouble(rank).min().orElseThrow();
+        return issuer -> issuers.containsKey(issuer) || rank.applyAsDouble(issuer) > lowest;
+    }
+
     private boolean makeRoomForIssuer(NodeId newcomer, ToDoubleFunction<NodeId> rank, List<EvidenceKey> evicted) {
         if (issuers.size() < limits.maxIssuers()) {
             return true;

@@ -15,6 +15,8 @@ record Pace(IntSupplier nodes, long intervalMillis) {
     /** Up to so many nodes, everything is told to everybody at once. */
     static final int SMALL_MESH = 16;
 
+    static final int GOSSIPING_MESH = 128;
+
     /** Between two batches of statements in the whole mesh, on average. */
     private static final long MESH_BATCH_MILLIS = 180_000;
 
@@ -24,6 +26,11 @@ record Pace(IntSupplier nodes, long intervalMillis) {
 
     boolean isSmall() {
         return nodes.getAsInt() <= SMALL_MESH;
+    }
+
+    /** Whether what waits for no batch goes out by gossip. Each peer of an offender states it, and all would hear each. */
+    boolean gossipsOffences() {
+        return nodes.getAsInt() <= GOSSIPING_MESH;
     }
 
     /** In a large mesh, between two questions to one peer drawn at random. */

@@ -60,7 +60,8 @@ final class PeerFrames {
 
     private void message(NodeId peer, TrustMessage message, Clocks now, Step out) {
         switch (message) {
-            case TrustMessage.Summary summary -> reconciler.onSummary(peer, summary, now.steadyMillis(), out);
+            case TrustMessage.Summary summary ->
+                reconciler.onSummary(peer, summary, intake::rank, now.steadyMillis(), out);
             case TrustMessage.Have have -> reconciler.onHave(peer, have, out);
             case TrustMessage.Records records -> records(peer, records, now, out);
             case TrustMessage.Rings theirs -> ringExchange.onRings(peer, theirs, now, out);

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.bound.TokenBucket;
@@ -120,7 +122,8 @@ final class Reconciler {
         }
     }
 
-    void onSummary(NodeId id, TrustMessage.Summary summary, long nowMillis, Step out) {
+    /** @param rank what an issuer's place is worth: nothing is asked for that would find none */
+    void onSummary(NodeId id, TrustMessage.Summary summary, ToDoubleFunction<NodeId> rank, long nowMillis, Step out) {
         Peer peer = peers.get(id);
         if (peer == null) {
             return;
@@ -145,14 +148,14 @@ final class Reconciler {
             peer.pagedAtMillis = nowMillis;
             out.add(send(id, page(peer)));
         }
-        ask(id, peer, differing(summary), nowMillis, out);
+        ask(id, peer, differing(summary, evidence.room(rank)), nowMillis, out);
     }
 
     /** From a random one on, so that all get their turn where one question does not hold them. */
-    private List<NodeId> differing(TrustMessage.Summary summary) {
+    private List<NodeId> differing(TrustMessage.Summary summary, Predicate<NodeId> room) {
         List<NodeId> differing = new ArrayList<>();
         for (TrustMessage.IssuerDigest theirs : summary.issuers()) {
-            if (!theirs.digest().equals(evidence.digestOf(theirs.issuer()))) {
+            if (!theirs.digest().equals(evidence.digestOf(theirs.issuer())) && room.test(theirs.issuer())) {
                 differing.add(theirs.issuer());
             }
         }

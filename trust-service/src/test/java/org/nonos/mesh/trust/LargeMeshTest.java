@@ -66,6 +66,44 @@ class LargeMeshTest {
     }
 
     @Test
+    void amongHundredsAnOffenceIsStatedAtOnceAndLeftToReconciliation() {
+        SimulatedMesh mesh = mesh(20, 2, true);
+        SimulatedMesh.Node witness = mesh.node(0);
+        IntStream.range(5_000, 5_000 + Pace.GOSSIPING_MESH)
+                .mapToObj(Nodes::id)
+                .forEach(id -> witness.give(new TrustInput.KeyTold(id, Nodes.proofKey(id))));
+        mesh.run(120_000);
+
+        witness.observe(mesh.node(3).id(), EvidenceClass.PROOF, 0, 1);
+        mesh.run(2_000);
+        assertThat(witness.state().records()).isEqualTo(1);
+
+        mesh.run(HOUR);
+        assertThat(count(mesh, TrustEffect.Publish.class)).isZero();
+        assertThat(mesh.node(1).explain(mesh.node(3).id()).issuers()).isPositive();
+    }
+
+    @Test
+    void evidenceOfIssuersThatWouldFindNoPlaceIsNotAskedFor() {
+        SimulatedMesh mesh =
+                new SimulatedMesh(2, SEED, TrustSettings.defaults(), new TrustLimits(16, 4, 8, 8, 8, 8, 8, 8, 4, 10));
+        for (int issuer = 10; issuer < 18; issuer++) {
+            mesh.node(issuer % 2)
+                    .give(new TrustInput.GossipIn(Nodes.evidence(Nodes.key(issuer), Nodes.id(9), 0, 1, 1, 1, 0)
+                            .encode()));
+        }
+        mesh.link((a, b) -> true);
+        mesh.run(240_000);
+
+        assertThat(mesh.roots()).hasSize(2);
+        assertThat(mesh.node(0).effects.stream()
+                        .filter(TrustEffect.Send.class::isInstance)
+                        .map(it -> ((TrustEffect.Send) it).message()))
+                .contains(TrustMessage.SUMMARY)
+                .doesNotContain(TrustMessage.HAVE, TrustMessage.RECORDS);
+    }
+
+    @Test
     void anIssuerFillsFewRegistersHoweverManyNodesWorkForIt() {
         SimulatedMesh mesh = mesh(20, 0, true);
         IntStream.range(0, 100).forEach(i -> mesh.node(0).observe(Nodes.id(i), EvidenceClass.RELAY, 100, 0));

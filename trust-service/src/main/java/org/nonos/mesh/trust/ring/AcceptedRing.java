@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * A ring that this node holds to be valid, with its members' keys as they were when it took it.
@@ -86,6 +87,10 @@ record AcceptedRing(RingRecord record, List<ProofKey> keys, Set<NodeId> proposer
 
     /** From this node's own store. */
     static Decoded<AcceptedRing> decodeStored(byte[] bytes) {
+        return SharedValues.of(bytes, AcceptedRing::parse);
+    }
+
+    private static Decoded<AcceptedRing> parse(byte[] bytes) {
         ByteReader reader = new ByteReader(bytes);
         byte[] encoded = reader.var(RingRecord.MAX_BYTES);
         return RingRecord.decodeStored(encoded).then(record -> {

@@ -86,13 +86,21 @@ final class Proposer {
         if (members < RingStatement.MIN_MEMBERS) {
             return Cause.NONE;
         }
+        if (members >= settings.tooManyKeys()) {
+            return amongTooMany(epoch);
+        }
         AcceptedRing chosen = choice.chosen().filter(choice::isBacked).orElse(null);
         if (chosen == null || chosen.epoch() < epoch - 1) {
-            return waitsForOthers(epoch, members) ? Cause.NONE : Cause.PROMPT;
+            return waitsForOthers(epoch) ? Cause.NONE : Cause.PROMPT;
         }
         leftOutSinceEpoch = Long.MAX_VALUE;
+        if (isServed(epoch, members)) {
+            return Cause.NONE;
+        }
         if (chosen.epoch() < epoch) {
-            return Cause.EPOCH;
+            // After a start it takes hours to hear of everybody, and those who were left out would propose again.
+            boolean knowsFewer = chosen.size() >= RingSettings.CROWDED_MEMBERS && 8 * members < 7 * chosen.size();
+            return knowsFewer ? Cause.NONE : Cause.EPOCH;
         }
         // In a small mesh each new node counts, in a larger one a quarter more.
         int crowd = choice.crowd(chosen);
@@ -101,18 +109,40 @@ final class Proposer {
     }
 
     /**
-     * A node that a crowded ring leaves out waits for the next epoch's. If that leaves it out too, it may be meant to, and
-     * proposes its own; unless no ring has room for all.
+     * Whether this epoch has a crowded ring with most nodes, this one or not. No two nodes of a large mesh know quite the same, so each
+     * further ring would leave out others, who would propose the next.
      */
-    private boolean waitsForOthers(long epoch, int members) {
+    private boolean isServed(long epoch, int members) {
+        return accepted.all().stream()
+                .anyMatch(ring -> ring.epoch() == epoch
+                        && ring.size() >= RingSettings.CROWDED_MEMBERS
+                        && 2 * choice.crowd(ring) > members
+                        && choice.isBacked(ring));
+    }
+
+    /** No ring has room for all, so one an epoch does, whomever it leaves out. */
+    private Cause amongTooMany(long epoch) {
+        int leastMembers = Math.min(RingSettings.CROWDED_MEMBERS, settings.tooManyKeys() / 2);
+        long newest = accepted.all().stream()
+                .filter(ring -> ring.size() >= leastMembers && ring.epoch() <= epoch + 1)
+                .mapToLong(AcceptedRing::epoch)
+                .max()
+                .orElse(Long.MIN_VALUE);
+        return newest >= epoch ? Cause.NONE : newest == epoch - 1 ? Cause.EPOCH : Cause.PROMPT;
+    }
+
+    /**
+     * A node that a crowded ring leaves out waits for the next epoch's. If that leaves it out too, it may be meant to, and
+     * proposes its own.
+     */
+    private boolean waitsForOthers(long epoch) {
         leftOutSinceEpoch = Math.min(leftOutSinceEpoch, epoch);
-        boolean tooMany = members >= RingStatement.MAX_MEMBERS;
-        return (epoch < leftOutSinceEpoch + 2 || tooMany)
+        return epoch < leftOutSinceEpoch + 2
                 && accepted.all().stream()
                         .anyMatch(ring -> ring.epoch() >= epoch - 1
                                 && ring.size() >= RingSettings.CROWDED_MEMBERS
                                 && choice.crowd(ring) > RingSettings.PROMPT_NODES
-                                && (tooMany || choice.isBacked(ring)));
+                                && choice.isBacked(ring));
     }
 
     private RingStatement statement(NodeId self, Eligible eligible, long nowMillis) {

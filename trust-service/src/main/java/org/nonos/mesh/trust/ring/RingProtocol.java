@@ -10,7 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
@@ -34,6 +36,8 @@ public final class RingProtocol {
     /** The reason why a record is refused whose proposer did not sign it. */
     public static final String FORGED = "bad-signature";
 
+    private static final int MAX_DECLINED = 1_024;
+
     private final RingSettings settings;
     private final Views views;
     private final ProofKeys keys;
@@ -42,6 +46,10 @@ public final class RingProtocol {
     private final Proposer proposer;
     private final RingChoice choice;
     private final RingIntake intake;
+
+    /** Epochs of the rings that have found no room in this epoch. Peers drop others, and would else hand these back without end. */
+    private final Map<Bytes32, Long> declined = new NewestMap<>(MAX_DECLINED);
+
     private @Nullable NodeId self;
     private @Nullable Bytes32 announcedChoice;
     private boolean announcedCold;
@@ -132,7 +140,10 @@ public final class RingProtocol {
      * @param holder the peer that sent it; null if gossip brought it
      */
     public String offered(byte[] bytes, @Nullable NodeId holder, Clocks now, Effects<RingEffect> out) {
-        Decoded<RingRecord> read = intake.read(bytes, holder != null, now.wallMillis());
+        Decoded<RingRecord> read = intake.read(bytes, holder != null, now.wallMillis())
+                .then(record -> holder != null && isDeclined(record.statement())
+                        ? Decoded.refused("rings-full", "it has found no room")
+                        : Decoded.ok(record));
         if (read instanceof Decoded.Ok<RingRecord>(RingRecord record)) {
             proposer.heard(record.statement());
             intake.offered(record, holder, now, out);
@@ -140,6 +151,10 @@ public final class RingProtocol {
             refused(read.refusalCode(), out);
         }
         return read.refusalCode();
+    }
+
+    private boolean isDeclined(RingStatement ring) {
+        return declined.getOrDefault(ring.ringRoot(), Long.MIN_VALUE) >= ring.epoch();
     }
 
     /** A node that could verify no key, not even its own, lacks the curve library and would take each answer for forged. */
@@ -198,6 +213,9 @@ public final class RingProtocol {
         stale = signing;
         unseenKeys = 0;
         seenLevelChanges = views.levelChanges();
+        if (seenEpoch != settings.epochAt(now.wallMillis())) {
+            declined.clear();
+        }
         seenEpoch = settings.epochAt(now.wallMillis());
         newestEpoch = settings.newestEpochAt(now.wallMillis());
         choice.choose(newestEpoch);
@@ -225,6 +243,7 @@ public final class RingProtocol {
         }
         int before = chosenSize();
         AcceptedRing stored = accepted.put(ring);
+        declined.remove(ring.root());
         choice.choose(newestEpoch);
         if (!makeRoom(stored, out)) {
             return;
@@ -242,6 +261,7 @@ public final class RingProtocol {
     private boolean makeRoom(AcceptedRing added, Effects<RingEffect> out) {
         for (boolean first = true; accepted.isOverfull(); first = false) {
             AcceptedRing last = accepted.leastWanted(choice::isChosen, choice::worth);
+            declined.put(last.root(), last.epoch());
             if (last.root().equals(added.root())) {
                 accepted.remove(added.root());
                 refused("rings-full", out);
@@ -308,11 +328,13 @@ public final class RingProtocol {
         return owners.stream().sorted().toList();
     }
 
-    /** What this node holds, by root, ascending. */
+    /** What this node holds and, as far as a message has room, what it has declined; by root, ascending. */
     public List<RingName> names() {
-        return accepted.all().stream()
-                .filter(ring -> ring.epoch() <= newestEpoch)
-                .map(ring -> new RingName(ring.root(), ring.epoch()))
+        return Stream.concat(
+                        accepted.all().stream().map(ring -> new RingName(ring.root(), ring.epoch())),
+                        declined.entrySet().stream().map(it -> new RingName(it.getKey(), it.getValue())))
+                .filter(name -> name.epoch() <= newestEpoch)
+                .limit(RingSettings.MAX_ACCEPTED)
                 .sorted(Comparator.comparing(RingName::root))
                 .toList();
     }

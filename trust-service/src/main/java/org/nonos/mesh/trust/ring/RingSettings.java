@@ -10,8 +10,10 @@ import org.nonos.mesh.protocol.trust.RingStatement;
  * @param cycles of the realm
  * @param trustedThousandths the score from which a node is trusted, 1 to 1,000
  * @param futureCycles by which a proposer's clock may run ahead of ours
+ * @param tooManyKeys who knows so many takes it that no ring has room for all. Less than a full ring only where all nodes keep
+ *     fewer records than that, as in a simulation
  */
-public record RingSettings(long realm, ProofCycles cycles, int trustedThousandths, int futureCycles) {
+public record RingSettings(long realm, ProofCycles cycles, int trustedThousandths, int futureCycles, int tooManyKeys) {
 
     /** Fewer trusted keys than these hide nobody well: the ring is then called cold. */
     public static final int MIN_TRUSTED_KEYS = 16;
@@ -53,6 +55,10 @@ public record RingSettings(long realm, ProofCycles cycles, int trustedThousandth
         if (trustedThousandths < 1 || trustedThousandths > RingStatement.MAX_THRESHOLD || futureCycles < 0) {
             throw new IllegalArgumentException("threshold " + trustedThousandths + ", future cycles " + futureCycles);
         }
+    }
+
+    public RingSettings(long realm, ProofCycles cycles, int trustedThousandths, int futureCycles) {
+        this(realm, cycles, trustedThousandths, futureCycles, RingStatement.MAX_MEMBERS);
     }
 
     long epochAt(long nowMillis) {

@@ -1,7 +1,8 @@
 package org.nonos.mesh.trust.ring;
 
+import java.util.AbstractList;
 import java.util.List;
-import java.util.stream.IntStream;
+import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -26,8 +27,33 @@ public record RingView(
     /** A member with its proof key, 48 bytes, and its leaf, 32. */
     public record Member(NodeId node, byte[] commitment, byte[] leaf) {}
 
+    /** Made as they are read: all rings are shown whenever one changes. */
+    private static final class Members extends AbstractList<Member> {
+
+        private final List<NodeId> nodes;
+        private final List<ProofKey> keys;
+
+        Members(List<NodeId> nodes, List<ProofKey> keys) {
+            this.nodes = nodes;
+            this.keys = keys;
+        }
+
+        @Override
+        public Member get(int index) {
+            return new Member(
+                    nodes.get(index),
+                    keys.get(index).commitment(),
+                    keys.get(index).leaf());
+        }
+
+        @Override
+        public int size() {
+            return nodes.size();
+        }
+    }
+
     static RingView of(AcceptedRing ring, boolean cold, boolean chosen) {
-        List<NodeId> nodes = ring.statement().members();
+
         return new RingView(
                 ring.root(),
                 ring.statement().realm(),
@@ -35,12 +61,7 @@ public record RingView(
                 ring.statement().thresholdThousandths(),
                 cold,
                 chosen,
-                IntStream.range(0, nodes.size())
-                        .mapToObj(i -> new Member(
-                                nodes.get(i),
-                                ring.keys().get(i).commitment(),
-                                ring.keys().get(i).leaf()))
-                        .toList(),
+                new Members(ring.members(), ring.keys()),
                 ring.proposers().stream().sorted().toList());
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.trust.RingRecord;
+import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 
 class RingProtocolTest {
@@ -310,5 +311,68 @@ class RingProtocolTest {
         }
 
         assertThat(newcomer.published).hasSize(1);
+    }
+
+    @Test
+    void amongMoreNodesThanARingHoldsOneRingAnEpochDoesThoughItsMembersAreStrangers() {
+        int[] strangers =
+                IntStream.range(2_000, 2_000 + RingSettings.CROWDED_MEMBERS).toArray();
+        Bench bench = new Bench(1, 1).knowsUpTo(RingStatement.MAX_MEMBERS);
+        Arrays.stream(strangers).forEach(bench::knows);
+        bench.offer(Bench.ring(Bench.epoch(), strangers));
+        Arrays.stream(strangers).forEach(number -> bench.book.keyGone(Bench.id(number)));
+
+        bench.run(Bench.EPOCH_MILLIS / 2 - 1_000);
+        assertThat(bench.published).isEmpty();
+
+        bench.run(Bench.EPOCH_MILLIS);
+        assertThat(bench.published).as("nobody else has made the next epoch's").hasSize(1);
+    }
+
+    @Test
+    void whoKnowsFewerThanTheLastRingHasLeavesTheNextToOthersForOneEpoch() {
+        int[] crowd = Bench.upTo(RingSettings.CROWDED_MEMBERS);
+        Bench bench = new Bench(1, 1).knowsUpTo(crowd.length);
+        bench.offer(Bench.ring(Bench.epoch(), crowd));
+        IntStream.rangeClosed(100, crowd.length).forEach(number -> bench.book.keyGone(Bench.id(number)));
+
+        bench.run(Bench.EPOCH_MILLIS * 3 / 2 - 1_000);
+        assertThat(bench.published).isEmpty();
+
+        bench.run(Bench.EPOCH_MILLIS / 2);
+        assertThat(bench.published).as("the mesh has really shrunk").hasSize(1);
+    }
+
+    @Test
+    void whoeverThisEpochsCrowdedRingLeavesOutProvesWithTheLastOne() {
+        int[] all = Bench.upTo(RingSettings.CROWDED_MEMBERS + 60);
+        Bench bench = new Bench(1, 1).knowsUpTo(all.length);
+        RingRecord last = Bench.ring(Bench.epoch() - 1, all);
+        bench.offer(last);
+        bench.offer(Bench.ring(Bench.epoch(), Arrays.copyOfRange(all, 60, all.length)));
+
+        bench.run(Bench.EPOCH_MILLIS / 2 - 1_000);
+
+        assertThat(bench.published).isEmpty();
+        assertThat(bench.chosen().root()).isEqualTo(last.statement().ringRoot());
+    }
+
+    @Test
+    void aRingThatHasFoundNoRoomIsNotTakenFromPeersAgainInThatEpoch() {
+        Bench bench = new Bench(1, 1).knowsUpTo(70);
+        bench.run(1_000);
+        List<RingRecord> rings = IntStream.range(2, 70)
+                .mapToObj(proposer -> Bench.ring(Bench.epoch(), proposer, proposer + 1))
+                .toList();
+        rings.forEach(bench::offer);
+
+        rings.forEach(ring -> bench.book.offered(
+                ring.encode(),
+                Bench.id(2),
+                Clocks.at(bench.nowMillis),
+                effect -> assertThat(effect).isInstanceOf(RingEffect.Refused.class)));
+
+        assertThat(bench.book.takenFromPeers()).isZero();
+        assertThat(bench.rings()).hasSize(RingSettings.MAX_ACCEPTED);
     }
 }
