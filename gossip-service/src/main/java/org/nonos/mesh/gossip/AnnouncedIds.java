@@ -17,6 +17,10 @@ final class AnnouncedIds {
     private static final int OURS = 1;
     private static final int SINCE = 2;
     private static final int WIDTH = 3;
+    private static final int LEAST = 8;
+
+    /** A buffer that a burst has made so many times as large is given back. */
+    private static final int SPARE = 16;
 
     /** An announced item that the peer has asked for. */
     static final class Pulled {
@@ -49,8 +53,8 @@ final class AnnouncedIds {
             first = offset(1);
             count--;
         }
-        if (count * WIDTH == ring.length) {
-            grow();
+        if (count * WIDTH == ring.length || (count < LEAST / 2 && ring.length > SPARE * LEAST * WIDTH)) {
+            resize();
         }
         int at = offset(count++);
         ring[at + THEIRS] = theirs;
@@ -79,11 +83,12 @@ final class AnnouncedIds {
         return at < ring.length ? at : at - ring.length;
     }
 
-    private void grow() {
-        long[] larger = new long[WIDTH * Math.min(max, Math.max(8, 2 * count))];
-        System.arraycopy(ring, first, larger, 0, ring.length - first);
-        System.arraycopy(ring, 0, larger, ring.length - first, first);
-        ring = larger;
+    private void resize() {
+        long[] other = new long[WIDTH * Math.min(max, Math.max(LEAST, 2 * count))];
+        int toEnd = Math.min(count * WIDTH, ring.length - first);
+        System.arraycopy(ring, first, other, 0, toEnd);
+        System.arraycopy(ring, 0, other, toEnd, count * WIDTH - toEnd);
+        ring = other;
         first = 0;
     }
 }

@@ -72,7 +72,8 @@ final class Conduct {
         for (PeerState peer : peers.all()) {
             answered += peer.answered(now);
             withheld += peer.withheld;
-            if (peer.withheld > TOLERATED_WITHHELD && peer.withheld > peer.answered(now)) {
+            boolean mostly = peer.withheld > TOLERATED_WITHHELD && peer.withheld > peer.answered(now);
+            if (mostly || peer.withheldInARow > TOLERATED_WITHHELD) {
                 mute(peer, now, out);
             }
             noise(peer, peer.repeats > TOLERATED_REPEATS, "repeated-items", out);
@@ -92,6 +93,7 @@ final class Conduct {
         peer.mutedUntilMillis = now + (MUTE_MILLIS << Math.min(peer.mutes, MAX_MUTE_DOUBLINGS));
         peer.mutes++;
         peer.withheld = 0;
+        peer.withheldInARow = 0;
         penalise(peer, "withholding", WITHHOLDING_WEIGHT, out);
         observe(peer, "withholding", out);
     }

@@ -69,7 +69,7 @@ final class ItemIntake {
 
     /** What this peer brought before its ring or key was known comes in as if it brought it now, and is charged to it again. */
     void ringsChanged(PeerState peer, long now, Effects<GossipEffect> out) {
-        for (GossipItem item : peer.ringless.takeAll()) {
+        for (GossipItem item : peer.ringless.takeAll(now)) {
             Bytes32 id = item.id();
             boolean isHere = pending.find(id).isPresent() || known.heardAgain(item.lane(), id, now);
             if (!isHere && !known.isInvalid(id)) {

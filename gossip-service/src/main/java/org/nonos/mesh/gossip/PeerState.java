@@ -79,6 +79,10 @@ final class PeerState {
     private long answeredPeriod = Long.MIN_VALUE / 2;
 
     int withheld;
+
+    /** Since its last answer, however long ago: where items are rare, {@link #withheld} never adds up. */
+    int withheldInARow;
+
     int mutes;
     long mutedUntilMillis = Long.MIN_VALUE;
 
@@ -105,12 +109,14 @@ final class PeerState {
     /** A pull was not answered in time. */
     void overdue(long salted) {
         withheld++;
+        withheldInARow++;
         pullWindow = Math.max(1, pullWindow / 2);
         overduePulls.put(salted, true);
     }
 
     void answeredInTime(long now) {
         answered = answered(now) + 1;
+        withheldInARow = 0;
         pullWindow = Math.min(MAX_PULL_WINDOW, pullWindow + 1);
     }
 
@@ -119,6 +125,7 @@ final class PeerState {
         if (overduePulls.remove(salted) != null) {
             withheld = Math.max(0, withheld - 1);
             answered = answered(now) + 1;
+            withheldInARow = 0;
         }
     }
 

@@ -1,8 +1,8 @@
 package org.nonos.mesh.gossip;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 
 /**
@@ -12,25 +12,27 @@ import org.nonos.mesh.protocol.gossip.GossipItem;
  */
 final class RinglessItems {
 
-    /** At most 170 kB of a peer, if all are slashing records. */
+    /** At most twice 170 kB of a peer, if all are slashing records. */
     static final int MAX_ITEMS = 32;
 
-    private final Deque<GossipItem> items = new ArrayDeque<>(0);
+    /** Later, others have forgotten the item's id, and it would go round the mesh again. Reconciliation brings it then. */
+    static final long KEPT_MILLIS = 600_000;
+
+    private final Map<GossipItem, Long> sinceMillis = new NewestMap<>(MAX_ITEMS);
+
+    /** Those that were tried again last: one that still lacks its ring comes back with its age. */
+    private Map<GossipItem, Long> tried = Map.of();
 
     /** An item that is kept is not kept twice; for a new one the oldest leaves. */
-    void keep(GossipItem item) {
-        if (items.stream().anyMatch(kept -> kept.id().equals(item.id()))) {
-            return;
-        }
-        if (items.size() == MAX_ITEMS) {
-            items.removeFirst();
-        }
-        items.addLast(item);
+    void keep(GossipItem item, long nowMillis) {
+        sinceMillis.putIfAbsent(item, tried.getOrDefault(item, nowMillis));
     }
 
-    List<GossipItem> takeAll() {
-        List<GossipItem> all = List.copyOf(items);
-        items.clear();
+    List<GossipItem> takeAll(long nowMillis) {
+        sinceMillis.values().removeIf(since -> nowMillis - since >= KEPT_MILLIS);
+        List<GossipItem> all = List.copyOf(sinceMillis.keySet());
+        tried = Map.copyOf(sinceMillis);
+        sinceMillis.clear();
         return all;
     }
 }

@@ -52,7 +52,7 @@ final class VerdictHandler {
             case ItemVerdict.Undecided(String reason) -> {
                 forget(item, reason, out);
                 if (RINGLESS.contains(reason)) {
-                    item.bringers.forEach(peer -> peer.ringless.keep(item.item));
+                    item.bringers.forEach(peer -> peer.ringless.keep(item.item, now));
                 }
             }
         }

@@ -180,6 +180,23 @@ class GossipHostilityTest {
     }
 
     @Test
+    void whoWithholdsEverythingIsFoundOutThoughItemsAreRare() {
+        GossipNetwork network = new GossipNetwork(5);
+        GossipNetwork.Node near = network.add(LIMITS);
+        GossipNetwork.Node silent = network.add(LIMITS);
+        network.link(near, silent, 5);
+        network.run(100);
+        silent.host.kill();
+        for (int item = 0; item < 13; item++) {
+            assertThat(near.penalties).isEmpty();
+            silent.transmit(near.id, new GossipFrame.Announce(List.of(network.random.nextLong())));
+            network.run(600_000);
+        }
+
+        assertThat(near.penalties).containsEntry(silent.id, Conduct.WITHHOLDING_WEIGHT);
+    }
+
+    @Test
     void aSlowButHonestPeerIsNotTakenForOneThatWithholds() {
         GossipNetwork network = new GossipNetwork(16);
         GossipNetwork.Node slow = network.add(GossipLimitsFixture.withSendRate(20_000));

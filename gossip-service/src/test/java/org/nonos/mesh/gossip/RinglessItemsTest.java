@@ -66,10 +66,27 @@ class RinglessItemsTest {
         List<GossipItem> many = IntStream.rangeClosed(0, RinglessItems.MAX_ITEMS)
                 .mapToObj(i -> ringed())
                 .toList();
-        many.forEach(few::keep);
-        few.keep(many.getLast());
-        List<Bytes32> kept = few.takeAll().stream().map(GossipItem::id).toList();
+        many.forEach(item -> few.keep(item, 0));
+        few.keep(many.getLast(), 0);
+        List<Bytes32> kept = few.takeAll(0).stream().map(GossipItem::id).toList();
         assertThat(kept).isEqualTo(many.stream().skip(1).map(GossipItem::id).toList());
-        assertThat(few.takeAll()).isEmpty();
+        assertThat(few.takeAll(0)).isEmpty();
+    }
+
+    @Test
+    void oneWhoseRingComesHoursLaterIsNotSentRoundAgainHoweverOftenItWasTried() {
+        linkAndPush(ringed());
+        for (int minute = 0; minute < 180; minute += 5) {
+            near.tell(new GossipInput.RingsChanged());
+            network.run(300_000);
+        }
+        near.knowsRing = true;
+        near.tell(new GossipInput.RingsChanged());
+        network.run(1_000);
+
+        assertThat(near.delivered).isEmpty();
+        assertThat(near.verifications)
+                .as("at first, and twice within ten minutes")
+                .isEqualTo(3);
     }
 }
