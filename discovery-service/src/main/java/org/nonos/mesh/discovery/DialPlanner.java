@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -70,6 +71,9 @@ final class DialPlanner {
     private final Set<NodeId> chosenLinks = new HashSet<>();
 
     private final Set<NodeId> probedLinks = new HashSet<>();
+    /** Whose {@link DialHistory#loss} may be one. */
+    private final Set<NodeId> lost = new LinkedHashSet<>();
+
     private long hopelessNotBeforeMillis = Long.MIN_VALUE;
     private long nextEligibleMillis = Long.MAX_VALUE;
     private boolean hopeful;
@@ -156,6 +160,7 @@ final class DialPlanner {
 
     void forget(NodeId node) {
         histories.remove(node);
+        lost.remove(node);
         invited.remove(node);
         once.remove(node);
     }
@@ -187,6 +192,7 @@ final class DialPlanner {
         probedLinks.remove(peer);
         if (chosenLinks.remove(peer)) {
             history.lost();
+            lost.add(peer);
         }
     }
 
@@ -233,6 +239,23 @@ final class DialPlanner {
             }
         }
         return chosen;
+    }
+
+    /** Whether a plan in a large mesh may choose any node, and not only one that is {@link #sought} or unheard. */
+    boolean takesAny() {
+        return lacksLinks() || lacksChosenLinks();
+    }
+
+    /** Those that have invited this node, and those whose links it has lost. */
+    Set<NodeId> sought() {
+        lost.removeIf(node -> history(node).loss() == DialHistory.Loss.NONE);
+        Set<NodeId> sought = new LinkedHashSet<>(lost);
+        sought.addAll(invited);
+        return sought;
+    }
+
+    private boolean lacksChosenLinks() {
+        return chosenLinks.size() < Math.min(MIN_CHOSEN_LINKS, targetLinks);
     }
 
     private boolean lacksLinks() {
@@ -294,7 +317,7 @@ final class DialPlanner {
 
     /** Whom a probe is worth in a large mesh. */
     private List<Candidate> missed(List<Candidate> eligible) {
-        if (chosenLinks.size() < Math.min(MIN_CHOSEN_LINKS, targetLinks)) {
+        if (lacksChosenLinks()) {
             return eligible;
         }
         List<Candidate> unheard = new ArrayList<>();

@@ -1,8 +1,10 @@
 package org.nonos.mesh.discovery;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.nonos.mesh.discovery.DiscoveryEffect.Count;
 import org.nonos.mesh.discovery.DiscoveryEffect.Dial;
@@ -71,7 +73,7 @@ final class Dialler {
 
     private List<DialPlanner.Candidate> candidates() {
         List<DialPlanner.Candidate> candidates = new ArrayList<>();
-        for (KnownNode node : table.all()) {
+        for (KnownNode node : worthALook()) {
             if (node.listens()) {
                 candidates.add(
                         new DialPlanner.Candidate(node.id, node.bucket, node.record() == null, node.isOnlyInOverlay()));
@@ -83,6 +85,16 @@ final class Dialler {
             }
         }
         return candidates;
+    }
+
+    /** Most plans in a large mesh are probes. Only a node that was heard by beacon can be in the table and unheard. */
+    private Collection<KnownNode> worthALook() {
+        return !table.isLargeMesh() || dials.takesAny() || table.heardByBeacon() > 0
+                ? table.all()
+                : dials.sought().stream()
+                        .map(table::get)
+                        .filter(Objects::nonNull)
+                        .toList();
     }
 
     private List<String> endpoints(NodeId peer) {

@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
+import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.discovery.Unverified;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -43,6 +44,7 @@ final class ExchangeChannel implements DiscoveryChannel {
     private final Audience audience;
     private final SummaryTimer summaries;
     private long greeted;
+    private long attachedAtMillis;
     private boolean hadRecord;
     private long pushOwnAtMillis = Long.MAX_VALUE;
     private long lastPushMillis = Long.MIN_VALUE / 2;
@@ -82,6 +84,7 @@ final class ExchangeChannel implements DiscoveryChannel {
                 audience.left(it.peer());
             }
             case DiscoveryInput.Attached _, DiscoveryInput.Detached _ -> {
+                attachedAtMillis = now.steadyMillis();
                 votes.clear();
                 audience.clear();
                 summaries.hurry(now.steadyMillis());
@@ -277,7 +280,7 @@ final class ExchangeChannel implements DiscoveryChannel {
         KnownNode node = known == null
                 ? new KnownNode(subject, NAME, introducer, "by " + peer.key().hex())
                 : known;
-        boolean news = known == null ? !contacts.isFull() : known.isNews(record);
+        boolean news = known == null ? !contacts.isFull() && !wasThereBefore(record, now) : known.isNews(record);
         if (known != null && !known.facts().endpoints().equals(record.facts().endpoints())) {
             contacts.retry(subject, now);
         }
@@ -295,6 +298,13 @@ final class ExchangeChannel implements DiscoveryChannel {
             summaries.hurry(now.steadyMillis());
             passOn(node, peer, now, out);
         }
+    }
+
+    /** After a start, all of a large mesh is new to this node, and to none of its peers. */
+    private boolean wasThereBefore(NodeRecord record, Clocks now) {
+        long upMillis = now.steadyMillis() - attachedAtMillis;
+        return contacts.isLargeMesh()
+                && now.wallMillis() - record.stamp().issuedAtMillis() > upMillis + Stamp.MAX_CLOCK_SKEW_MILLIS;
     }
 
     /** News goes on to a few peers at once; the summaries do the rest, and carry what is only renewed. */

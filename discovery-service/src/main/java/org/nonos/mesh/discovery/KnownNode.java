@@ -44,6 +44,7 @@ final class KnownNode {
     private long heardAtMillis;
     private long expiresAtMillis;
     private boolean linked;
+    private boolean onlyInOverlay;
 
     KnownNode(NodeId id, Channel channel, @Nullable NodeId introducer, String bucket) {
         this.id = id;
@@ -86,6 +87,8 @@ final class KnownNode {
 
     private void note(NodeFacts facts, Stamp stamp, long nowMillis) {
         heardAtMillis = nowMillis;
+        onlyInOverlay =
+                !facts().endpoints().isEmpty() && facts().directEndpoints().isEmpty();
         expiresAtMillis = Math.max(expiresAtMillis, stamp.expiresAtMillis(nowMillis));
         CycleAnchor next = facts.anchor();
         CycleAnchor old = anchor;
@@ -143,7 +146,7 @@ final class KnownNode {
 
     /** Whether no link with it can be a direct one, unless it dials. */
     boolean isOnlyInOverlay() {
-        return !facts().endpoints().isEmpty() && facts().directEndpoints().isEmpty();
+        return onlyInOverlay;
     }
 
     void linked(boolean stands) {

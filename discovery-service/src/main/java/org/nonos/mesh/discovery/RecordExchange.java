@@ -2,11 +2,11 @@ package org.nonos.mesh.discovery;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.discovery.ExchangeMessage.Item;
 import org.nonos.mesh.discovery.ExchangeMessage.RecordRequest;
@@ -39,9 +39,7 @@ final class RecordExchange {
         if (table.isLargeMesh() && holds(peer, nowMillis)) {
             return new Records(items);
         }
-        List<KnownNode> others = held(nowMillis);
-        shuffle(others);
-        others.stream()
+        held(nowMillis)
                 .filter(node -> !node.id.equals(peer))
                 .limit(SAMPLE_RECORDS)
                 .forEach(node -> add(items, node));
@@ -55,11 +53,10 @@ final class RecordExchange {
 
     /** What we hold, newest known sequence each; a random part of it when it is too much for one message. */
     Summary summary(long nowMillis) {
-        List<KnownNode> all = held(nowMillis);
+        List<KnownNode> all =
+                held(nowMillis).limit(ExchangeMessage.MAX_SUMMARY + 1).toList();
         boolean complete = !table.isFull() && all.size() <= ExchangeMessage.MAX_SUMMARY;
-        if (!complete) {
-            shuffle(all);
-        }
+
         return new Summary(
                 complete,
                 all.stream()
@@ -70,26 +67,23 @@ final class RecordExchange {
 
     /** What a peer's summary lacks, and what we lack. */
     List<ExchangeMessage> answer(Summary theirs, NodeId peer, @Nullable NodeId self, long nowMillis) {
-        Map<NodeId, Long> listed = HashMap.newHashMap(theirs.lines().size());
-        theirs.lines().forEach(line -> listed.put(line.node(), line.sequence()));
-        List<KnownNode> offered = new ArrayList<>();
-        for (KnownNode node : table.all()) {
-            Long theirSequence = listed.get(node.id);
-            boolean newer = theirSequence == null ? theirs.complete() : node.recordSequence() > theirSequence;
-            if (newer && !node.id.equals(peer) && isHeld(node, nowMillis)) {
-                offered.add(node);
-            }
-        }
-        List<Item> items = new ArrayList<>();
-        some(offered, MAX_ANSWERED_RECORDS).forEach(node -> add(items, node));
+        Set<KnownNode> offered = new LinkedHashSet<>(theirs.complete() ? table.all() : List.of());
         List<NodeId> lacking = new ArrayList<>();
         for (RecordVersion line : theirs.lines()) {
             KnownNode ours = table.get(line.node());
+            if (ours != null && ours.recordSequence() > line.sequence()) {
+                offered.add(ours);
+            } else {
+                offered.remove(ours);
+            }
             boolean lack = ours == null ? !table.isFull() : ours.recordSequence() < line.sequence();
             if (lack && !line.node().equals(self)) {
                 lacking.add(line.node());
             }
         }
+        offered.removeIf(node -> node.id.equals(peer) || !isHeld(node, nowMillis));
+        List<Item> items = new ArrayList<>();
+        some(new ArrayList<>(offered), MAX_ANSWERED_RECORDS).forEach(node -> add(items, node));
         List<ExchangeMessage> answers = new ArrayList<>(messages(items));
         if (!lacking.isEmpty()) {
             answers.add(new RecordRequest(some(lacking, ExchangeMessage.MAX_REQUESTED)));
@@ -130,18 +124,13 @@ final class RecordExchange {
 
     /** Drawn at random, so that records which change all the time keep no others waiting. */
     private <T> List<T> some(List<T> all, int count) {
-        shuffle(all);
+        Collections.shuffle(all, random);
         return List.copyOf(all.subList(0, Math.min(count, all.size())));
     }
 
-    private List<KnownNode> held(long nowMillis) {
-        List<KnownNode> held = new ArrayList<>();
-        for (KnownNode node : table.all()) {
-            if (isHeld(node, nowMillis)) {
-                held.add(node);
-            }
-        }
-        return held;
+    /** In random order. */
+    private Stream<KnownNode> held(long nowMillis) {
+        return table.shuffled(random).filter(node -> isHeld(node, nowMillis));
     }
 
     /** Records whose time is over are of no use to others. */
@@ -155,9 +144,5 @@ final class RecordExchange {
         if (record != null) {
             items.add(new Item(record.encode(), node.observed()));
         }
-    }
-
-    private void shuffle(List<?> list) {
-        Collections.shuffle(list, Random.from(random));
     }
 }

@@ -2,11 +2,15 @@ package org.nonos.mesh.discovery;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -25,6 +29,9 @@ final class RecordTable {
 
     private final DiscoveryLimits limits;
     private final Map<NodeId, KnownNode> nodes = new LinkedHashMap<>();
+    /** The same nodes, in the order that the last draw has left. */
+    private final List<KnownNode> urn = new ArrayList<>();
+
     private final Map<String, Integer> byBucket = new HashMap<>();
     private int heardByBeacon;
     private boolean large;
@@ -40,6 +47,14 @@ final class RecordTable {
 
     Collection<KnownNode> all() {
         return nodes.values();
+    }
+
+    /** All in random order; only those that are read are drawn. One such stream at a time. */
+    Stream<KnownNode> shuffled(RandomGenerator random) {
+        return IntStream.range(0, urn.size()).mapToObj(drawn -> {
+            Collections.swap(urn, drawn, random.nextInt(drawn, urn.size()));
+            return urn.get(drawn);
+        });
     }
 
     int size() {
@@ -89,6 +104,7 @@ final class RecordTable {
 
     private void add(KnownNode node) {
         nodes.put(node.id, node);
+        urn.add(node);
         large |= nodes.size() + 1 >= LARGE_MESH_NODES;
         byBucket.merge(node.bucket, 1, Integer::sum);
     }
@@ -96,6 +112,7 @@ final class RecordTable {
     void remove(NodeId id) {
         KnownNode gone = nodes.remove(id);
         if (gone != null) {
+            urn.remove(gone);
             large &= nodes.size() + 1 >= SMALL_AGAIN_NODES;
             heardByBeacon -= gone.heardByBeacon() ? 1 : 0;
             byBucket.computeIfPresent(gone.bucket, (bucket, count) -> count == 1 ? null : count - 1);

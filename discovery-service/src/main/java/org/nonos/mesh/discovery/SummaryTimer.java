@@ -5,8 +5,10 @@ final class SummaryTimer {
 
     static final long SHORTEST_MILLIS = 30_000;
 
-    /** In this time each record is compared once, however many summaries the table needs. */
-    static final long ROUND_MILLIS = 600_000;
+    static final long LONGEST_MILLIS = 600_000;
+
+    /** In this time each record is compared once, however many summaries the table needs. A renewal has twelve hours to spread. */
+    static final long ROUND_MILLIS = 2_400_000;
 
     private static final int BACK_OFF = 4;
 
@@ -28,8 +30,9 @@ final class SummaryTimer {
         if (nowMillis < nextMillis) {
             return false;
         }
-        long longestMillis =
-                table.isLargeMesh() ? ROUND_MILLIS / Math.ceilDiv(table.size(), ExchangeMessage.MAX_SUMMARY) : 0;
+        long longestMillis = table.isLargeMesh()
+                ? Math.min(LONGEST_MILLIS, ROUND_MILLIS / Math.ceilDiv(table.size(), ExchangeMessage.MAX_SUMMARY))
+                : 0;
         gapMillis = Math.max(SHORTEST_MILLIS, Math.min(BACK_OFF * gapMillis, longestMillis));
         nextMillis = nowMillis + gapMillis;
         return true;

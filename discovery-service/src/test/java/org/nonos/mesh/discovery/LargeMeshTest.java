@@ -120,6 +120,20 @@ class LargeMeshTest {
     }
 
     @Test
+    void aNewcomerDoesNotTellItsPeersOfThoseWhoWereThereBeforeIt() {
+        grow(NODES);
+        domain.frames = 0;
+
+        Node newcomer = join();
+        domain.run(5_000);
+
+        assertThat(newcomer.known).hasSize(NODES);
+        assertThat(domain.frames)
+                .as("its own record goes round, and it greets its peers")
+                .isLessThan(240);
+    }
+
+    @Test
     void aLinkForOneCircuitCostsFewFramesAndForgetsNobody() {
         grow(NODES);
         Node one = nodes.getLast();
