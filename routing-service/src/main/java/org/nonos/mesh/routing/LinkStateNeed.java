@@ -11,18 +11,27 @@ final class LinkStateNeed {
     /** From here on link-states cost more than a mesh can pay for such nodes. */
     private static final int TOO_MANY_NODES = 1_000;
 
+    /** With so many relays, a node that starts has read the roll and found its doors within the grace. */
+    private static final int LONG_ROLL = 64;
+
+    private static final long GRACE_MILLIS = 60_000;
+
     private final Nodes nodes;
     private long untilMillis = Long.MIN_VALUE;
+    private long unservedSinceMillis = Long.MAX_VALUE;
 
     LinkStateNeed(Nodes nodes) {
         this.nodes = nodes;
     }
 
-    /** @param onRoll whether this node has a line or a door list */
-    boolean exists(RollUse use, boolean onRoll, long steadyMillis) {
+    boolean exists(RollUse use, RollSide roll, long steadyMillis) {
         if (!nodes.allDial()) {
             untilMillis = steadyMillis + WAIT_MILLIS;
         }
-        return use != RollUse.FIRST || !onRoll || steadyMillis < untilMillis && nodes.hops() + 1 < TOO_MANY_NODES;
+        boolean served = use == RollUse.FIRST && roll.hasOwnEntry();
+        unservedSinceMillis = served ? Long.MAX_VALUE : Math.min(unservedSinceMillis, steadyMillis);
+        boolean waits = (roll.isReadingFirst() || nodes.listedRelays() >= LONG_ROLL)
+                && steadyMillis - unservedSinceMillis < GRACE_MILLIS;
+        return !served && !waits || steadyMillis < untilMillis && nodes.hops() + 1 < TOO_MANY_NODES;
     }
 }

@@ -19,6 +19,9 @@ final class OriginCircuit {
     /** How much of its use has become evidence. */
     long observedMebibytes;
 
+    /** Whether it has been counted for its relays. */
+    boolean hasHeld;
+
     /** @param createdAtMillis when its first hop was asked; as all times here of the clock that only goes forward */
     OriginCircuit(long handle, Path path, CircuitFare fare, boolean proven, long createdAtMillis, long readyAtMillis) {
         this.fare = fare;

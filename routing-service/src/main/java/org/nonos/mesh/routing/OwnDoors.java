@@ -20,6 +20,9 @@ final class OwnDoors {
     /** Between two lists, and between two dials of one door. */
     private static final long APART_MILLIS = 30_000;
 
+    /** A list goes to everybody, so it waits so long for the doors that are still being dialled. */
+    private static final long GATHER_MILLIS = 3_000;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private final NodeId self;
@@ -87,6 +90,7 @@ final class OwnDoors {
         dueAtMillis = Math.min(dueAtMillis, door.replaceAtMillis);
         if (steadyMillis >= door.dialAtMillis) {
             door.dialAtMillis = steadyMillis + APART_MILLIS;
+            signAtMillis = Math.max(signAtMillis, steadyMillis + GATHER_MILLIS);
             dialler.wanted(id, steadyMillis, out);
         }
     }

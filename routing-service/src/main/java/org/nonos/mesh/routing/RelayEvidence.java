@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.Guards;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.Suspects;
+import org.nonos.mesh.routing.topology.Nodes;
 
 /**
  * What circuits tell of their relays: for trust, for the guards and for the next path. The conduct of a destination in use
@@ -17,10 +18,12 @@ final class RelayEvidence {
 
     private static final int MOST_AT_ONCE = 10_000;
 
+    private final Nodes nodes;
     private final Guards guards;
     private final Suspects suspects;
 
-    RelayEvidence(Guards guards, Suspects suspects) {
+    RelayEvidence(Nodes nodes, Guards guards, Suspects suspects) {
+        this.nodes = nodes;
         this.guards = guards;
         this.suspects = suspects;
     }
@@ -66,6 +69,9 @@ final class RelayEvidence {
         });
         if (release.outcome() == CircuitOutcome.SILENT) {
             silent(circuit, out);
+        } else if (release.outcome() == CircuitOutcome.WORKED && !circuit.hasHeld) {
+            circuit.hasHeld = true;
+            circuit.path.relays().forEach(nodes::heldCircuit);
         }
     }
 

@@ -13,7 +13,7 @@ import org.nonos.mesh.routing.topology.Roll;
 /**
  * This node's own line on the roll: signed once a peer has dialled the node within a day, for as long as the node has been
  * up, and anew when three quarters of that are over or when what it says has changed. In a larger mesh only who has been up
- * for an hour signs one, so that most lines are of nodes that are still there.
+ * for an hour signs its first, so that most lines are of nodes that are still there.
  */
 final class RollLinePublisher {
 
@@ -82,7 +82,9 @@ final class RollLinePublisher {
         RollLine.OnionKeysHash keys = onionKeys;
         boolean signing = signingSinceMillis != Long.MIN_VALUE && steadyMillis - signingSinceMillis < SIGNER_MILLIS;
         long upMillis = steadyMillis - beganAtMillis;
-        boolean tooYoung = roll.size() >= MANY_LINES && upMillis < LEAST_UP_MILLIS;
+        // The first lines of a mesh that grows fast would else end together, and all doors with them.
+        boolean tooYoung =
+                roll.size() >= MANY_LINES && upMillis < LEAST_UP_MILLIS && signingSinceMillis == Long.MIN_VALUE;
         if (endpoint == null || keys == null || !isReached(steadyMillis) || signing || tooYoung) {
             return;
         }

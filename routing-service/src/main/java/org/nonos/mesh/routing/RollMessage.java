@@ -2,6 +2,7 @@ package org.nonos.mesh.routing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.nonos.mesh.onion.cell.RelayMessage;
 import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -73,6 +74,27 @@ public sealed interface RollMessage {
         }
     }
 
+    /**
+     * What the sender holds, before it asks: {@code digest u32} for each slice. Slices with the same digest are then told as empty
+     * ones; a peer that does not know this message tells them whole.
+     */
+    record SliceDigests(List<Integer> digests) implements RollMessage {
+
+        static final int NUMBER = 6;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            ByteWriter out = new ByteWriter(Integer.BYTES * digests.size());
+            digests.forEach(digest -> out.u32(Integer.toUnsignedLong(digest)));
+            return out.toArray();
+        }
+    }
+
     /** Asks the peer for its own record; no payload. */
     record AskRecord() implements RollMessage {
         static final int NUMBER = 4;
@@ -117,6 +139,11 @@ public sealed interface RollMessage {
                 yield in.finish(() -> new Digest(digest));
             }
             case Slices.NUMBER -> slices(in);
+            case SliceDigests.NUMBER -> {
+                List<Integer> digests =
+                        Stream.generate(() -> (int) in.u32()).limit(Roll.SLICES).toList();
+                yield in.finish(() -> new SliceDigests(digests));
+            }
             case AskRecord.NUMBER -> in.finish(AskRecord::new);
             case OwnRecord.NUMBER -> {
                 byte[] record = in.bytes(Math.min(in.remaining(), RelayMessage.MAX_DATA_BYTES));

@@ -10,11 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import org.nonos.mesh.protocol.bound.TokenBuckets;
+import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.routing.topology.Nodes;
@@ -22,35 +21,33 @@ import org.nonos.mesh.routing.topology.Relay;
 import org.nonos.mesh.routing.topology.Roll;
 
 /**
- * Reads the roll from peers, and lets them read it: after a start from three, of different introducers where there are
+ * Reads the roll from peers: after a start from three, of different introducers where there are
  * such, then from one an hour, and from those whose roll differs ({@link RollDifferences}). All who read on one day
  * begin with the same slice, so newcomers who know a part of the roll know the same part.
  */
 final class RollReader {
 
     private static final int PEERS = 3;
-    private static final int MAX_ASKING = 1_024;
+
     private static final long ANSWER_MILLIS = 10_000;
     private static final long AGAIN_MILLIS = 3_600_000;
     private static final long DAY_MILLIS = 86_400_000;
     /** Who knows so many relays need not know all before it draws from them. */
     private static final int ENOUGH_LINES = 4_096;
 
+    /** From so many lines on, the digests of all slices are much shorter than the roll. */
+    private static final int DIGESTS_FROM_LINES = 32;
+
     private final Nodes nodes;
     private final Roll roll;
     private final RandomGenerator random;
-    private final TokenBuckets<NodeId> answers = new TokenBuckets<>(2, 64, MAX_ASKING);
+
     private final Map<NodeId, Reading> readings = new HashMap<>();
     private final Set<NodeId> asked = new HashSet<>();
     private final RollDifferences differences;
     private int finished;
     private boolean whole;
     private long againAtMillis;
-
-    /** A reading takes many answers, which must not each go through the whole roll. */
-    private List<List<RollEntry>> sliced = List.of();
-
-    private long slicedDigest;
 
     private static final class Reading {
         private int next;
@@ -70,6 +67,11 @@ final class RollReader {
     /** As many as were to be read have been, or as many as there are. */
     boolean isWhole() {
         return whole || roll.size() >= ENOUGH_LINES;
+    }
+
+    /** The first readings are under way. */
+    boolean isAtFirst() {
+        return !whole && !readings.isEmpty();
     }
 
     void tick(Clocks clocks, Effects<RoutingEffect> out) {
@@ -125,6 +127,13 @@ final class RollReader {
         reading.next = firstSlice(clocks.wallMillis());
         readings.put(peer, reading);
         asked.add(peer);
+        if (roll.size() >= DIGESTS_FROM_LINES) {
+            out.add(new RoutingEffect.Send(
+                    peer,
+                    new RollMessage.SliceDigests(IntStream.range(0, Roll.SLICES)
+                            .mapToObj(roll::digest)
+                            .toList())));
+        }
         ask(peer, reading, clocks.steadyMillis(), out);
     }
 
@@ -169,33 +178,6 @@ final class RollReader {
             againAtMillis = clocks.steadyMillis() + AGAIN_MILLIS;
             differences.read(reading.entries, reading.news, clocks.steadyMillis());
         }
-    }
-
-    void answer(NodeId peer, RollMessage.Ask ask, Clocks clocks, Effects<RoutingEffect> out) {
-        if (!answers.take(peer, clocks.steadyMillis())) {
-            out.add(new RoutingEffect.Refused("roll-rate"));
-            return;
-        }
-        if (ask.digest() == roll.digest()) {
-            out.add(new RoutingEffect.Send(peer, new RollMessage.Slices(ask.first(), Roll.SLICES, List.of())));
-            return;
-        }
-        if (sliced.isEmpty() || slicedDigest != roll.digest()) {
-            sliced = roll.slices();
-            slicedDigest = roll.digest();
-        }
-        List<byte[]> lines = new ArrayList<>();
-        int slices = 0;
-        while (slices < Roll.SLICES) {
-            List<RollEntry> slice = sliced.get((ask.first() + slices) % Roll.SLICES);
-            if (slices > 0 && lines.size() + slice.size() > RollMessage.Slices.MOST_LINES) {
-                break;
-            }
-            // Of a roll so long that one slice does not fit, a part is told; gossip brings the rest in time.
-            slice.stream().limit(RollMessage.Slices.MOST_LINES).forEach(line -> lines.add(line.encode()));
-            slices++;
-        }
-        out.add(new RoutingEffect.Send(peer, new RollMessage.Slices(ask.first(), slices, lines)));
     }
 
     void linkDown(NodeId peer) {

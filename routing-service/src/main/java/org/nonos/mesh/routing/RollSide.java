@@ -28,6 +28,7 @@ final class RollSide {
     private final Roll roll;
     private final Nodes nodes;
     private final RollReader reader;
+    private final RollResponder responder;
     private final PeerRecords records;
     private final RollLinePublisher publisher;
 
@@ -37,6 +38,7 @@ final class RollSide {
         this.roll = roll;
         this.nodes = nodes;
         this.reader = new RollReader(nodes, roll, random);
+        this.responder = new RollResponder(roll);
         this.publisher = new RollLinePublisher(self, roll);
     }
 
@@ -58,6 +60,7 @@ final class RollSide {
 
     void linkDown(NodeId peer) {
         reader.linkDown(peer);
+        responder.linkDown(peer);
     }
 
     // The own line
@@ -85,6 +88,10 @@ final class RollSide {
     void publishAgain(Effects<RoutingEffect> out) {
         Stream.<RollEntry>concat(roll.find(self).stream(), nodes.doors().find(self).stream())
                 .forEach(own -> out.add(new RoutingEffect.PublishRollLine(own.encode())));
+    }
+
+    boolean isReadingFirst() {
+        return reader.isAtFirst();
     }
 
     boolean hasOwnEntry() {
@@ -155,7 +162,10 @@ final class RollSide {
         }
         switch (RollMessage.decode(frame.message(), frame.payload())) {
             case Decoded.Refused<RollMessage>(String code, String ignored) -> out.add(new RoutingEffect.Refused(code));
-            case Decoded.Ok<RollMessage>(RollMessage.Ask ask) -> reader.answer(frame.peer(), ask, clocks, out);
+            case Decoded.Ok<RollMessage>(RollMessage.Ask ask) ->
+                responder.answer(frame.peer(), ask, clocks.steadyMillis(), out);
+            case Decoded.Ok<RollMessage>(RollMessage.SliceDigests digests) ->
+                responder.heard(frame.peer(), digests, clocks.steadyMillis());
             case Decoded.Ok<RollMessage>(RollMessage.Slices slices) ->
                 reader.heard(frame.peer(), slices, entry -> wasMissed(entry, clocks.wallMillis()), clocks, out);
             case Decoded.Ok<RollMessage>(RollMessage.Digest digest) -> reader.heard(frame.peer(), digest);

@@ -117,7 +117,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         AnchorChoice anchors = new AnchorChoice(realm, cycles);
         Suspects suspects = new Suspects();
         SpareDemand spares = new SpareDemand();
-        RelayEvidence evidence = new RelayEvidence(guards, suspects);
+        RelayEvidence evidence = new RelayEvidence(nodes, guards, suspects);
         PathSelection paths = new PathSelection(nodes, topology, chooser, guards, suspects);
         this.market = new FareMarket(chooser);
         this.pool = new CircuitPool(limits, paths, spares, evidence);
@@ -297,7 +297,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         if (guardsDrawn) {
             doors.tick(use != RollUse.NONE && rollSide.needsDoors(steadyMillis), clocks, out);
         }
-        if (!linkStateNeed.exists(use, rollSide.hasOwnEntry(), steadyMillis)) {
+        if (!linkStateNeed.exists(use, rollSide, steadyMillis)) {
             return doors.dueAtMillis();
         }
         publisher.tick(clocks, out);

@@ -10,7 +10,11 @@ import org.nonos.mesh.routing.topology.Roll;
 final class StorerNews {
 
     private static final long APART_MILLIS = 60_000;
+    private static final long LONGEST_MILLIS = 3_600_000;
     private static final long NO_ROLL = -1;
+
+    /** One storer in so many. */
+    private static final int MANY_CHANGES = 16;
 
     private final Roll roll;
     private final RadiusRule rule;
@@ -26,7 +30,7 @@ final class StorerNews {
 
     void tick(RollUse use, long steadyMillis, Effects<RoutingEffect> out) {
         long changes = use == RollUse.NONE ? NO_ROLL : roll.storerChanges();
-        if (changes != toldChanges && steadyMillis >= notBeforeMillis) {
+        if (changes != toldChanges && steadyMillis >= notBeforeMillis && matters(changes, steadyMillis)) {
             toldChanges = changes;
             notBeforeMillis = steadyMillis + APART_MILLIS;
             told = use == RollUse.NONE
@@ -34,6 +38,15 @@ final class StorerNews {
                     : new Storers(rule.next(told.radius(), roll.size()), roll.storers());
             out.add(new RoutingEffect.StorersChanged(told));
         }
+    }
+
+    /** Where all keep everything any storers will do, and a long list is not made anew for a few that come and go. */
+    private boolean matters(long changes, long steadyMillis) {
+        return changes == NO_ROLL
+                || MANY_CHANGES * (changes - toldChanges) >= told.all().size()
+                || told.radius() > 0
+                || rule.next(0, roll.size()) > 0
+                || steadyMillis >= notBeforeMillis + LONGEST_MILLIS;
     }
 
     Storers told() {

@@ -133,6 +133,38 @@ class LargeMeshTest {
     }
 
     @Test
+    void whoStartsAgainWithALongRollSignsNoLinkState() {
+        IntStream.range(100, 170).forEach(relay -> node.line(relay, RollNode.address(relay)));
+        node.time.passMillis(180_000);
+        node.seen.clear();
+
+        node.start();
+
+        assertThat(node.effects(RoutingEffect.SignLinkState.class)).isEmpty();
+    }
+
+    @Test
+    void aLongListOfStorersIsToldAnewForManyChangesOrAfterAnHour() {
+        IntStream.range(100, 170).forEach(relay -> node.line(relay, RollNode.address(relay)));
+        node.time.passMillis(180_000);
+        node.seen.clear();
+
+        node.line(170, RollNode.address(170));
+        node.time.passMillis(HOUR / 2);
+        assertThat(node.effects(RoutingEffect.StorersChanged.class)).isEmpty();
+        node.time.passMillis(HOUR);
+        assertThat(node.effects(RoutingEffect.StorersChanged.class)).hasSize(1);
+
+        IntStream.range(171, 180).forEach(relay -> node.line(relay, RollNode.address(relay)));
+        node.time.passMillis(180_000);
+        assertThat(node.effects(RoutingEffect.StorersChanged.class)
+                        .getLast()
+                        .storers()
+                        .all())
+                .hasSize(100);
+    }
+
+    @Test
     void linkStatesComeBackForANodeThatKnowsNoRollAndStayEightDaysLonger() {
         node.record(50, false);
         assertThat(linkStatesInAnHour(node)).isEqualTo(12);

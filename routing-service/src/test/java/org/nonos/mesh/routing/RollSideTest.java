@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
@@ -86,6 +87,43 @@ class RollSideTest {
         long asked = newcomer.seen.size();
         newcomer.tick();
         assertThat(newcomer.seen).hasSize((int) asked);
+    }
+
+    @Test
+    void whoLacksAFewLinesIsToldOnlyTheirSlices() {
+        Node back = mesh(600);
+        Roll whole = mesh.get(key(1).nodeId()).roll;
+        IntStream.range(0, Roll.SLICES)
+                .boxed()
+                .flatMap(whole::slice)
+                .skip(2)
+                .forEach(line -> back.roll.add((RollLine) line));
+
+        back.tick();
+
+        assertThat(back.roll.digest()).isEqualTo(whole.digest());
+        assertThat(linesTold()).as("by three peers").isBetween(2, 60);
+    }
+
+    @Test
+    void whoTellsNoDigestsIsToldEverything() {
+        Node back = mesh(100);
+        RollMessage.Ask ask = new RollMessage.Ask(0, 1);
+        Node peer = mesh.get(key(1).nodeId());
+
+        peer.side.frame(
+                new RoutingInput.FrameIn(back.key.nodeId(), ask.number(), ask.encode()), host.clocks(), peer::carryOut);
+
+        assertThat(linesTold()).isEqualTo(100);
+    }
+
+    private int linesTold() {
+        return mesh.values().stream()
+                .flatMap(node -> node.seen.stream())
+                .mapToInt(effect -> effect instanceof RoutingEffect.Send(NodeId _, RollMessage.Slices slices)
+                        ? slices.lines().size()
+                        : 0)
+                .sum();
     }
 
     @Test
@@ -178,6 +216,23 @@ class RollSideTest {
         assertThat(own(node).getLast().holdsMinutes()).isGreaterThan(12 * 60);
         // Each after three quarters of the last one's time, so ever more seldom.
         assertThat(issued).startsWith(0L, 12L, 24L).hasSizeBetween(8, 14);
+    }
+
+    @Test
+    void onALongRollOnlyWhoHasALineAlreadySignsOneInItsFirstHour() {
+        Node early = mesh(300);
+        Node late = mesh.get(key(1).nodeId());
+        for (Node node : List.of(early, late)) {
+            node.side.onionKeys(new byte[1_216]);
+            node.side.reached(
+                    new RoutingInput.Reached(List.of(new Endpoint("11.0.0.1", 40_512)), true), time.nowMillis());
+        }
+
+        passSeconds(3_000);
+
+        assertThat(early.roll.size()).isEqualTo(301);
+        assertThat(own(early)).hasSizeGreaterThan(2);
+        assertThat(own(late)).isEmpty();
     }
 
     private static List<RollLine> own(Node node) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.routing.path;
 import java.util.HashMap;
 import java.util.Map;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Branches;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
@@ -21,10 +22,18 @@ public final class Weights {
     private static final long KEEP_SMALL_MILLIS = 10_000;
     private static final long KEEP_MILLIS = 60_000;
 
+    /** So many circuits held add a quarter to a score: half of what as many MiB do. */
+    private static final int MOST_CIRCUITS = 256;
+
+    private static final double SCORE_OF_CIRCUITS = 0.25;
+
     private final PathPolicy policy;
     private final Nodes nodes;
     private final TopologyTable topology;
+    /** Of those above the floor. */
     private final Map<NodeId, Long> observed = new HashMap<>();
+
+    private int observedHops;
     private double cap = Double.MAX_VALUE;
     private Branches branches;
     private long atMillis = Long.MAX_VALUE;
@@ -42,7 +51,7 @@ public final class Weights {
         int hops = nodes.hops();
         boolean small = hops < SMALL;
         boolean old = nowMillis < atMillis || nowMillis - atMillis >= (small ? KEEP_SMALL_MILLIS : KEEP_MILLIS);
-        boolean moved = version != nodes.version() && (small || 16 * Math.abs(hops - observed.size()) > hops);
+        boolean moved = version != nodes.version() && (small || 16 * Math.abs(hops - observedHops) > hops);
         if (old || moved) {
             atMillis = nowMillis;
             branches = version == nodes.version() ? branches : Branches.of(nodes);
@@ -53,15 +62,17 @@ public final class Weights {
 
     private void observe(long nowMillis) {
         observed.clear();
-        for (Relay node : nodes.all()) {
-            if (node.isHop()) {
-                long seen = Math.max(topology.observedBytesPerSecond(node.id(), nowMillis), node.bytesPerSecond());
-                observed.put(node.id(), Math.max(policy.floorBytesPerSecond(), seen));
+        observedHops = nodes.hops();
+        for (Relay node : topology.size() == 0 ? nodes.linked() : nodes.all()) {
+            long seen = Math.max(topology.observedBytesPerSecond(node.id(), nowMillis), node.bytesPerSecond());
+            if (node.isHop() && seen > policy.floorBytesPerSecond()) {
+                observed.put(node.id(), seen);
             }
         }
         long[] sorted =
                 observed.values().stream().mapToLong(Long::longValue).sorted().toArray();
-        cap = sorted.length == 0 ? Double.MAX_VALUE : policy.medianCap() * sorted[sorted.length / 2];
+        int middle = observedHops / 2 - (observedHops - sorted.length);
+        cap = policy.medianCap() * (middle < 0 || observedHops == 0 ? policy.floorBytesPerSecond() : sorted[middle]);
     }
 
     double of(Relay node) {
@@ -80,10 +91,11 @@ public final class Weights {
     }
 
     double trust(Relay node) {
-        return switch (node.verdict()) {
-            case TRUSTED -> policy.unscoredTrust() + (1 - policy.unscoredTrust()) * node.score();
-            case UNSCORED -> policy.unscoredTrust();
-            case DISTRUSTED -> 0;
-        };
+        if (node.verdict() == TrustLevel.DISTRUSTED) {
+            return 0;
+        }
+        double score = (node.verdict() == TrustLevel.TRUSTED ? node.score() : 0)
+                + SCORE_OF_CIRCUITS * Math.min(MOST_CIRCUITS, node.circuitsHeld()) / MOST_CIRCUITS;
+        return policy.unscoredTrust() + (1 - policy.unscoredTrust()) * Math.min(1, score);
     }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.routing.topology;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ public final class DoorTable {
     private final int limit;
     private final Predicate<NodeId> known;
     private final Map<NodeId, DoorList> byNode = new LinkedHashMap<>();
-    private final EntryDigest digest = new EntryDigest();
+    private final RollSlices slices = new RollSlices();
     private final Map<NodeId, Write> changes = new LinkedHashMap<>();
     private long oldestMillis = Long.MAX_VALUE;
     private long sweptAtMillis = Long.MAX_VALUE;
@@ -70,14 +71,14 @@ public final class DoorTable {
     }
 
     private void put(DoorList list) {
-        Optional.ofNullable(byNode.put(list.node(), list)).ifPresent(digest::toggle);
-        digest.toggle(list);
+        Optional.ofNullable(byNode.put(list.node(), list)).ifPresent(old -> slices.remove(sliceOf(old), old));
+        slices.add(sliceOf(list), list);
         oldestMillis = Math.min(oldestMillis, list.issuedMillis());
     }
 
     private void remove(DoorList list) {
         byNode.remove(list.node());
-        digest.toggle(list);
+        slices.remove(sliceOf(list), list);
         changes.put(list.node(), Write.delete(TABLE, list.node().toArray()));
     }
 
@@ -99,15 +100,17 @@ public final class DoorTable {
         return Optional.ofNullable(byNode.get(node));
     }
 
-    /** Those of known nodes first. */
-    Stream<DoorList> all() {
-        return Stream.concat(
-                byNode.values().stream().filter(list -> known.test(list.node())),
-                byNode.values().stream().filter(list -> !known.test(list.node())));
+    private static int sliceOf(DoorList list) {
+        return list.node().key().at(0);
     }
 
-    long digest() {
-        return digest.value();
+    /** Those of known nodes first. */
+    Stream<RollEntry> slice(int slice) {
+        return slices.of(slice).sorted(Comparator.comparing(list -> !known.test(list.node())));
+    }
+
+    RollSlices slices() {
+        return slices;
     }
 
     /** What is to be made durable since the last call. */

@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.fee.Fares;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.TrustLevel;
+import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
  * The other nodes that routing knows, by id. At most {@code limit}: further ones are passed over until others go, except
@@ -128,10 +129,12 @@ public final class Nodes {
         if (node != null) {
             version += node.isListed() ? 0 : 1;
             count(node, -1);
+            if (node.line == null || !node.line.endpoint().equals(line.endpoint())) {
+                node.lineScope = AddressScope.of(line.endpoint());
+                node.lineSubnet = Subnet.ofEndpoint(line.endpoint().text()).orElse(null);
+            }
             node.line = line;
-            node.lineScope = AddressScope.of(line.endpoint());
             count(node, 1);
-            node.lineSubnet = Subnet.ofEndpoint(line.endpoint().text()).orElse(null);
         }
     }
 
@@ -159,7 +162,7 @@ public final class Nodes {
         if (!Arrays.equals(node.onionKey, onionKey)) {
             version += node.onionKey == null ? 1 : 0;
             count(node, -1);
-            node.onionKey = onionKey.clone();
+            node.onionKey = SharedValues.of(onionKey, byte[]::clone);
             count(node, 1);
         }
         if (!node.endpoints.equals(endpoints)) {
@@ -288,6 +291,11 @@ public final class Nodes {
             node.score = Math.clamp(score, 0.0, 1.0);
             node.scored = true;
         }
+    }
+
+    /** It has relayed a circuit that its user found to work. */
+    public void heldCircuit(NodeId id) {
+        find(id).ifPresent(node -> node.circuitsHeld++);
     }
 
     private @Nullable Relay place(NodeId id, boolean always) {

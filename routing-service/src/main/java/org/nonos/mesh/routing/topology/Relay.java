@@ -47,6 +47,7 @@ public final class Relay {
     TrustLevel verdict = TrustLevel.UNSCORED;
     double score;
     boolean scored;
+    long circuitsHeld;
     long rttMicros;
     long bytesPerSecond;
 
@@ -152,6 +153,11 @@ public final class Relay {
     /** In [0, 1]; 0 where trust has said nothing. */
     public double score() {
         return score;
+    }
+
+    /** Of this node's own circuits, since the start. Counted here alone: evidence is public, and would show paths. */
+    public long circuitsHeld() {
+        return circuitsHeld;
     }
 
     /** Of our own link with it; 0 where not measured. */

@@ -32,6 +32,11 @@ public final class Roll {
 
     private static final long NEWS_MINUTES = 10;
 
+    /** On a roll of so many lines one ends every few minutes, so it is swept at fixed times. */
+    private static final int LONG_LINES = 256;
+
+    private static final long SWEEP_MILLIS = 600_000;
+
     private final Realm realm;
     private final Nodes nodes;
     private final int limit;
@@ -42,7 +47,7 @@ public final class Roll {
     private long sweptAtMillis = Long.MAX_VALUE;
     private int localLines;
     private long storerChanges;
-    private final EntryDigest digest = new EntryDigest();
+    private final RollSlices slices = new RollSlices();
 
     private record Entry(RollLine line, Optional<AddressGroup> group, AddressScope scope, Storers.Storer storer) {
 
@@ -99,26 +104,33 @@ public final class Roll {
     private void put(RollLine line) {
         Entry before = byNode.get(line.node());
         remove(line.node());
+        Entry entry = before != null && before.line.endpoint().equals(line.endpoint())
+                ? new Entry(line, before.group, before.scope, before.storer)
+                : locate(line);
+        entry.group.ifPresent(it -> groups.merge(it, 1, Integer::sum));
+        byNode.put(line.node(), entry);
+        storerChanges += before != null && before.storer.equals(entry.storer) ? 0 : 1;
+        firstEndMillis = Math.min(firstEndMillis, line.endsAtMillis());
+        localLines += entry.group.isEmpty() ? 1 : 0;
+        slices.add(entry.slice(), line);
+        nodes.listed(line);
+    }
+
+    private Entry locate(RollLine line) {
         Optional<AddressGroup> group = AddressGroup.of(line.endpoint());
-        group.ifPresent(it -> groups.merge(it, 1, Integer::sum));
         byte[] network =
                 group.map(AddressGroup::bytes).orElseGet(() -> line.node().toArray());
         Storers.Storer storer = new Storers.Storer(
                 line.node(),
                 Hashes.domain("place", realm.tag(), network).start(),
                 Subnet.ofEndpoint(line.endpoint().text()).map(Subnet::prefix).orElse(""));
-        byNode.put(line.node(), new Entry(line, group, AddressScope.of(line.endpoint()), storer));
-        storerChanges += before != null && before.storer.equals(storer) ? 0 : 1;
-        firstEndMillis = Math.min(firstEndMillis, line.endsAtMillis());
-        localLines += group.isEmpty() ? 1 : 0;
-        digest.toggle(line);
-        nodes.listed(line);
+        return new Entry(line, group, AddressScope.of(line.endpoint()), storer);
     }
 
     private void remove(NodeId node) {
         Entry gone = byNode.remove(node);
         if (gone != null) {
-            digest.toggle(gone.line);
+            slices.remove(gone.slice(), gone.line);
             localLines -= gone.group.isEmpty() ? 1 : 0;
             gone.group.ifPresent(it -> groups.computeIfPresent(it, (group, count) -> count == 1 ? null : count - 1));
         }
@@ -127,7 +139,9 @@ public final class Roll {
     /** Forgets what has ended, and what is of a network that is not the mesh's. */
     public void upkeep(long nowMillis) {
         boolean local = nodes.linked().isEmpty() || nodes.isLocalMesh();
-        boolean due = nowMillis >= firstEndMillis || nowMillis < sweptAtMillis || !local && localLines > 0;
+        long endedByMillis =
+                byNode.size() < LONG_LINES ? nowMillis : nowMillis - Math.floorMod(nowMillis, SWEEP_MILLIS);
+        boolean due = endedByMillis >= firstEndMillis || nowMillis < sweptAtMillis || !local && localLines > 0;
         sweptAtMillis = nowMillis;
         if (!due) {
             return;
@@ -166,18 +180,19 @@ public final class Roll {
         return byNode.size();
     }
 
-    /** Lines by the first byte of their place, then door lists by the first byte of their node's id. */
-    public List<List<RollEntry>> slices() {
-        List<List<RollEntry>> slices =
-                Stream.<List<RollEntry>>generate(ArrayList::new).limit(SLICES).toList();
-        byNode.values().forEach(entry -> slices.get(entry.slice()).add(entry.line));
-        nodes.doors().all().forEach(list -> slices.get(list.node().key().at(0)).add(list));
-        return slices;
+    /** The lines whose place begins with this byte, then the door lists whose node's id does. */
+    public Stream<RollEntry> slice(int slice) {
+        return Stream.concat(slices.of(slice), nodes.doors().slice(slice));
     }
 
     /** Of lines and door lists; 63 bits. */
     public long digest() {
-        return (digest.value() ^ nodes.doors().digest()) & Long.MAX_VALUE;
+        return (slices.digest() ^ nodes.doors().slices().digest()) & Long.MAX_VALUE;
+    }
+
+    /** Of one slice: the last 32 bits. */
+    public int digest(int slice) {
+        return (int) (slices.digest(slice) ^ nodes.doors().slices().digest(slice));
     }
 
     /** Whether every relay can be expected to hold this node's line and to reach its address. */

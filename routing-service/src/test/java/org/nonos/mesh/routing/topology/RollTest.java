@@ -97,8 +97,7 @@ class RollTest {
         offer(line(3, "192.168.0.1:1", MINUTE), NOW);
         int lines = 0;
         for (int slice = 0; slice < Roll.SLICES; slice++) {
-            List<NodeId> of =
-                    roll.slices().get(slice).stream().map(RollEntry::node).toList();
+            List<NodeId> of = roll.slice(slice).map(RollEntry::node).toList();
             lines += of.size();
             assertThat(of.contains(key(1).nodeId())).isEqualTo(of.contains(key(2).nodeId()));
         }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.fuzz;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -147,6 +148,7 @@ final class LayerTargets {
                         encoder.apply(new RollMessage.Ask(7, 9)),
                         encoder.apply(new RollMessage.Digest(9)),
                         encoder.apply(new RollMessage.AskRecord()),
+                        encoder.apply(new RollMessage.SliceDigests(Collections.nCopies(256, -9))),
                         encoder.apply(new RollMessage.OwnRecord(Samples.bytes(128, 96))),
                         encoder.apply(new RollMessage.Slices(7, 256, List.of(Samples.bytes(128, 96)))));
     }
