@@ -7,6 +7,7 @@ import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.StandInSignatures;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.wire.ValueTable;
 
 /** What simulated nodes sign, shake hands, encrypt and verify with. */
 enum Cryptography {
@@ -28,7 +29,7 @@ enum Cryptography {
     STAND_IN {
         @Override
         <T> T within(Supplier<T> run) {
-            return StandInSignatures.within(() -> StandInKeyExchange.within(run));
+            return ValueTable.within(() -> StandInSignatures.within(() -> StandInKeyExchange.within(run)));
         }
 
         @Override

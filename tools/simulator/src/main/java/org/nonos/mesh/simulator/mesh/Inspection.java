@@ -56,7 +56,7 @@ final class Inspection {
             population
                     .all()
                     .forEach(other ->
-                            result.trusted(other.isHonest(), node.program().scoreOf(other.id())));
+                            result.trust().add(other.conduct(), node.program().scoreOf(other.id())));
         }
     }
 

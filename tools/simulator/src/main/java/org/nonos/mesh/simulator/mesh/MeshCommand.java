@@ -35,7 +35,7 @@ import picocli.CommandLine.TypeConversionException;
         showDefaultValues = true,
         description = {
             "Runs whole nodes in one process under virtual time, with everything following from the seed.",
-            "Prints a table; exit status 1 when an invariant broke."
+            "Prints a table; exit status 1 when an invariant broke. Ctrl-C ends the run with the simulated hour."
         })
 public final class MeshCommand implements Callable<Integer> {
 
@@ -88,14 +88,24 @@ public final class MeshCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         RunPlan plan = plan();
-        Cryptography used = plan.settings().cryptography();
         PrintWriter out =
                 new PrintWriter(Objects.requireNonNull(spec).commandLine().getOut(), true);
+        try (Interruption stop = new Interruption(() -> out.println("ending with this simulated hour"))) {
+            return run(plan, stop, out);
+        }
+    }
+
+    private int run(RunPlan plan, Interruption stop, PrintWriter out) {
+        Cryptography used = plan.settings().cryptography();
         out.printf("seed %d, %d nodes, %s days, %s cryptography%n", seed, nodes, days, CryptographyName.of(used));
         long emptyBytes = liveBytes();
         long began = System.nanoTime();
         MeshRun run = new MeshRun(plan);
-        run.run(hour -> out.printf("hour %d of %.0f, %.0f s%n", hour, 24 * days, (System.nanoTime() - began) / 1e9));
+        run.run(hour -> {
+            out.printf("hour %d of %.0f, %.0f s%n", hour, 24 * days, (System.nanoTime() - began) / 1e9);
+            return !stop.hasHappened();
+        });
+        double ranDays = (double) run.millis() / DAY_MILLIS;
         long heapBytes = liveBytes();
         RunResult found = run.restartAll();
         out.println();
@@ -106,7 +116,7 @@ public final class MeshCommand implements Callable<Integer> {
                 (heapBytes - emptyBytes) / 1_048_576.0 / run.nodes()));
         out.printf(
                 "%nseed %d, %d nodes, %s days in %.0f s, %d MiB of heap%n",
-                seed, nodes, days, (System.nanoTime() - began) / 1e9, heapBytes >> 20);
+                seed, nodes, ranDays, (System.nanoTime() - began) / 1e9, heapBytes >> 20);
         return found.broken().isEmpty() ? 0 : 1;
     }
 

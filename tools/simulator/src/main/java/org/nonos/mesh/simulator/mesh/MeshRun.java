@@ -2,7 +2,7 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.nonos.mesh.simulation.VirtualTime;
 
@@ -35,23 +35,26 @@ final class MeshRun {
         this.inspection = new Inspection(population, time, result);
     }
 
-    /** @param progress told the number of each simulated hour that is over */
-    RunResult run(LongConsumer progress) {
-        return plan.settings().cryptography().within(() -> live(progress));
+    /** @param goesOn asked after each simulated hour, with its number; a run that ends there is the run of that length */
+    RunResult run(LongPredicate goesOn) {
+        return plan.settings().cryptography().within(() -> live(goesOn));
     }
 
-    private RunResult live(LongConsumer progress) {
+    private RunResult live(LongPredicate goesOn) {
         long joinedMillis = population.join(plan.nodes(), Conduct.HONEST);
         time.afterMillis(joinedMillis + 60_000, () -> operators.workEvery(plan.publishMillis()));
         plan.scenario().happenings().forEach(it -> time.afterMillis(it.atMillis(), () -> happen(it.what())));
-        for (long hour = 1; hour * HOUR_MILLIS < plan.millis(); hour++) {
-            time.runUntil(1_000 * hour * HOUR_MILLIS);
-            progress.accept(hour);
-        }
-        time.runUntil(1_000 * plan.millis());
+        do {
+            time.passMillis(Math.min(HOUR_MILLIS, plan.millis() - time.nowMillis()));
+        } while (time.nowMillis() < plan.millis() && goesOn.test(time.nowMillis() / HOUR_MILLIS));
         inspection.count();
         inspection.compareViews();
         return result;
+    }
+
+    /** For how long it has run. */
+    long millis() {
+        return time.nowMillis();
     }
 
     /** How many have come so far. */
@@ -78,6 +81,7 @@ final class MeshRun {
             case Scenario.SetClocks(double share, long byMillis) ->
                 population.some(share).forEach(node -> node.moveClock(byMillis));
             case Scenario.BeginChurn(double share) -> population.some(share).forEach(churn::begin);
+            case Scenario.LimitAttackEdges(int count) -> network.attackEdges().limit(count);
             case Scenario.Publish(int count) -> IntStream.range(0, count).forEach(_ -> operators.publish());
             case Scenario.Fetch(int count) -> IntStream.range(0, count).forEach(_ -> operators.fetch());
         }

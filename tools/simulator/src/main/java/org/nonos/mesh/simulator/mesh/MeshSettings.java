@@ -1,9 +1,9 @@
 package org.nonos.mesh.simulator.mesh;
 
-import java.util.HashMap;
 import java.util.Map;
 import org.nonos.mesh.discovery.DiscoveryLimits;
-import org.nonos.mesh.proof.triptych.Ring;
+import org.nonos.mesh.proof.triptych.RingTable;
+import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
@@ -17,7 +17,7 @@ import org.nonos.mesh.trust.fee.FeeSettings;
  * @param paddingMillis for how long a link is idle before it is filled; 0: never
  * @param fault planted in some node
  * @param maxRecords of other nodes that each one keeps
- * @param rings all that any node has made, by root: making one takes milliseconds
+ * @param rings the last that any node has made, by root: making one takes milliseconds
  * @param verdicts of all nodes, where they have {@link Cryptography#STAND_IN}
  */
 record MeshSettings(
@@ -29,7 +29,7 @@ record MeshSettings(
         RadiusRule radiusRule,
         int maxRecords,
         FeeSettings fees,
-        Map<Bytes32, Ring> rings,
+        Map<Bytes32, Prover.OwnedRing> rings,
         SharedVerdicts verdicts) {
 
     MeshSettings(
@@ -48,7 +48,7 @@ record MeshSettings(
                 radiusRule,
                 maxRecords,
                 FeeSettings.DEFAULT,
-                new HashMap<>(),
+                new NewestMap<>(4 * RingTable.MAX_RINGS),
                 new SharedVerdicts());
     }
 

@@ -45,6 +45,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.RoutingCore;
@@ -166,7 +167,8 @@ final class NodeProgram {
                         realm.value(),
                         settings.cycles(),
                         50,
-                        TrustLimits.defaults().futureCycles()),
+                        TrustLimits.defaults().futureCycles(),
+                        Math.min(settings.maxRecords(), RingStatement.MAX_MEMBERS)),
                 settings.cryptography() == Cryptography.REAL
                         ? KeyCheck.of(realm)
                         : settings.verdicts().of(KeyCheck.of(realm)),

@@ -74,13 +74,15 @@ final class Population {
     }
 
     private void invite(SimulatedNode guest) {
-        List<SimulatedNode> hosts = honest(0).stream()
-                .filter(host -> host != guest && host.acceptsLinks())
+        boolean honest = network.attackEdges().findsHonestHost(guest);
+        List<SimulatedNode> hosts = nodes.stream()
+                .filter(host -> host != guest && host.isHonest() == honest && host.isAlive() && host.acceptsLinks())
                 .toList();
         if (hosts.isEmpty()) {
             return;
         }
         SimulatedNode host = hosts.get(random.nextInt(hosts.size()));
+        network.attackEdges().invited(guest, host);
         host.program().invite(invitation -> guest.after(0, () -> guest.program().accept(invitation)));
         guest.after(INVITE_AGAIN_MICROS, () -> {
             if (guest.links().isEmpty()) {

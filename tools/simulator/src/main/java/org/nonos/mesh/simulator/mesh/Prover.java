@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,7 +46,7 @@ final class Prover {
     private static final long LIFETIME_CYCLES = 1_440;
 
     /** Of all nodes: most rings are those of others, too, and making one takes milliseconds. */
-    private final Map<Bytes32, Ring> made;
+    private final Map<Bytes32, OwnedRing> made;
 
     private final RingTable rings = new RingTable();
     private final Set<Bytes32> known = new HashSet<>();
@@ -111,7 +112,7 @@ final class Prover {
 
     /** The rings whose receipts this node can verify. */
     Set<Bytes32> rings() {
-        return Set.copyOf(known);
+        return Collections.unmodifiableSet(known);
     }
 
     ReceiptFacts issue(ReceiptKind kind, Bytes32 capsule, long cycle, Bytes32 anchor) {
@@ -140,17 +141,26 @@ final class Prover {
             if (!known.add(view.root())) {
                 continue;
             }
-            Map<PublicBytes, NodeId> owners = new HashMap<>();
-            view.members().forEach(member -> owners.put(PublicBytes.of(member.commitment()), member.node()));
-            Ring ring = made.computeIfAbsent(
-                    view.root(),
-                    root -> Ring.of(new RealmTag(view.realm()), owners.keySet())
-                            .asOptional()
-                            .orElseThrow());
-            rings.put(ring, owners);
+            OwnedRing owned = made.computeIfAbsent(view.root(), _ -> OwnedRing.of(view));
+            rings.put(owned.ring(), owned.owners());
         }
 
         rings.choose(views.stream().filter(RingView::chosen).map(RingView::root).findFirst());
+    }
+
+    /** A ring, and whose keys its keys are. */
+    record OwnedRing(Ring ring, Map<PublicBytes, NodeId> owners) {
+
+        static OwnedRing of(RingView view) {
+            Map<PublicBytes, NodeId> owners = view.members().stream()
+                    .collect(Collectors.toUnmodifiableMap(
+                            member -> PublicBytes.of(member.commitment()), RingView.Member::node));
+            return new OwnedRing(
+                    Ring.of(new RealmTag(view.realm()), owners.keySet())
+                            .asOptional()
+                            .orElseThrow(),
+                    owners);
+        }
     }
 
     /** Which slots a key has used, on a disk that never fails. */

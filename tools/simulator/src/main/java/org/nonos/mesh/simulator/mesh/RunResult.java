@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.nonos.mesh.protocol.trust.TrustLevel;
-import org.nonos.mesh.trust.TrustScore;
 
 /** What a run has shown, and which invariants broke. */
 final class RunResult {
@@ -30,10 +28,7 @@ final class RunResult {
     private final Map<Invariant, Tally> tallies = new EnumMap<>(Invariant.class);
     private long nodeMillis = 1;
     private int published;
-    private double trust;
-    private double hostileTrust;
-    private boolean anyHostile;
-    private int attackEdges;
+    private final TrustShares trust = new TrustShares();
     private final GossipLog gossip;
 
     RunResult(GossipLog gossip) {
@@ -97,12 +92,8 @@ final class RunResult {
                 1_000 * Arrays.stream(Layer.values()).mapToLong(sent::bytesOf).sum() / Math.max(1, upMillis));
     }
 
-    /** One honest node's score of another node. */
-    void trusted(boolean honest, TrustScore given) {
-        trust += given.score();
-        hostileTrust += honest ? 0 : given.score();
-        attackEdges += !honest && given.verdict() == TrustLevel.TRUSTED ? 1 : 0;
-        anyHostile |= !honest;
+    TrustShares trust() {
+        return trust;
     }
 
     /** Those that hold less often than they must. */
@@ -142,10 +133,7 @@ final class RunResult {
                         "%.0f of %d bytes",
                         3_600_000.0 * count.frames() / nodeMillis,
                         count.bytes() / count.frames())));
-        if (anyHostile) {
-            rows.add(row("hostile nodes' share of all trust", "%.1f %%", trust == 0 ? 0 : 100 * hostileTrust / trust));
-            rows.add(row("attack edges: an honest node trusts a hostile one", "%d", attackEdges));
-        }
+        rows.addAll(trust.rows());
         refusals.forEach((sentence, times) -> rows.add(row("refused: " + sentence, "%d", times)));
         tallies.forEach((invariant, tally) -> rows.add(row(
                 invariant.sentence(),

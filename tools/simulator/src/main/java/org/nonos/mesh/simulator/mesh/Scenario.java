@@ -28,6 +28,8 @@ record Scenario(List<Happening> happenings) {
 
     record BeginChurn(double share) implements Action {}
 
+    record LimitAttackEdges(int count) implements Action {}
+
     record Publish(int count) implements Action {}
 
     record Fetch(int count) implements Action {}
@@ -59,6 +61,7 @@ record Scenario(List<Happening> happenings) {
             case JOIN -> new Join(words.count(), words.hasMore() ? words.oneOf(Conduct.values()) : Conduct.HONEST);
             case CLOCK -> new SetClocks(words.share(), words.signedMillis());
             case CHURN -> new BeginChurn(words.share());
+            case EDGES -> new LimitAttackEdges(words.count());
             case PUBLISH -> new Publish(words.count());
             case FETCH -> new Fetch(words.count());
         };
@@ -71,6 +74,7 @@ record Scenario(List<Happening> happenings) {
         JOIN,
         CLOCK,
         CHURN,
+        EDGES,
         PUBLISH,
         FETCH
     }

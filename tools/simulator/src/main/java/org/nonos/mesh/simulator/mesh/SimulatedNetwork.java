@@ -26,6 +26,7 @@ final class SimulatedNetwork {
     private final RandomGenerator random;
     private final double loss;
     private final GossipLog gossip;
+    private final AttackEdges attackEdges = new AttackEdges();
     private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
     private BiPredicate<SimulatedNode, SimulatedNode> reaches = (from, to) -> true;
 
@@ -39,6 +40,10 @@ final class SimulatedNetwork {
 
     GossipLog gossip() {
         return gossip;
+    }
+
+    AttackEdges attackEdges() {
+        return attackEdges;
     }
 
     void add(SimulatedNode node) {
@@ -86,7 +91,7 @@ final class SimulatedNetwork {
     /** A node dials another: both hear of the link, or the dialler of its failure. */
     void dial(SimulatedNode from, NodeId to, List<String> endpoints) {
         SimulatedNode target = nodes.get(to);
-        if (target == null || !reaches.test(from, target)) {
+        if (target == null || !reaches.test(from, target) || !attackEdges.allow(from, target)) {
             from.after(DIAL_MICROS, () -> from.dialFailed(to, LinkEnd.UNREACHABLE));
         } else if (target.isAlive() && target.acceptsLinks() && endpoints.contains(target.endpoint())) {
             // TCP's and TLS's handshakes take two round trips.

@@ -38,7 +38,7 @@ class MeshRunTest {
                 60_000,
                 settings,
                 Scenario.read(List.of(scenario)).asOptional().orElseThrow()));
-        mesh.run(hour -> {});
+        mesh.run(_ -> true);
         return mesh.restartAll();
     }
 
@@ -66,6 +66,13 @@ class MeshRunTest {
         String table = String.join("\n", found.table());
         assertThat(found.broken()).as(table).isEmpty();
         assertThat(table).contains("of a hostile peer").doesNotContain("of an honest peer");
+    }
+
+    @Test
+    void hostileNodesLinkWithHonestOnesOnlyOverTheAttackEdges() {
+        RunResult found = run(Cryptography.STAND_IN, 12, PlantedFault.NONE, "0s edges 2", "70s join 5 flooding");
+
+        assertThat(found.table()).contains("| an honest node trusts a hostile one; distrusts one | 0; 2 |");
     }
 
     @Test

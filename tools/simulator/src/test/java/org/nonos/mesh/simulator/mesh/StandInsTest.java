@@ -13,10 +13,12 @@ import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.onion.relay.OriginLayers;
 import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.onion.relay.RelayHop;
+import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** Stand-ins come to the verdicts of what they stand for, and exist only where they are asked for. */
@@ -125,5 +127,20 @@ class StandInsTest {
             hop++;
         }
         return hop;
+    }
+
+    @Test
+    void simulatedNodesShareWhatTheyDecodeFromEqualBytesAndRealOnesDoNot() {
+        Cryptography.STAND_IN.within(() -> {
+            byte[] holder = Holder.sign(Bytes32.ZERO, 1, 2, key).encode();
+            Holder read = ok(Holder.decode(holder));
+
+            assertThat(ok(Holder.decode(holder.clone()))).isSameAs(read);
+            holder[40] ^= 1;
+            assertThat(Holder.decode(holder).refusalCode()).isEqualTo("bad-signature");
+            return read;
+        });
+        byte[] holder = Holder.sign(Bytes32.ZERO, 1, 2, key).encode();
+        assertThat(ok(Holder.decode(holder))).isNotSameAs(ok(Holder.decode(holder)));
     }
 }

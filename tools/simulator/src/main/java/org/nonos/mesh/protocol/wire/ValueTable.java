@@ -1,0 +1,41 @@
+package org.nonos.mesh.protocol.wire;
+
+import java.util.Arrays;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.simulator.hash.FastHash;
+
+/**
+ * The {@link SharedValues} of simulated nodes. Each value has one place, by hash, and takes it from whatever was there: that is
+ * then made once more, which costs memory and changes no result.
+ */
+public final class ValueTable implements SharedValues.Table {
+
+    private static final int PLACES = 1 << 20;
+
+    private record Entry(byte[] bytes, Function<byte[], ?> maker, Object value) {}
+
+    private final @Nullable Entry[] entries = new Entry[PLACES];
+
+    private ValueTable() {}
+
+    /** Runs it with a table of its own; other threads have none. */
+    public static <T> T within(Supplier<T> run) {
+        return ScopedValue.where(SharedValues.TABLE, new ValueTable()).call(run::get);
+    }
+
+    /** The cast holds: the same maker has made the value. */
+    @Override
+    @SuppressWarnings("unchecked")
+    public <T> T of(byte[] bytes, Function<byte[], T> maker) {
+        int place = (int) FastHash.of(maker.hashCode(), bytes) & (PLACES - 1);
+        Entry entry = entries[place];
+        if (entry == null || !entry.maker.equals(maker) || !Arrays.equals(entry.bytes, bytes)) {
+            byte[] kept = bytes.clone();
+            entry = new Entry(kept, maker, maker.apply(kept));
+            entries[place] = entry;
+        }
+        return (T) entry.value;
+    }
+}
