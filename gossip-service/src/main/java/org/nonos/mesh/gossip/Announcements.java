@@ -1,7 +1,9 @@
 package org.nonos.mesh.gossip;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
@@ -59,28 +61,48 @@ final class Announcements {
 
     /** At once, of those that the peer needs. One that has not said HELLO yet will catch up. */
     void tell(PeerState peer, List<TrackedItem> items, long now, Effects<GossipEffect> out) {
+        tell(peer, items, item -> item.isOld() ? item.ageMinutes(now) : 0, now, out);
+    }
+
+    /** As {@link #tell}, with the age of each. */
+    void catchUp(PeerState peer, List<TrackedItem> items, long now, Effects<GossipEffect> out) {
+        tell(peer, items, item -> item.ageMinutes(now), now, out);
+    }
+
+    private void tell(
+            PeerState peer,
+            List<TrackedItem> items,
+            ToIntFunction<TrackedItem> age,
+            long now,
+            Effects<GossipEffect> out) {
         if (!peer.linked || peer.salt.isEmpty()) {
             return;
         }
         List<Long> ids = new ArrayList<>();
+        List<Integer> ages = new ArrayList<>();
         for (TrackedItem item : items) {
             if (peer.needs(item)) {
                 long theirs = salts.theirs(peer.salt.getAsLong(), item.id);
                 item.knownBy.set(peer.slot);
                 peer.announced.add(theirs, item.salted, now);
                 ids.add(theirs);
+                ages.add(age.applyAsInt(item));
             }
         }
-        send(peer, ids, now, out);
+        for (int from = 0; from < ids.size(); from += GossipFrameCodec.MAX_IDS) {
+            int to = Math.min(ids.size(), from + GossipFrameCodec.MAX_IDS);
+            if (Collections.max(ages.subList(from, to)) > 0) {
+                out.add(new GossipEffect.Send(peer.id, new GossipFrame.Ages(ages.subList(from, to))));
+            }
+            send(peer, ids.subList(from, to), now, out);
+        }
     }
 
+    /** @param ids as many as a frame holds, at most */
     void send(PeerState peer, List<Long> ids, long now, Effects<GossipEffect> out) {
-        for (int from = 0; from < ids.size(); from += GossipFrameCodec.MAX_IDS) {
-            List<Long> part = ids.subList(from, Math.min(ids.size(), from + GossipFrameCodec.MAX_IDS));
-            peer.budget.spend((long) part.size() * SaltedIds.BYTES, now);
-            budget.spend((long) part.size() * SaltedIds.BYTES, now);
-            out.add(new GossipEffect.Send(peer.id, new GossipFrame.Announce(part)));
-        }
+        peer.budget.spend((long) ids.size() * SaltedIds.BYTES, now);
+        budget.spend((long) ids.size() * SaltedIds.BYTES, now);
+        out.add(new GossipEffect.Send(peer.id, new GossipFrame.Announce(ids)));
     }
 
     /** How many found no room since the last call. */

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gossip;
 
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.gossip.GossipEffect.Count;
 import org.nonos.mesh.gossip.GossipEffect.Counter;
@@ -44,6 +46,8 @@ final class Asking {
     }
 
     void announced(PeerState peer, GossipFrame.Announce announce, long now, Effects<GossipEffect> out) {
+        Iterator<Integer> ages = peer.nextAges.iterator();
+        peer.nextAges = List.of();
         if (peer.isMuted(now)) {
             out.add(new Refused("muted"));
             return;
@@ -53,7 +57,7 @@ final class Asking {
                 out.add(new Refused("announce-rate"));
                 return;
             }
-            intake.announced(peer, salted, now, out);
+            intake.announced(peer, salted, ages.hasNext() ? ages.next() : 0, now, out);
         }
     }
 
@@ -98,7 +102,7 @@ final class Asking {
     private void announceAgain(PeerState peer, long salted, long now) {
         if (peer.unserved.isEmpty()) {
             agenda.add(now + UNSERVED_MILLIS, (then, out) -> {
-                if (peer.linked) {
+                if (peer.linked && !peer.unserved.isEmpty()) {
                     announcements.send(peer, peer.unserved, then, out);
                 }
                 peer.unserved.clear();

@@ -133,6 +133,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
                     case GossipFrame.Kinds kinds -> greetings.kinds(peer, kinds, now, out);
                     case GossipFrame.Push push -> intake.pushed(peer, push, now, out);
                     case GossipFrame.Announce announce -> asking.announced(peer, announce, now, out);
+                    case GossipFrame.Ages ages -> peer.nextAges = ages.minutes();
                     case GossipFrame.Pull pull -> asking.pulled(peer, pull, now, out);
                     case GossipFrame.Choke _ -> choking.told(peer, true);
                     case GossipFrame.Unchoke _ -> choking.told(peer, false);

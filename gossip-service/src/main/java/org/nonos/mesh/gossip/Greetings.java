@@ -95,7 +95,7 @@ final class Greetings {
 
     private void catchUp(PeerState peer, long now, Effects<GossipEffect> out) {
         cancelCatchUp(peer);
-        announcements.tell(peer, recent.since(0, CATCH_UP_PER_LANE), now, out);
+        announcements.catchUp(peer, recent.toCatchUp(CATCH_UP_PER_LANE, now), now, out);
     }
 
     private static void cancelCatchUp(PeerState peer) {

@@ -79,7 +79,7 @@ final class ItemIntake {
     }
 
     /** A peer has an item. If the item still waits and the peer is better trusted, that speaks for it. */
-    void announced(PeerState peer, long salted, long now, Effects<GossipEffect> out) {
+    void announced(PeerState peer, long salted, int ageMinutes, long now, Effects<GossipEffect> out) {
         Optional<TrackedItem> accepted = recent.find(salted);
         if (accepted.isPresent()) {
             accepted.get().knownBy.set(peer.slot);
@@ -89,7 +89,7 @@ final class ItemIntake {
         if (id.isPresent()) {
             pending.find(id.get()).ifPresent(item -> hasIt(peer, item, now));
         } else {
-            wants.announced(peer, salted, now, out);
+            wants.announced(peer, salted, ageMinutes, now, out);
         }
     }
 
@@ -155,6 +155,9 @@ final class ItemIntake {
         long heard = want.map(wanted -> wanted.firstMillis).orElse(now);
         TrackedItem tracked = pending.track(item, id, salted, heard, peer);
         want.ifPresent(wanted -> wanted.markAnnouncers(tracked));
+        tracked.earlierMinutes = want.filter(wanted -> wanted.heardFrom.contains(peer))
+                .map(wanted -> wanted.ageMinutes)
+                .orElse(0);
         long bestDelay = trust.delayMillis(peer.id);
         tracked.releaseMillis = now + Math.max(bestDelay, Math.max(tokens, work));
         if (tracked.releaseMillis == now) {

@@ -46,6 +46,9 @@ final class PeerState {
     /** We asked the peer for announcements. */
     boolean chokedByUs;
 
+    /** In minutes, of the items that it announces next. */
+    List<Integer> nextAges = List.of();
+
     final AnnouncedIds announced;
     private final Map<Long, Boolean> overduePulls;
     final List<TrackedItem> toAnnounce = new ArrayList<>();

@@ -64,6 +64,13 @@ final class RecentItems {
         return items;
     }
 
+    /** Those that a new peer is told of: their time counts from when they came into the mesh. */
+    List<TrackedItem> toCatchUp(int maxPerLane, long nowMillis) {
+        List<TrackedItem> items = since(0, maxPerLane);
+        items.removeIf(item -> item.isOld() && 60_000L * item.ageMinutes(nowMillis) >= limits.recentMillis());
+        return items;
+    }
+
     void clearSlot(int slot) {
         lanes.forEach(lane -> lane.forEach(item -> item.knownBy.clear(slot)));
     }

@@ -121,7 +121,7 @@ final class Spread {
             nextPlace = (nextPlace + 1) % members.size();
             PeerState peer = members.get(nextPlace);
             if (!peers.isNeighbour(peer) && peer.needs(item)) {
-                if (!isSmall(item) || !outboxes.queue(peer, item, false)) {
+                if (!isSmall(item) || item.isOld() || !outboxes.queue(peer, item, false)) {
                     announcements.add(peer, item);
                 }
                 left--;
@@ -130,7 +130,7 @@ final class Spread {
     }
 
     private int maxPushes(TrackedItem item) {
-        if (item.item.kind().spreading() == GossipKind.Spreading.ANNOUNCED) {
+        if (item.item.kind().spreading() == GossipKind.Spreading.ANNOUNCED || item.isOld()) {
             return 0;
         }
         return isSmall(item) ? limits.smallPushPeers() : limits.meshPeers();

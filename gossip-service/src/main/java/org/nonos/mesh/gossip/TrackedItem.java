@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
@@ -58,6 +59,9 @@ final class TrackedItem {
     /** On whose word it is verified; told when it is queued. */
     SourceClass standing = SourceClass.STRANGER;
 
+    /** For how long it had been in the mesh when it was announced to us. */
+    int earlierMinutes;
+
     long releaseMillis;
     long acceptedMillis;
 
@@ -75,6 +79,16 @@ final class TrackedItem {
             bringers.add(source);
             knownBy.set(source.slot);
         }
+    }
+
+    /** Once it is accepted. */
+    int ageMinutes(long nowMillis) {
+        return Math.clamp(earlierMinutes + (nowMillis - acceptedMillis) / 60_000, 0, GossipFrame.Ages.MOST_MINUTES);
+    }
+
+    /** It came by catching up, here or at a node before. Only an announcement can tell its age. */
+    boolean isOld() {
+        return earlierMinutes > 0;
     }
 
     int lane() {

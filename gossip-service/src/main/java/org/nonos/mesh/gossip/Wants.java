@@ -36,6 +36,9 @@ final class Wants {
         final List<PeerState> heardFrom = new ArrayList<>(2);
         int attempt;
 
+        /** The least that an announcer has said. */
+        int ageMinutes;
+
         @Nullable
         PeerState asked;
 
@@ -74,14 +77,16 @@ final class Wants {
         this.agenda = agenda;
     }
 
-    void announced(PeerState peer, long salted, long now, Effects<GossipEffect> out) {
+    void announced(PeerState peer, long salted, int ageMinutes, long now, Effects<GossipEffect> out) {
         Want known = bySalted.get(salted);
         if (known != null) {
             known.add(peer);
+            known.ageMinutes = Math.min(known.ageMinutes, ageMinutes);
         } else if (peer.wantedCount >= limits.wantedPerPeer() || bySalted.size() >= limits.wanted()) {
             out.add(new Refused("wanted-full"));
         } else {
             Want want = new Want(peer, now, agenda.alarm((then, _) -> pullDue(salted, then)));
+            want.ageMinutes = ageMinutes;
             bySalted.put(salted, want);
             peer.wantedCount++;
             if (peer.chokedByUs) {

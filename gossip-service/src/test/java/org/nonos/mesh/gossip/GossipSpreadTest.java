@@ -65,6 +65,24 @@ class GossipSpreadTest {
     }
 
     @Test
+    void anItemThatNewcomersHandToEachOtherEndsHalfAnHourAfterItWasMade() {
+        GossipNetwork network = new GossipNetwork(7);
+        GossipNetwork.Node last = network.add(LIMITS);
+        Bytes32 id = network.publish(last, network.good(GossipKind.MANIFEST, 300, last));
+        List<Boolean> heard = new ArrayList<>();
+        for (int newcomer = 0; newcomer < 6; newcomer++) {
+            network.run(8 * 60_000);
+            GossipNetwork.Node next = network.add(LIMITS);
+            network.link(next, last, 15);
+            network.run(10_000);
+            heard.add(next.delivered.containsKey(id));
+            last = next;
+        }
+
+        assertThat(heard).containsExactly(true, true, true, false, false, false);
+    }
+
+    @Test
     void aJoiningPeerCatchesUp() {
         GossipNetwork network = new GossipNetwork(7);
         network.add(3, LIMITS);

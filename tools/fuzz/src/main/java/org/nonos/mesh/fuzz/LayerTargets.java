@@ -60,6 +60,7 @@ final class LayerTargets {
                         gossip(new GossipFrame.Announce(List.of(1L, -1L, 7L))),
                         gossip(new GossipFrame.Pull(List.of(7L))),
                         gossip(GossipFrame.Kinds.KNOWN),
+                        gossip(new GossipFrame.Ages(List.of(0, 29))),
                         gossip(new GossipFrame.Choke()),
                         gossip(new GossipFrame.Unchoke()));
     }

@@ -72,6 +72,26 @@ public sealed interface GossipFrame {
         }
     }
 
+    /**
+     * For how long the items of the next {@link Announce} have been in the mesh. Who takes them would else offer them for a whole
+     * lifetime again, and nodes that start would hand them to each other for ever.
+     *
+     * @param minutes one for each id, 0 to {@value #MOST_MINUTES}
+     */
+    record Ages(List<Integer> minutes) implements GossipFrame {
+        public static final int MESSAGE = 8;
+        public static final int MOST_MINUTES = 255;
+
+        public Ages {
+            minutes = List.copyOf(minutes);
+        }
+
+        @Override
+        public int message() {
+            return MESSAGE;
+        }
+    }
+
     /** Asks the receiver to announce items instead of pushing them. */
     record Choke() implements GossipFrame {
         public static final int MESSAGE = 5;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -35,6 +36,11 @@ public final class GossipFrameCodec {
             case GossipFrame.Push push -> encodeItems(push.items());
             case GossipFrame.Announce announce -> encodeIds(announce.saltedIds());
             case GossipFrame.Pull pull -> encodeIds(pull.saltedIds());
+            case GossipFrame.Ages(List<Integer> minutes) -> {
+                ByteWriter writer = new ByteWriter(minutes.size());
+                minutes.forEach(writer::u8);
+                yield writer.toArray();
+            }
             case GossipFrame.Kinds(long bits) ->
                 new ByteWriter(Long.BYTES).i64(bits).toArray();
             case GossipFrame.Choke _, GossipFrame.Unchoke _ -> new byte[0];
@@ -55,6 +61,7 @@ public final class GossipFrameCodec {
                 List<Long> ids = decodeIds(reader);
                 yield reader.finish(() -> new GossipFrame.Pull(ids));
             }
+            case GossipFrame.Ages.MESSAGE -> decodeAges(reader);
             case GossipFrame.Choke.MESSAGE -> reader.finish(GossipFrame.Choke::new);
             case GossipFrame.Unchoke.MESSAGE -> reader.finish(GossipFrame.Unchoke::new);
             case GossipFrame.Kinds.MESSAGE -> {
@@ -72,6 +79,14 @@ public final class GossipFrameCodec {
             reader.fail("bad-flag", "answered is 0 or 1");
         }
         return reader.finish(() -> new GossipFrame.Hello(salt, answered == 1));
+    }
+
+    private static Decoded<GossipFrame> decodeAges(ByteReader reader) {
+        int count = reader.remaining();
+        return count == 0 || count > MAX_IDS
+                ? Decoded.refused("bad-age-list", count + " ages")
+                : Decoded.ok(new GossipFrame.Ages(
+                        Stream.generate(reader::u8).limit(count).toList()));
     }
 
     private static byte[] encodeItems(List<GossipItem> items) {

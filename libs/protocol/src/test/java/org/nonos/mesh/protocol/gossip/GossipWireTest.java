@@ -28,6 +28,7 @@ class GossipWireTest {
         assertBytes(new GossipFrame.Push(List.of(ITEM), 0), 2, "020000000a61206d616e6966657374");
         assertBytes(new GossipFrame.Announce(List.of(1L, -1L)), 3, "0000000000000001ffffffffffffffff");
         assertBytes(new GossipFrame.Pull(List.of(7L)), 4, "0000000000000007");
+        assertBytes(new GossipFrame.Ages(List.of(0, 29, 255)), 8, "001dff");
         assertBytes(new GossipFrame.Choke(), 5, "");
         assertBytes(new GossipFrame.Unchoke(), 6, "");
         assertBytes(GossipFrame.Kinds.ASSUMED, 7, "00000000000001fe");
