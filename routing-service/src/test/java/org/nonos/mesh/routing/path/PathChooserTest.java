@@ -52,6 +52,17 @@ class PathChooserTest {
     }
 
     @Test
+    void circuitsHeldAddAQuarterOfAScoreAtMost() {
+        known(1, 0);
+        Weights weights = new Weights(PathPolicy.DEFAULT, nodes, topology);
+        for (int held = 0; held < 1_000; held++) {
+            assertThat(weights.trust(nodes.find(id(1)).orElseThrow()))
+                    .isEqualTo(0.25 + 0.75 * Math.min(held, 256) / 1_024);
+            nodes.heldCircuit(id(1));
+        }
+    }
+
+    @Test
     void theFirstHopIsALinkedPeer() {
         mesh(1, 2, 3, DESTINATION);
         nodes.linkDown(id(2));

@@ -105,7 +105,7 @@ public final class MeshCommand implements Callable<Integer> {
             out.printf("hour %d of %.0f, %.0f s%n", hour, 24 * days, (System.nanoTime() - began) / 1e9);
             return !stop.hasHappened();
         });
-        double ranDays = (double) run.millis() / DAY_MILLIS;
+        double ranDays = Math.round(1_000.0 * run.millis() / DAY_MILLIS) / 1_000.0;
         long heapBytes = liveBytes();
         RunResult found = run.restartAll();
         out.println();

@@ -85,7 +85,8 @@ final class Population {
         network.attackEdges().invited(guest, host);
         host.program().invite(invitation -> guest.after(0, () -> guest.program().accept(invitation)));
         guest.after(INVITE_AGAIN_MICROS, () -> {
-            if (guest.links().isEmpty()) {
+            // An honest node with a link, but none with its host, may only have met its own guests.
+            if (guest.links().isEmpty() || guest.isHonest() && !guest.isLinked(host.id())) {
                 invite(guest);
             }
         });
