@@ -120,17 +120,25 @@ class LargeMeshTest {
     }
 
     @Test
-    void aNewcomerDoesNotTellItsPeersOfThoseWhoWereThereBeforeIt() {
+    void aRecordFromBeforeANodeStartedIsNotPassedOnAsNews() {
         grow(NODES);
-        domain.frames = 0;
-
+        Node unheard = domain.add();
+        domain.run(20 * MINUTE);
         Node newcomer = join();
-        domain.run(5_000);
+        domain.run(MINUTE + 700);
+        byte[] record = unheard.others(DiscoveryEffect.OwnRecord.class)
+                .getLast()
+                .record()
+                .encode();
+        ExchangeMessage told = new ExchangeMessage.Records(List.of(new ExchangeMessage.Item(record, List.of())));
 
-        assertThat(newcomer.known).hasSize(NODES);
-        assertThat(domain.frames)
-                .as("its own record goes round, and it greets its peers")
-                .isLessThan(240);
+        for (Node node : List.of(newcomer, nodes.getFirst())) {
+            domain.frames = 0;
+            node.step(new DiscoveryInput.FrameIn(node.links.iterator().next(), told.number(), told.encode()));
+
+            assertThat(node.known).containsKey(unheard.id);
+            assertThat(domain.frames).isEqualTo(node == newcomer ? 0 : ExchangeChannel.RUMOUR_PEERS);
+        }
     }
 
     @Test
