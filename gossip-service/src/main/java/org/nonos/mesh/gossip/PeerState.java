@@ -118,8 +118,7 @@ final class PeerState {
     }
 
     void answeredInTime(long now) {
-        answered = answered(now) + 1;
-        withheldInARow = 0;
+        countAnswer(now);
         pullWindow = Math.min(MAX_PULL_WINDOW, pullWindow + 1);
     }
 
@@ -127,9 +126,13 @@ final class PeerState {
     void answeredLate(long salted, long now) {
         if (overduePulls.remove(salted) != null) {
             withheld = Math.max(0, withheld - 1);
-            answered = answered(now) + 1;
-            withheldInARow = 0;
+            countAnswer(now);
         }
+    }
+
+    private void countAnswer(long now) {
+        answered = answered(now) + 1;
+        withheldInARow = 0;
     }
 
     boolean isMuted(long nowMillis) {

@@ -213,10 +213,11 @@ public final class RingProtocol {
         stale = signing;
         unseenKeys = 0;
         seenLevelChanges = views.levelChanges();
-        if (seenEpoch != settings.epochAt(now.wallMillis())) {
+        long epoch = settings.epochAt(now.wallMillis());
+        if (epoch != seenEpoch) {
             declined.clear();
         }
-        seenEpoch = settings.epochAt(now.wallMillis());
+        seenEpoch = epoch;
         newestEpoch = settings.newestEpochAt(now.wallMillis());
         choice.choose(newestEpoch);
         if (expire(now.wallMillis(), out)
