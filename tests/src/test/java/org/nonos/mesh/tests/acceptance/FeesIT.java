@@ -1,13 +1,15 @@
 package org.nonos.mesh.tests.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.nonos.mesh.tests.acceptance.FeeBooks.bill;
+import static org.nonos.mesh.tests.acceptance.FeeBooks.fees;
+import static org.nonos.mesh.tests.acceptance.FeeBooks.soon;
+import static org.nonos.mesh.tests.acceptance.FeeBooks.spent;
 import static org.nonos.mesh.tests.acceptance.PageIT.shows;
 import static org.nonos.mesh.tests.acceptance.TestMesh.address;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,6 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +30,6 @@ import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.demo.NarrowLink;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Fees among five real nodes. Bans leave the payer one way to the holder, whose only link is narrow: payer, payee,
@@ -53,6 +53,7 @@ class FeesIT {
     private static WalletTap payersWallet;
     private static WalletTap payeesWallet;
     private static TestMesh mesh;
+    private static FeeBooks books;
     private static DemoNode fifth;
     private static DemoNode neighbour;
     private static DemoNode holder;
@@ -65,6 +66,7 @@ class FeesIT {
     static void start() throws Exception {
         startWallets();
         mesh = closedAtTheEnd(TestMesh.start(5, FeesIT::settings));
+        books = new FeeBooks(mesh);
         fifth = mesh.node(1);
         neighbour = mesh.node(2);
         holder = mesh.node(3);
@@ -129,8 +131,7 @@ class FeesIT {
 
     @Test
     void onANarrowLinkAFareBuysThreeQuartersAndFreeTrafficKeepsOne() throws Exception {
-        awaitBalancesThatAddUp();
-        long uncoveredBefore = uncovered();
+        books.awaitAddingUp();
         long earnedBefore = fees(holder).path("total").path("seeding").asLong(0);
 
         NarrowLink.Race free = link.race(0);
@@ -142,8 +143,7 @@ class FeesIT {
         assertThat(free.freeShare()).as("four of five free fetches").isBetween(0.7, 0.9);
         assertThat(paid.freeShare()).as("four free fetches beside a paid one").isBetween(0.22, 0.35);
         assertThat(paid.transfer().path("fare").asString("")).startsWith("fare 1");
-        awaitBalancesThatAddUp();
-        soon("both ends of each link count alike").until(() -> uncovered() == uncoveredBefore);
+        books.awaitAddingUp();
         assertThat(fees(holder).path("total").path("seeding").asLong(0) - earnedBefore)
                 .as("a unit for each cell of the paid fetch but its first few")
                 .isGreaterThan(NarrowLink.CAPSULE_BYTES / 4_096 * 3 / 4);
@@ -151,7 +151,8 @@ class FeesIT {
 
     @Test
     void aFetchSpendsNoMoreThanItMayAndEndsFree() throws IOException {
-        long before = awaitBalancesThatAddUp();
+        books.awaitAddingUp();
+        long before = spent(payer);
 
         Typed fetched =
                 Typed.mesh(payer.folder(), "capsule", "fetch", debtCapsule, "--legs=1", "--fare=3", "--at-most=3k");
@@ -159,8 +160,11 @@ class FeesIT {
         assertThat(fetched.done()).contains("verified", "circuits: ");
         assertThat(fetched.err()).contains("few others pay fare 3");
         payer.client().delete("capsules/" + debtCapsule);
-        soon("something spent").until(() -> spent() > before);
-        assertThat(awaitBalancesThatAddUp() - before).isBetween(1L, 3_000L);
+        soon("something spent").until(() -> spent(payer) > before);
+        // The limit is kept even against cells that were under way; the first hop gets no cheque for those.
+        books.writeOff();
+        books.awaitAddingUp();
+        assertThat(spent(payer) - before).isBetween(1L, 3_000L);
     }
 
     /** Last, since in so small a mesh nobody pays once one relay takes no fares. */
@@ -212,7 +216,10 @@ class FeesIT {
         awaitBill(payee, second.id, "refused");
         assertThat(payeesWallet.answers("/check", second.id)).containsOnly("{\"paid\":\"no\"}");
         assertThat(payeesWallet.coins()).isEqualTo(second.payeesCoins);
-        assertThat(owes(payer, payee)).isGreaterThanOrEqualTo(second.debt - Settlement.PROOF_UNITS);
+        assertThat(books.writeOff())
+                .as("in dispute")
+                .isEqualTo(bill(payee, second.id).path("units").asLong(0));
+        second.debt.assertFallenBy(0);
     }
 
     @Test
@@ -261,6 +268,8 @@ class FeesIT {
             soon("back").until(node::isReady);
         }
 
+        awaitBill(payer, bill.id, "paid");
+        assertThat(books.writeOff()).as("for cells that crossed as a node died").isBetween(0L, 64L);
         bill.awaitPaidOnce();
         assertThat(payersWallet.answers("/pay", bill.id)).hasSizeGreaterThan(1);
         assertThat(payeesWallet.answers("/check", bill.id)).hasSizeGreaterThan(1);
@@ -272,8 +281,7 @@ class FeesIT {
         String program = Browser.program().orElse("");
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
         fetch(payer, debtCapsule, 3);
-        awaitBalancesThatAddUp();
-        long debt = owes(payee, neighbour);
+        FeeBooks.Debt debt = books.debt(address(payee), neighbour);
         try (Browser browser = Browser.start(program, profile)) {
             browser.open(neighbour.client().loginUrl());
             press(browser, "#accounts button[aria-label='Bill " + address(payee).substring(0, 8) + "']");
@@ -308,7 +316,7 @@ class FeesIT {
             press(browser, "#details-body button");
             shows(browser, "document.querySelector('#bills tr').cells[2].textContent", "paid");
             awaitBill(payee, id, "paid");
-            assertTakenOff(payee, neighbour, debt, bill);
+            debt.assertTakenOff(bill);
             assertThat(browser.complaints()).isEmpty();
         }
     }
@@ -325,19 +333,15 @@ class FeesIT {
     /** A bill of the payee that has reached the payer, and how things stood then. */
     private static final class Settlement {
 
-        /** What bringing receipts can add to an account meanwhile. */
-        static final long PROOF_UNITS = 64;
-
         final String id;
-        final long debt;
+        final FeeBooks.Debt debt;
         final long payersCoins;
         final long payeesCoins;
 
         Settlement() throws Exception {
             assumeAWallet();
             fetch(payer, debtCapsule, 3);
-            awaitBalancesThatAddUp();
-            debt = owes(payer, payee);
+            debt = books.debt(address(payer), payee);
             payersCoins = payersWallet.coins();
             payeesCoins = payeesWallet.coins();
             String asked = payee.client().json().put("peer", address(payer)).toString();
@@ -356,15 +360,8 @@ class FeesIT {
             assertThat(amount).isEqualTo(bill.path("units").asLong(0) * 10_000 >> 20);
             assertThat(payersWallet.coins()).isEqualTo(payersCoins - amount);
             assertThat(payeesWallet.coins()).isEqualTo(payeesCoins + amount);
-            assertTakenOff(payer, payee, debt, bill);
+            debt.assertTakenOff(bill);
         }
-    }
-
-    private static void assertTakenOff(DemoNode debtor, DemoNode creditor, long debt, JsonNode bill) {
-        long units = bill.path("units").asLong(0);
-        assertThat(units).isBetween(1_024L, debt + Settlement.PROOF_UNITS);
-        awaitBalancesThatAddUp();
-        assertThat(owes(debtor, creditor) - (debt - units)).isBetween(-Settlement.PROOF_UNITS, Settlement.PROOF_UNITS);
     }
 
     private static void assumeAWallet() {
@@ -389,33 +386,6 @@ class FeesIT {
                             .filteredOn(edge -> edge.path("bothSigned").asBoolean(false))
                             .hasSize(6));
         }
-    }
-
-    /** Until the cheques for all cells have arrived; some for proofs are always under way. Answers what the payer has spent by then. */
-    private static long awaitBalancesThatAddUp() {
-        soon("balances that add up").during(Duration.ofSeconds(1)).untilAsserted(() -> {
-            List<JsonNode> all = mesh.nodes().stream().map(FeesIT::fees).toList();
-            assertThat(all.stream()
-                            .mapToLong(fees -> fees.path("balance").asLong(0)
-                                    + fees.path("total").path("spentOnProofs").asLong(0)
-                                    - fees.path("total").path("proofs").asLong(0))
-                            .sum())
-                    .as("the sum of the balances in %s", all)
-                    .isZero();
-        });
-        return spent();
-    }
-
-    /** Counted by one end of a link and in no cheque of the other; a payment that was refused stays so. */
-    private static long uncovered() {
-        return mesh.nodes().stream()
-                .flatMap(node -> fees(node).path("accounts").valueStream())
-                .mapToLong(account -> account.path("uncovered").asLong(0))
-                .sum();
-    }
-
-    private static long spent() {
-        return fees(payer).path("total").path("spentOnCircuits").asLong(0);
     }
 
     private static String published(DemoNode publisher, DemoNode fetcher) throws IOException {
@@ -450,31 +420,7 @@ class FeesIT {
         return bill(node, id);
     }
 
-    private static JsonNode bill(DemoNode node, String id) {
-        return find(fees(node).path("bills"), "billId", id);
-    }
-
-    /** As the creditor sees it. */
-    private static long owes(DemoNode debtor, DemoNode creditor) {
-        return account(creditor, debtor).path("balance").asLong(0);
-    }
-
     private static JsonNode account(DemoNode node, DemoNode peer) {
-        return find(fees(node).path("accounts"), "peer", address(peer));
-    }
-
-    private static JsonNode find(JsonNode list, String field, String value) {
-        return list.valueStream()
-                .filter(item -> item.path(field).asString("").equals(value))
-                .findFirst()
-                .orElse(MissingNode.getInstance());
-    }
-
-    private static JsonNode fees(DemoNode node) {
-        return node.client().get("fees");
-    }
-
-    private static ConditionFactory soon(String what) {
-        return await(what).atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(200));
+        return FeeBooks.account(node, address(peer));
     }
 }
