@@ -2,6 +2,8 @@ package org.nonos.mesh.trust;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -131,7 +133,7 @@ final class EvidenceSet {
         if (issuers.size() < limits.maxIssuers()) {
             return _ -> true;
         }
-        double lowest = issuers.keySet().stream().mapToDouble(rank).min().orElseThrow();
+        double lowest = rank.applyAsDouble(lowest(rank));
         return issuer -> issuers.containsKey(issuer) || rank.applyAsDouble(issuer) > lowest;
     }
 
@@ -139,25 +141,21 @@ final class EvidenceSet {
         if (issuers.size() < limits.maxIssuers()) {
             return true;
         }
-        NodeId lowest = newcomer;
-        double lowestRank = rank.applyAsDouble(newcomer);
-        for (NodeId issuer : issuers.keySet()) {
-            double its = rank.applyAsDouble(issuer);
-            if (its < lowestRank) {
-                lowest = issuer;
-                lowestRank = its;
-            }
-        }
-        IssuerEvidence leaving = issuers.get(lowest);
-        if (leaving == null) {
+        NodeId lowest = lowest(rank);
+        if (rank.applyAsDouble(newcomer) <= rank.applyAsDouble(lowest)) {
             return false;
         }
+        IssuerEvidence leaving = Objects.requireNonNull(issuers.remove(lowest));
         leaving.slots().forEach(slot -> {
             forgetCount(slot);
             evicted.add(slot.key());
         });
-        issuers.remove(lowest);
         return true;
+    }
+
+    /** The first of them, where several rank alike. */
+    private NodeId lowest(ToDoubleFunction<NodeId> rank) {
+        return Collections.min(issuers.keySet(), Comparator.comparingDouble(rank));
     }
 
     @Nullable

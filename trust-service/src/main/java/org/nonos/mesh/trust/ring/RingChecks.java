@@ -2,6 +2,7 @@ package org.nonos.mesh.trust.ring;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Predicate;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.RingRecord;
@@ -16,15 +17,17 @@ final class RingChecks {
     private final RingSettings settings;
 
     private final AcceptedRings accepted;
+    private final Predicate<RingStatement> declined;
 
-    RingChecks(RingSettings settings, AcceptedRings accepted) {
+    RingChecks(RingSettings settings, AcceptedRings accepted, Predicate<RingStatement> declined) {
         this.settings = settings;
 
         this.accepted = accepted;
+        this.declined = declined;
     }
 
     /** What can be seen without its signature and without any key. */
-    String cheapFault(RingRecord record, long nowMillis) {
+    String cheapFault(RingRecord record, boolean fromPeer, long nowMillis) {
         RingStatement said = record.statement();
         if (said.realm() != settings.realm()) {
             return "wrong-realm";
@@ -32,7 +35,10 @@ final class RingChecks {
         if (!settings.isCurrent(said.epoch(), nowMillis)) {
             return said.epoch() > settings.epochAt(nowMillis) ? "epoch-in-future" : "epoch-past";
         }
-        return isKnown(said, nowMillis) ? "ring-known" : "";
+        if (isKnown(said, nowMillis)) {
+            return "ring-known";
+        }
+        return fromPeer && declined.test(said) ? "rings-full" : "";
     }
 
     private boolean isKnown(RingStatement said, long nowMillis) {

@@ -41,7 +41,8 @@ final class RingIntake {
     /** The signature is looked at last. */
     Decoded<RingRecord> read(byte[] bytes, boolean fromPeer, long wallMillis) {
         return RingRecord.decodeStored(bytes).then(claimed -> {
-            String fault = waiting.holds(claimed, fromPeer) ? "ring-known" : checks.cheapFault(claimed, wallMillis);
+            String fault =
+                    waiting.holds(claimed, fromPeer) ? "ring-known" : checks.cheapFault(claimed, fromPeer, wallMillis);
             return fault.isEmpty()
                     ? RingRecord.decode(bytes)
                     : Decoded.refused(fault, "a ring record that is not wanted");
@@ -84,7 +85,7 @@ final class RingIntake {
     }
 
     private void consider(RingProposal proposal, Clocks now, Effects<RingEffect> out) {
-        String fault = checks.cheapFault(proposal.record(), now.wallMillis());
+        String fault = checks.cheapFault(proposal.record(), proposal.isFromPeer(), now.wallMillis());
         if (fault.isEmpty() && proposal.missing() > 0) {
             fault = waiting.add(proposal) ? "" : "rings-waiting-full";
         } else if (fault.isEmpty()) {

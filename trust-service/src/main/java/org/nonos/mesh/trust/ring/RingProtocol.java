@@ -76,7 +76,7 @@ public final class RingProtocol {
         this.choice = new RingChoice(keys, accepted, views);
         this.waiting = new WaitingRings(choice::level);
         this.intake = new RingIntake(
-                new RingChecks(settings, accepted),
+                new RingChecks(settings, accepted, this::isDeclined),
                 check,
                 node -> keys.find(node).or(() -> accepted.boundKeyOf(node)),
                 waiting,
@@ -140,10 +140,7 @@ public final class RingProtocol {
      * @param holder the peer that sent it; null if gossip brought it
      */
     public String offered(byte[] bytes, @Nullable NodeId holder, Clocks now, Effects<RingEffect> out) {
-        Decoded<RingRecord> read = intake.read(bytes, holder != null, now.wallMillis())
-                .then(record -> holder != null && isDeclined(record.statement())
-                        ? Decoded.refused("rings-full", "it has found no room")
-                        : Decoded.ok(record));
+        Decoded<RingRecord> read = intake.read(bytes, holder != null, now.wallMillis());
         if (read instanceof Decoded.Ok<RingRecord>(RingRecord record)) {
             proposer.heard(record.statement());
             intake.offered(record, holder, now, out);
