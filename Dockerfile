@@ -45,6 +45,9 @@ ENV NODE_SERVICE=${SERVICE} \
     MESH_DATADIR=/var/lib/nonos-mesh \
     MESH_LOCAL_TOKENFILE=/run/nonos-mesh/local-token
 
+# A service would pass over a cache that does not fit, in silence.
+RUN java @java-options -XX:-UsePerfData -XX:AOTMode=on -XX:AOTCache=app.aot -cp app.jar -version
+
 USER 10001:10001
 HEALTHCHECK --interval=5s --timeout=5s --start-period=180s --retries=6 CMD ["/opt/mesh/healthcheck"]
 ENTRYPOINT ["java", "@java-options", "@compiler-options", "-XX:AOTCache=app.aot", "-Xlog:aot=off", "-jar", "app.jar"]
