@@ -68,7 +68,9 @@ public final class MeshApplication {
         try {
             CommandLineCheck.checkLetters();
             CommandLineCheck.check(ConfigurationKeys.onClassPath(application.getClassLoader()), args);
-            return spring.run(args);
+            ConfigurableApplicationContext context = spring.run(args);
+            OldGarbage.watch();
+            return context;
         } catch (RuntimeException e) {
             String sentence = StartFailure.sentence(e, environment.get());
             System.err.println("error: " + sentence);

@@ -19,6 +19,9 @@ record JvmOptions(List<String> arguments, List<String> variables) {
     private static final Pattern HEAP = Pattern.compile("-Xmx.*|-XX:(?:MaxHeapSize|MaxRAM|MaxRAMPercentage)=.*");
     private static final Pattern FIRST_HEAP = Pattern.compile("-Xms.*|-XX:(?:InitialHeapSize|InitialRAMPercentage)=.*");
 
+    /** The least may not lie above the most, so the operator's one replaces both of ours. */
+    private static final Pattern FREE_HEAP = Pattern.compile("-XX:M(?:in|ax)HeapFreeRatio=.*");
+
     static JvmOptions of(Map<String, String> environment) {
         return new JvmOptions(
                 words(environment.getOrDefault("MESH_JAVA_OPTS", "")),
@@ -47,6 +50,9 @@ record JvmOptions(List<String> arguments, List<String> variables) {
         if (option.startsWith("-XX:CompileCommand=")) {
             // These add up.
             return option;
+        }
+        if (FREE_HEAP.matcher(option).matches()) {
+            return "free heap";
         }
         if (FIRST_HEAP.matcher(option).matches()) {
             return "first heap";

@@ -36,6 +36,10 @@ record NodeProgram(Path jar, @Nullable Path cache) {
             "-XX:+UseCompactObjectHeaders",
             // Better none than one that lacks the threads which asked for memory last.
             "-XX:+ExitOnOutOfMemoryError",
+            // A full collection gives back at once what the heap no longer needs.
+            "-XX:MinHeapFreeRatio=20",
+            "-XX:MaxHeapFreeRatio=40",
+            "-XX:-ShrinkHeapInSteps",
             // Gives back what the compilers have freed.
             "-XX:TrimNativeHeapInterval=5000",
             // Machine code in a cache is for the processor that recorded it, and kills the JVM on a lesser one.

@@ -60,6 +60,14 @@ class NodeProgramTest {
     }
 
     @Test
+    void anOperatorsShareOfFreeHeapCannotClashWithOurs() {
+        assertThat(command(Map.of())).contains("-XX:MaxHeapFreeRatio=40");
+        assertThat(command(Map.of("MESH_JAVA_OPTS", "-XX:MinHeapFreeRatio=50")))
+                .filteredOn(flag -> flag.contains("FreeRatio"))
+                .containsExactly("-XX:MinHeapFreeRatio=50");
+    }
+
+    @Test
     void aValueOfTheOperatorsCounts() {
         assertThat(command(Map.of("JDK_JAVA_OPTIONS", "-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=1")))
                 .doesNotContain("-XX:ArchiveRelocationMode=0")
