@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 
 /**
  * Which hostile nodes can link with which honest ones: any with any, or, once they are limited, each of so many hostile nodes
- * with the one honest node that has invited it. That is the model in which walks over trust are judged (Yu et al., SybilGuard).
+ * with the one honest node that has invited it. What a walk over trust gives them follows from the number of these edges.
  */
 final class AttackEdges {
 
