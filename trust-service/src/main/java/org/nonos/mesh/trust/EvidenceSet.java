@@ -2,8 +2,6 @@ package org.nonos.mesh.trust;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -155,7 +153,16 @@ final class EvidenceSet {
 
     /** The first of them, where several rank alike. */
     private NodeId lowest(ToDoubleFunction<NodeId> rank) {
-        return Collections.min(issuers.keySet(), Comparator.comparingDouble(rank));
+        NodeId lowest = issuers.firstKey();
+        double lowestRank = Double.POSITIVE_INFINITY;
+        for (NodeId issuer : issuers.keySet()) {
+            double its = rank.applyAsDouble(issuer);
+            if (its < lowestRank) {
+                lowest = issuer;
+                lowestRank = its;
+            }
+        }
+        return lowest;
     }
 
     @Nullable
