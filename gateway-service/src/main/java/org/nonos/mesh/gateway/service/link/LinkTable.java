@@ -107,8 +107,9 @@ final class LinkTable {
         }
     }
 
+    /** A link whose socket has closed stays in the table for a moment, and does not count. */
     boolean has(NodeId peer) {
-        return table.containsKey(peer);
+        return find(peer).filter(Link::isUp).isPresent();
     }
 
     boolean isClosed() {

@@ -6,6 +6,7 @@ import static org.nonos.mesh.gateway.service.link.TestNode.await;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
@@ -128,6 +129,23 @@ class LinksTest {
             a.dial(b);
             await("refused", () -> a.log.stream().anyMatch(l -> l.startsWith("failed")));
             assertThat(b.refusals).containsKey("banned");
+        }
+    }
+
+    @Test
+    void aDialIsMadeThoughTheEndOfTheLastLinkHasNotBeenToldYet() {
+        try (TestNode a = new TestNode(1);
+                TestNode b = new TestNode(2)) {
+            a.dial(b);
+            await("up", () -> a.linkedTo(b) && b.linkedTo(a));
+            a.onFrame = () -> {
+                ((NettyLink) a.linkTo(b)).channelClose();
+                a.dial(b);
+            };
+
+            b.linkTo(a).send(new Frame(Layer.TRUST, 1, new byte[1]));
+
+            await("up again", () -> Collections.frequency(a.log, "up " + b.id()) == 2);
         }
     }
 

@@ -24,10 +24,12 @@ final class TestNode implements AutoCloseable, LinkListener {
     final IdentityKey identity;
     final Links links;
     final Map<String, Integer> refusals = new ConcurrentHashMap<>();
-    final List<String> log = Collections.synchronizedList(new ArrayList<>());
+    final List<String> log = new CopyOnWriteArrayList<>();
     final List<Frame> frames = new CopyOnWriteArrayList<>();
     final List<byte[]> cells = Collections.synchronizedList(new ArrayList<>());
     volatile boolean takeCells = true;
+    /** Runs on the thread of the link that brought the frame. */
+    volatile Runnable onFrame = () -> {};
 
     TestNode(int seed) {
         this(seed, GatewayLimits.defaults(), "test", null);
@@ -97,6 +99,7 @@ final class TestNode implements AutoCloseable, LinkListener {
     @Override
     public void frame(Link link, Frame frame) {
         frames.add(frame);
+        onFrame.run();
     }
 
     @Override
