@@ -1,9 +1,9 @@
 package org.nonos.mesh.state.message;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.nonos.mesh.protocol.wire.ByteReader;
-import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -22,10 +22,10 @@ public final class MessageFraming {
 
     /** A message with its length before it. */
     public static byte[] frame(byte[] message) {
-        return new ByteWriter(LENGTH_BYTES + message.length)
-                .u32(message.length)
-                .bytes(message)
-                .toArray();
+        return ByteBuffer.allocate(LENGTH_BYTES + message.length)
+                .putInt(message.length)
+                .put(message)
+                .array();
     }
 
     /** The messages that are complete with this piece, in order. */

@@ -27,9 +27,14 @@ final class ShardSource {
     /** A coded generation takes at most 192 KiB. */
     private static final int KEPT_PARITIES = 16;
 
+    /** The legs of a fetch ask for the shards of the same few generations. */
+    private static final int KEPT_HASHES = 256;
+
     private final StateStorage storage;
     private final Map<Bytes32, ShardTree> trees = new BoundedMap<>(KEPT_TREES);
     private final Map<Place, List<byte[]>> parities = new BoundedMap<>(KEPT_PARITIES);
+
+    private final Map<Place, List<Bytes32>> shardHashes = new BoundedMap<>(KEPT_HASHES);
 
     private record Place(Bytes32 capsuleId, int generation) {}
 
@@ -39,7 +44,7 @@ final class ShardSource {
 
     /** A shard of a held capsule with its proof; empty when the disk does not have it, or has it damaged. */
     Optional<Shard> shard(ServeShard wanted) throws IOException {
-        Optional<List<Bytes32>> hashes = storage.shardHashes(wanted.capsuleId(), wanted.generation());
+        Optional<List<Bytes32>> hashes = hashes(new Place(wanted.capsuleId(), wanted.generation()));
         Optional<ShardTree> tree = tree(wanted.capsuleId(), wanted.layout());
         if (hashes.isEmpty() || tree.isEmpty() || wanted.shard() >= hashes.get().size()) {
             return Optional.empty();
@@ -108,6 +113,21 @@ final class ShardSource {
             computed.ifPresent(all -> parities.put(place, all));
         }
         return computed;
+    }
+
+    /** They never change: a capsule's id fixes them. */
+    private Optional<List<Bytes32>> hashes(Place place) {
+        synchronized (shardHashes) {
+            List<Bytes32> known = shardHashes.get(place);
+            if (known != null) {
+                return Optional.of(known);
+            }
+        }
+        Optional<List<Bytes32>> stored = storage.shardHashes(place.capsuleId(), place.generation());
+        synchronized (shardHashes) {
+            stored.ifPresent(all -> shardHashes.put(place, all));
+        }
+        return stored;
     }
 
     /** A tree never changes: a capsule's id fixes it. */

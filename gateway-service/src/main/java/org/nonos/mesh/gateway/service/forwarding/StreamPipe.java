@@ -19,11 +19,14 @@ final class StreamPipe implements StreamSide {
     /** Pieces joined into one local message at most: 64 KiB. */
     private static final int JOIN_PIECES = 16;
 
+    private static final byte[] NOTHING = {};
+
     private final long stream;
     private final ForwardingLoop loop;
     private final Local local;
     private final ArrayDeque<byte[]> toLocal = new ArrayDeque<>();
-    private ByteString pending = ByteString.EMPTY;
+    private byte[] pending = NOTHING;
+    private int pendingSent;
     private boolean pendingMessage;
     private boolean localFinished;
     private boolean finishSent;
@@ -69,7 +72,8 @@ final class StreamPipe implements StreamSide {
         if (over || localFinished) {
             return;
         }
-        pending = data;
+        pending = data.toByteArray();
+        pendingSent = 0;
         pendingMessage = true;
         localFinished = last;
         pumpOut();
@@ -90,14 +94,13 @@ final class StreamPipe implements StreamSide {
     }
 
     private void pumpOut() {
-        while (!over && leave > 0 && !pending.isEmpty()) {
-            int length = Math.min(RelayMessage.MAX_DATA_BYTES, pending.size());
-            loop.submit(new ForwardingInput.StreamSend(
-                    stream, pending.substring(0, length).toByteArray()));
-            pending = pending.substring(length);
+        while (!over && leave > 0 && pendingSent < pending.length) {
+            int length = Math.min(RelayMessage.MAX_DATA_BYTES, pending.length - pendingSent);
+            loop.submit(new ForwardingInput.StreamSend(stream, pending, pendingSent, length));
+            pendingSent += length;
             leave--;
         }
-        if (!over && pending.isEmpty()) {
+        if (!over && pendingSent == pending.length) {
             if (localFinished && !finishSent) {
                 finishSent = true;
                 loop.submit(new ForwardingInput.StreamFinish(stream, EndReason.DONE));
@@ -126,10 +129,11 @@ final class StreamPipe implements StreamSide {
     synchronized void pumpIn() {
         while (!over && !toLocal.isEmpty() && local.observer().isReady()) {
             ByteString joined = ByteString.EMPTY;
-            for (int i = 0; i < JOIN_PIECES && !toLocal.isEmpty(); i++) {
+            int pieces = Math.min(JOIN_PIECES, toLocal.size());
+            for (int i = 0; i < pieces; i++) {
                 joined = joined.concat(UnsafeByteOperations.unsafeWrap(toLocal.remove()));
-                loop.submit(new ForwardingInput.StreamTaken(stream, 1));
             }
+            loop.submit(new ForwardingInput.StreamTaken(stream, pieces));
             local.observer().onNext(StreamData.newBuilder().setData(joined).build());
         }
         EndReason end = heardEnd;
@@ -154,7 +158,7 @@ final class StreamPipe implements StreamSide {
     private void finish(String failure) {
         over = true;
         toLocal.clear();
-        pending = ByteString.EMPTY;
+        pending = NOTHING;
         loop.unregister(stream);
         local.over(failure);
     }
