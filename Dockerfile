@@ -19,7 +19,7 @@ COPY docker/check-mesh docker/compiler-options docker/healthcheck docker/java-op
 WORKDIR /opt/mesh
 
 FROM base AS cached
-COPY docker/record-caches ./
+COPY docker/record-caches docker/recording-options ./
 COPY --from=build /out /out
 RUN ./record-caches
 

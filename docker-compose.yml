@@ -37,10 +37,10 @@ x-settings: &settings
   MESH_LOCAL_TARGETS_GOSSIP: gossip:9644
   MESH_LOCAL_TARGETS_STATE: state:9645
 
-# The three services that decide much and compute little start faster with the quick compiler alone.
+# The three services that decide much and compute little start faster with the quick compiler alone, and with nothing compiled ahead.
 x-control-settings: &control-settings
   <<: *settings
-  JDK_JAVA_OPTIONS: "-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError"
+  JDK_JAVA_OPTIONS: "-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError"
 
 # For the three services that prove or verify receipts: the others refuse a setting that is not theirs.
 x-proof-settings: &proof-settings

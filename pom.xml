@@ -83,6 +83,9 @@
     <mesh.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED</mesh.jvm.flags>
     <argLine/>
     <mesh.test-jar.phase>package</mesh.test-jar.phase>
+    <!-- Looked for in the toolchain. -->
+    <mesh.java>java</mesh.java>
+    <mesh.prepare-beans.phase>package</mesh.prepare-beans.phase>
     <!-- Coverage reports slow the tests down; -Djacoco.skip=false makes them. -->
     <jacoco.skip>true</jacoco.skip>
   </properties>
@@ -320,6 +323,30 @@
             <classifier>exec</classifier>
           </configuration>
         </plugin>
+        <!-- For the node and the services, after their executable jar is made: docs/adr/0021-quick-starts.md. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
+          <executions>
+            <execution>
+              <id>prepare-beans</id>
+              <phase>${mesh.prepare-beans.phase}</phase>
+              <goals>
+                <goal>exec</goal>
+              </goals>
+              <configuration>
+                <executable>${mesh.java}</executable>
+                <arguments>
+                  <argument>@${project.basedir}/../docker/prepare-beans</argument>
+                  <argument>-cp</argument>
+                  <argument>${project.build.directory}/${project.build.finalName}-exec.jar</argument>
+                  <argument>org.springframework.boot.loader.launch.PropertiesLauncher</argument>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <!-- Spring Boot's parent would make a bill of materials in every module. The profile sbom makes one for all. -->
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -501,10 +528,22 @@
 
   <profiles>
     <profile>
+      <!-- Where Maven itself runs on JDK 25 no toolchain is chosen, and the java on the path may be another. -->
+      <id>own-jdk</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <mesh.java>${java.home}/bin/java</mesh.java>
+      </properties>
+    </profile>
+    <profile>
       <!-- For ./mesh and the images: the programs alone. Neither tests nor checkers run, and none of their libraries is fetched. -->
       <id>programs</id>
       <properties>
         <mesh.test-jar.phase>none</mesh.test-jar.phase>
+        <!-- Its plugin would fetch the tests' libraries. "./mesh" and the images take that step themselves. -->
+        <mesh.prepare-beans.phase>none</mesh.prepare-beans.phase>
       </properties>
       <build>
         <plugins>

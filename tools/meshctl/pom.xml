@@ -55,6 +55,7 @@
         <targetPath>org/nonos/mesh/ctl/run</targetPath>
         <includes>
           <include>compiler-options</include>
+          <include>recording-options</include>
         </includes>
       </resource>
     </resources>

@@ -43,6 +43,16 @@ class StartFailureIT {
     }
 
     @Test
+    void theSameIsSaidWithPreparedBeansAndWithout() throws Exception {
+        Ended prepared = start("--mesh.gateway.link-port=99999");
+        Ended usual = start("--mesh.gateway.link-port=99999", "--management.health.ping.enabled=false");
+
+        assertThat(prepared.out()).contains("Starting AOT-processed NodeApplication");
+        assertThat(usual.out()).contains("Starting NodeApplication");
+        assertThat(prepared.err()).isEqualTo(usual.err());
+    }
+
+    @Test
     void aSettingOutOfRange() throws Exception {
         assertRefused(start("--mesh.gateway.link-port=99999"), "mesh.gateway.link-port", "99999", "65535");
     }

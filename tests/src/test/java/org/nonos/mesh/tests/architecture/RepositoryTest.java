@@ -46,6 +46,16 @@ class RepositoryTest {
         }
     }
 
+    /** Otherwise it would do nothing in a packaged program, and work in every other test. */
+    @Test
+    void preparedBeansKnowEverySettingThatABeanDependsOn() {
+        Path prepared =
+                SourceTree.ROOT.resolve("libs/service-kit/src/main/java/org/nonos/mesh/kit/boot/PreparedBeans.java");
+        assertThat(SourceTree.inMainSources(Pattern.compile("@Conditional\\w*\\([^)\"]*(\"[^\"]+\")")))
+                .isNotEmpty()
+                .allSatisfy(setting -> assertThat(SourceTree.read(prepared)).contains(setting));
+    }
+
     @Test
     void theLauncherAndTheCiScriptCanBeRun() {
         assertThat(Files.isExecutable(SourceTree.ROOT.resolve("mesh"))).isTrue();

@@ -9,6 +9,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoProgram;
 import org.nonos.mesh.ctl.run.NodeTraining;
+import org.nonos.mesh.ctl.view.ProgressBar;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -16,13 +17,37 @@ import picocli.CommandLine.Parameters;
 @Command(name = "train", hidden = true, description = "Records the ahead-of-time cache of an unpacked node.")
 final class TrainCommand implements Callable<Integer> {
 
+    /** Enough cells for the JVM to compile the methods that move them. */
+    private static final int CAPSULE_BYTES = 32 << 20;
+
+    private static final int WAIT_SECONDS = 60;
+
     @Parameters(paramLabel = "JAR", description = "the node's packaged jar; the unpacked one lies in app beside it")
     Path jar = Path.of(".");
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        NodeTraining.run(jar, TrainCommand::ask);
+        NodeTraining.run(jar, TrainCommand::exercise);
         return ExitCode.OK;
+    }
+
+    private static void exercise(Path node, Path peer) throws InterruptedException {
+        try (NodeClient one = NodeClient.ofDataFolder(node, "");
+                NodeClient other = NodeClient.ofDataFolder(peer, "")) {
+            String invitation = one.postRepeatable("invitations", "{}").toString();
+            JoinOutcome.await(other, other.postRepeatable("invitations/accept", invitation));
+            cross(one, other);
+            cross(other, one);
+        }
+        ask(node);
+    }
+
+    private static void cross(NodeClient from, NodeClient to) {
+        String id = from.publish(new ByteArrayInputStream(new byte[CAPSULE_BYTES]), CAPSULE_BYTES, "training", "1", 4)
+                .path("capsule")
+                .path("capsuleId")
+                .asString("");
+        new CapsuleFetch(to, id, System.err).run("", WAIT_SECONDS, new ProgressBar(System.err, false, "fetching "));
     }
 
     /** Where no runner starts, the node still gets its cache. */

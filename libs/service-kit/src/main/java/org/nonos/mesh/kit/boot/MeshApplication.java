@@ -60,11 +60,19 @@ public final class MeshApplication {
         }
         Thread.setDefaultUncaughtExceptionHandler(MeshApplication::threadEnded);
         SpringApplication spring = new SpringApplication(application);
-        spring.setDefaultProperties(defaults(layers));
+        Map<String, Object> defaults = defaults(layers);
+        if (BeanPreparation.isUnderWay()) {
+            BeanPreparation.isolate(spring, defaults);
+            spring.setDefaultProperties(defaults);
+            return spring.run();
+        }
+        spring.setDefaultProperties(defaults);
         spring.setRegisterShutdownHook(true);
         AtomicReference<@Nullable ConfigurableEnvironment> environment = new AtomicReference<>();
-        spring.addListeners(
-                (ApplicationEnvironmentPreparedEvent prepared) -> environment.set(prepared.getEnvironment()));
+        spring.addListeners((ApplicationEnvironmentPreparedEvent prepared) -> {
+            environment.set(prepared.getEnvironment());
+            PreparedBeans.decide(application, prepared.getEnvironment());
+        });
         try {
             CommandLineCheck.checkLetters();
             CommandLineCheck.check(ConfigurationKeys.onClassPath(application.getClassLoader()), args);

@@ -81,7 +81,7 @@ record NodeProgram(Path jar, @Nullable Path cache) {
      */
     List<String> command(String java, long heapMib, JvmOptions own) {
         List<String> ours = new ArrayList<>(JVM_FLAGS);
-        ours.addAll(compilerFlags());
+        ours.addAll(flagsIn("compiler-options"));
         ours.add("-Xmx" + heapMib + "m");
         if (!own.decide(ours.getLast())) {
             ours.add("-Xms" + Math.min(heapMib, FIRST_HEAP_MIB) + "m");
@@ -99,9 +99,9 @@ record NodeProgram(Path jar, @Nullable Path cache) {
         return command;
     }
 
-    /** The lines of {@code docker/compiler-options}, which the build puts beside this class. */
-    private static List<String> compilerFlags() {
-        try (InputStream file = Objects.requireNonNull(NodeProgram.class.getResourceAsStream("compiler-options"))) {
+    /** The lines of a file of {@code docker/} that the build puts beside this class. */
+    static List<String> flagsIn(String name) {
+        try (InputStream file = Objects.requireNonNull(NodeProgram.class.getResourceAsStream(name))) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith("-"))

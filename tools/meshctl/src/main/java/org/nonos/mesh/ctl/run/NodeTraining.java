@@ -7,14 +7,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 
 /**
- * One run of the unpacked node that records its ahead-of-time cache: the node starts with its usual flags on free
- * loopback ports, with a data folder and a realm of its own and without beacons, answers, and ends.
+ * One run of the unpacked node that records its ahead-of-time cache: classes, and which methods were compiled (JEP 515). The node
+ * and a peer start with their usual flags on free loopback ports, with data folders and a realm of their own and without
+ * beacons, do their work, and end.
  */
 public final class NodeTraining {
 
@@ -22,45 +22,62 @@ public final class NodeTraining {
     /** The JVM writes the cache while it ends. */
     private static final long WRITE_MILLIS = 180_000;
 
+    /** What the node is to be quick at. */
+    @FunctionalInterface
+    public interface Exercise {
+        /** Is given the data folders of both running nodes. */
+        void run(Path node, Path peer) throws IOException, InterruptedException;
+    }
+
     private NodeTraining() {}
 
     /**
      * Leaves the cache beside the unpacked jar, and nothing else.
      *
-     * @param exercise is given the data folder of the running node
      * @throws CtlFailure when there is no cache at the end
      */
-    public static void run(Path packaged, Consumer<Path> exercise) throws IOException, InterruptedException {
+    public static void run(Path packaged, Exercise exercise) throws IOException, InterruptedException {
         NodeProgram program = NodeProgram.unpacked(packaged);
         Path cache = program.cachePlace();
-        Path data = Files.createTempDirectory("nonos-mesh-training-");
-        NodeProcess process = NodeProcess.start(
+        Path home = Files.createTempDirectory("nonos-mesh-training-");
+        String realm = "training-" + UUID.randomUUID();
+        JvmOptions recording =
+                new JvmOptions(NodeProgram.flagsIn("recording-options"), List.of()).and("-XX:AOTCacheOutput=" + cache);
+        NodeProcess node = start(program, recording, home.resolve("node"), realm);
+        NodeProcess peer =
+                start(program, JvmOptions.of(Map.of()).and("-XX:TieredStopAtLevel=1"), home.resolve("peer"), realm);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            node.killAll();
+            peer.killAll();
+            delete(home);
+        }));
+        if (!node.awaitReady(READY_MILLIS) || !peer.awaitReady(READY_MILLIS)) {
+            throw new CtlFailure(ExitCode.FAILED, "the node did not become ready in its training run");
+        }
+        exercise.run(home.resolve("node"), home.resolve("peer"));
+        peer.kill();
+        node.terminate();
+        recordRunner(program);
+        if (!node.waitFor(WRITE_MILLIS) || !Files.isReadable(cache)) {
+            throw new CtlFailure(ExitCode.FAILED, "the node's training run left no cache");
+        }
+    }
+
+    private static NodeProcess start(NodeProgram program, JvmOptions options, Path data, String realm)
+            throws IOException {
+        return NodeProcess.start(
                 program,
                 NodeMemory.heapMib(NodeMemory.totalMib()),
-                JvmOptions.of(Map.of()).and("-XX:AOTCacheOutput=" + cache),
+                options,
                 data,
                 List.of(
-                        "--mesh.realm=training-" + UUID.randomUUID(),
+                        "--mesh.realm=" + realm,
                         "--mesh.gateway.loopback=true",
                         "--mesh.gateway.beacon-enabled=false",
                         "--mesh.gateway.link-port=0",
                         "--mesh.gateway.admin-port=0",
                         "--mesh.gateway.socks-port=0"),
                 NodeProcess.Output.FILE);
-        Thread tidy = new Thread(() -> {
-            process.killAll();
-            delete(data);
-        });
-        Runtime.getRuntime().addShutdownHook(tidy);
-        if (!process.awaitReady(READY_MILLIS)) {
-            throw new CtlFailure(ExitCode.FAILED, "the node did not become ready in its training run");
-        }
-        exercise.accept(data);
-        process.terminate();
-        recordRunner(program);
-        if (!process.waitFor(WRITE_MILLIS) || !Files.isReadable(cache)) {
-            throw new CtlFailure(ExitCode.FAILED, "the node's training run left no cache");
-        }
     }
 
     /** The cache of the processes that run capsules. Without it they only start more slowly. */
