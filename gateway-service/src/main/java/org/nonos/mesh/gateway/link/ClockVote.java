@@ -27,22 +27,37 @@ public record ClockVote(
     private static final long ALONE_MILLIS = 10_000;
 
     /**
-     * What to add to this machine's clock. It takes two voters and more than two thirds of them, or the only peer that there is
-     * if this node dialled it. A correction stays while half of the voters bear it out.
+     * What to add to this machine's clock. It takes two voters and more than two thirds of them; where there are fewer, a peer
+     * that this node dialled and that no other contradicts. A correction stays while half of the voters bear it out.
      *
      * @param links all that stand, with or without a vote
      */
     public static long correction(List<ClockVote> votes, int links, long currentMillis) {
         List<Long> voters = voters(votes);
-        if (links == 1 && votes.size() == 1) {
-            ClockVote only = votes.getFirst();
-            return only.dialled && only.ageMillis >= ALONE_MILLIS
-                    ? settled(only.nodeAheadMillis, currentMillis)
-                    : currentMillis;
+        if (voters.size() < 2 && votes.size() == links) {
+            Optional<ClockVote> followed = uncontradicted(votes);
+            if (followed.isPresent()) {
+                return settled(followed.get().nodeAheadMillis, currentMillis);
+            }
+            if (links == 1) {
+                return currentMillis;
+            }
         }
         return settled(
                 agreed(voters).orElse(2 * near(voters, currentMillis) >= voters.size() ? currentMillis : 0),
                 currentMillis);
+    }
+
+    private static Optional<ClockVote> uncontradicted(List<ClockVote> votes) {
+        return votes.stream()
+                .filter(vote -> vote.dialled && vote.ageMillis >= ALONE_MILLIS)
+                .findFirst()
+                .filter(chosen -> votes.stream().allMatch(other -> other.bearsOut(chosen.nodeAheadMillis)));
+    }
+
+    /** By its machine as well: a peer that follows this node has taken over its wrong time. */
+    private boolean bearsOut(long aheadMillis) {
+        return near(List.of(machineAheadMillis, nodeAheadMillis), aheadMillis) > 0;
     }
 
     private static long settled(long aheadMillis, long currentMillis) {

@@ -23,7 +23,9 @@ class ClockVoteTest {
         assertThat(correction(0, dialled("a", HOUR), dialled("b", HOUR))).isEqualTo(HOUR);
         assertThat(correction(0, dialled("a", HOUR), dialled("b", HOUR), dialled("c", 0)))
                 .isZero();
-        assertThat(correction(0, dialled("a", HOUR), dialled("a", HOUR))).isZero();
+        assertThat(correction(0, dialled("a", HOUR), dialled("a", HOUR), dialled("a", HOUR), dialled("b", 0)))
+                .as("one vote for each network")
+                .isZero();
     }
 
     @Test
@@ -44,6 +46,27 @@ class ClockVoteTest {
         assertThat(correction(0, new ClockVote("a", false, HOUR, HOUR, HOUR))).isZero();
         assertThat(correction(0, new ClockVote("a", true, HOUR, 0, HOUR)))
                 .as("one that knows its clock to be wrong")
+                .isZero();
+    }
+
+    @Test
+    void peersThatDialInDoNotHoldACorrectionUpUnlessTheyContradictIt() {
+        ClockVote agreeing = new ClockVote("b", false, HOUR, HOUR, HOUR);
+
+        assertThat(correction(0, agreeing, dialled("a", HOUR))).isEqualTo(HOUR);
+        assertThat(correction(0, dialled("a", HOUR), dialled("", HOUR)))
+                .as("one in the same home")
+                .isEqualTo(HOUR);
+        assertThat(correction(0, dialled("a", HOUR), new ClockVote("b", false, HOUR, 0, HOUR)))
+                .as("one that follows this node")
+                .isEqualTo(HOUR);
+        assertThat(correction(0, dialled("a", HOUR), agreeing, new ClockVote("c", false, 0, 0, HOUR)))
+                .isZero();
+        assertThat(correction(0, agreeing, agreeing))
+                .as("none dialled from here")
+                .isZero();
+        assertThat(ClockVote.correction(List.of(dialled("a", HOUR), agreeing), 3, 0))
+                .as("one has not answered")
                 .isZero();
     }
 
