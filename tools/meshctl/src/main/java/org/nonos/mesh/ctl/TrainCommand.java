@@ -20,6 +20,9 @@ final class TrainCommand implements Callable<Integer> {
     /** Enough cells for the JVM to compile the methods that move them. */
     private static final int CAPSULE_BYTES = 32 << 20;
 
+    /** The same for a REST call and the call between layers that it leads to. */
+    private static final int LOOKS = 800;
+
     private static final int WAIT_SECONDS = 60;
 
     @Parameters(paramLabel = "JAR", description = "the node's packaged jar; the unpacked one lies in app beside it")
@@ -37,27 +40,34 @@ final class TrainCommand implements Callable<Integer> {
             String invitation = one.postRepeatable("invitations", "{}").toString();
             JoinOutcome.await(other, other.postRepeatable("invitations/accept", invitation));
             cross(one, other);
-            cross(other, one);
+            String transfer = cross(other, one);
+            for (int look = 0; look < LOOKS; look++) {
+                one.get("transfers/" + transfer);
+            }
         }
         ask(node);
     }
 
-    private static void cross(NodeClient from, NodeClient to) {
-        String id = from.publish(new ByteArrayInputStream(new byte[CAPSULE_BYTES]), CAPSULE_BYTES, "training", "1", 4)
+    /** Answers the transfer's id. */
+    private static String cross(NodeClient from, NodeClient to) {
+        String id = publish(from, new byte[CAPSULE_BYTES], "training");
+        return new CapsuleFetch(to, id, System.err)
+                .run("", WAIT_SECONDS, new ProgressBar(System.err, false, "fetching "))
+                .path("transferId")
+                .asString("");
+    }
+
+    private static String publish(NodeClient client, byte[] content, String name) {
+        return client.publish(new ByteArrayInputStream(content), content.length, name, "1", 4)
                 .path("capsule")
                 .path("capsuleId")
                 .asString("");
-        new CapsuleFetch(to, id, System.err).run("", WAIT_SECONDS, new ProgressBar(System.err, false, "fetching "));
     }
 
     /** Where no runner starts, the node still gets its cache. */
     private static void runProgram(Path data) {
-        byte[] module = DemoProgram.module();
         try (NodeClient client = NodeClient.ofDataFolder(data, "")) {
-            String id = client.publish(new ByteArrayInputStream(module), module.length, "hello.wasm", "1", 4)
-                    .path("capsule")
-                    .path("capsuleId")
-                    .asString("");
+            String id = publish(client, DemoProgram.module(), "hello.wasm");
             MeshCtl.run(new String[] {"capsule", "run", id, "--data=" + data});
         }
     }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -26,7 +27,7 @@ public final class NodeTraining {
     @FunctionalInterface
     public interface Exercise {
         /** Is given the data folders of both running nodes. */
-        void run(Path node, Path peer) throws IOException, InterruptedException;
+        void run(Path node, Path peer) throws InterruptedException;
     }
 
     private NodeTraining() {}
@@ -43,14 +44,16 @@ public final class NodeTraining {
         String realm = "training-" + UUID.randomUUID();
         JvmOptions recording =
                 new JvmOptions(NodeProgram.flagsIn("recording-options"), List.of()).and("-XX:AOTCacheOutput=" + cache);
-        NodeProcess node = start(program, recording, home.resolve("node"), realm);
-        NodeProcess peer =
-                start(program, JvmOptions.of(Map.of()).and("-XX:TieredStopAtLevel=1"), home.resolve("peer"), realm);
+        List<NodeProcess> started = new CopyOnWriteArrayList<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            node.killAll();
-            peer.killAll();
+            started.forEach(NodeProcess::killAll);
             delete(home);
         }));
+        NodeProcess node = start(program, recording, home.resolve("node"), realm);
+        started.add(node);
+        NodeProcess peer =
+                start(program, JvmOptions.of(Map.of()).and("-XX:TieredStopAtLevel=1"), home.resolve("peer"), realm);
+        started.add(peer);
         if (!node.awaitReady(READY_MILLIS) || !peer.awaitReady(READY_MILLIS)) {
             throw new CtlFailure(ExitCode.FAILED, "the node did not become ready in its training run");
         }
