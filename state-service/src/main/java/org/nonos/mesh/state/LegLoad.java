@@ -17,6 +17,10 @@ final class LegLoad {
 
     private static final int LONGEST_TURN = 4;
     private static final int LEAST_WINDOW = 2;
+
+    /** A leg is asked again once this part of its window is free: requests that go together share a cell. */
+    private static final int REFILL_PART = 4;
+
     private static final long LEAST_LATE_MILLIS = 100;
     private static final long MOST_LATE_MILLIS = 2_000;
 
@@ -36,7 +40,7 @@ final class LegLoad {
                 .min()
                 .orElse(0);
         List<Leg> ready = new ArrayList<>(open);
-        ready.removeIf(leg -> room(leg, best) <= 0);
+        ready.removeIf(leg -> room(leg, best) < Math.max(1, (room(leg, best) + leg.asked()) / REFILL_PART));
         while (!ready.isEmpty()) {
             Leg leg = ready.get(random.nextInt(ready.size()));
             int turn = Math.min(room(leg, best), 1 + random.nextInt(LONGEST_TURN));

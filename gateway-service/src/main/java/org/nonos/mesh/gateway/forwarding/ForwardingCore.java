@@ -27,7 +27,8 @@ public final class ForwardingCore implements LayerCore<ForwardingInput, Forwardi
     /** Stands for "until the next input", and can be added to a time. */
     private static final long MOST_IDLE_MILLIS = 86_400_000;
 
-    private static final int BATCH_CELLS = 15;
+    /** Cells of one write to a link: with their frames they fit four TLS records. */
+    public static final int BATCH_CELLS = 15;
 
     private final Circuits circuits;
     private final CircuitStreams streams;

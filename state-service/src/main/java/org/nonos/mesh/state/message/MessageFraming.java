@@ -30,29 +30,36 @@ public final class MessageFraming {
 
     /** The messages that are complete with this piece, in order. */
     public Decoded<List<byte[]>> add(byte[] piece) {
+        return add(List.of(ByteBuffer.wrap(piece)));
+    }
+
+    /** The same for what remains of several pieces, which is read. */
+    public Decoded<List<byte[]>> add(List<ByteBuffer> pieces) {
         if (refused) {
             return Decoded.refused("stream-lost", "a message before this one was refused");
         }
         List<byte[]> messages = new ArrayList<>();
-        int at = 0;
-        while (at < piece.length && !refused) {
+        pieces.forEach(piece -> cut(piece, messages));
+        return refused
+                ? Decoded.refused("message-too-long", "at least 1 byte, at most " + StreamCodec.MAX_BYTES)
+                : Decoded.ok(messages);
+    }
+
+    private void cut(ByteBuffer piece, List<byte[]> messages) {
+        while (piece.hasRemaining() && !refused) {
             if (lengthFilled < LENGTH_BYTES) {
-                length[lengthFilled++] = piece[at++];
+                length[lengthFilled++] = piece.get();
                 begin();
             } else {
-                int part = Math.min(piece.length - at, message.length - messageFilled);
-                System.arraycopy(piece, at, message, messageFilled, part);
+                int part = Math.min(piece.remaining(), message.length - messageFilled);
+                piece.get(message, messageFilled, part);
                 messageFilled += part;
-                at += part;
                 if (messageFilled == message.length) {
                     messages.add(message);
                     forget();
                 }
             }
         }
-        return refused
-                ? Decoded.refused("message-too-long", "at least 1 byte, at most " + StreamCodec.MAX_BYTES)
-                : Decoded.ok(messages);
     }
 
     private void begin() {

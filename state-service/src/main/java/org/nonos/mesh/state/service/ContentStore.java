@@ -143,7 +143,11 @@ final class ContentStore {
 
     private Path makeFolder(Bytes32 capsuleId) throws IOException {
         Path file = fileOf(capsuleId);
-        Files.createDirectories(root.resolve(capsuleId.hex().substring(0, 2)));
+        Path folder = Objects.requireNonNull(file.getParent());
+        // Making one that is there costs two exceptions.
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
+        }
         return file;
     }
 

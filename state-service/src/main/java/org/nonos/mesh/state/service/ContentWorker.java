@@ -7,8 +7,9 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -18,18 +19,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes and checks the content of fetches, off the core's thread. While the disk makes one group of generations
- * durable, those that come meanwhile form the next group. The core's windows bound what waits here.
+ * Writes and checks the content of fetches, off the core's thread. Generations are made durable in groups: when a quarter of the
+ * fetch's window is written, after a tenth of a second, and near the capsule's end at once. The core's windows bound what waits here.
  */
 final class ContentWorker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ContentWorker.class);
 
+    private static final long GROUP_MILLIS = 100;
+
     private final StateStorage storage;
     private final ShardSource shards;
     private final Consumer<StateInput> inbox;
     private final StateMetrics metrics;
-    private final ExecutorService threads;
+    private final ScheduledExecutorService threads;
+    private final int groupSize;
     private final Map<String, List<Integer>> written = new HashMap<>();
 
     ContentWorker(
@@ -38,13 +42,15 @@ final class ContentWorker implements AutoCloseable {
             Consumer<StateInput> inbox,
             StateMetrics metrics,
             StateFindings findings,
-            int threadCount) {
+            int threadCount,
+            int windowGenerations) {
+        this.groupSize = Math.max(1, windowGenerations / 4);
         this.storage = storage;
         this.shards = shards;
         this.inbox = inbox;
         this.metrics = metrics;
         findings.watch(storage.content().room());
-        this.threads = Executors.newFixedThreadPool(
+        this.threads = Executors.newScheduledThreadPool(
                 threadCount,
                 Thread.ofPlatform().name("mesh-state-disk-", 0).daemon(true).factory());
     }
@@ -53,41 +59,40 @@ final class ContentWorker implements AutoCloseable {
         run(effect.transferId(), () -> {
             storage.content().write(effect.capsuleId(), effect.layout().offsetOf(effect.generation()), effect.chunks());
             metrics.stored(effect.layout().bytesOf(effect.generation()));
-            if (addWritten(effect.transferId(), effect.generation())) {
-                run(effect.transferId(), () -> syncAll(effect.transferId(), effect.capsuleId()));
-            }
+            written(effect);
         });
     }
 
-    /** True for the first of a group, which sees to it that the group becomes durable. */
-    private boolean addWritten(String transferId, int generation) {
+    private void written(StateEffect.StoreGeneration effect) {
+        List<Integer> group;
+        boolean first;
+        boolean due;
         synchronized (written) {
-            boolean first = !written.containsKey(transferId);
-            written.computeIfAbsent(transferId, id -> new ArrayList<>()).add(generation);
-            return first;
+            group = written.computeIfAbsent(effect.transferId(), _ -> new ArrayList<>());
+            first = group.isEmpty();
+            group.add(effect.generation());
+            due = group.size() >= groupSize
+                    || effect.generation() >= effect.layout().generations() - groupSize;
+        }
+        Runnable sync = guarded(effect.transferId(), () -> sync(effect.transferId(), effect.capsuleId(), group));
+        if (due) {
+            threads.execute(sync);
+        } else if (first) {
+            threads.schedule(sync, GROUP_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void syncAll(String transferId, Bytes32 capsuleId) throws IOException {
-        for (List<Integer> group = takeGroup(transferId); !group.isEmpty(); group = takeGroup(transferId)) {
-            long start = System.nanoTime();
-            storage.content().sync(capsuleId);
-            metrics.sync().record(Duration.ofNanos(System.nanoTime() - start));
-            inbox.accept(new StateInput.GenerationsStored(transferId, group));
-        }
-    }
-
-    /** What was written since the last group; when that is nothing, the next generation is the first of a group again. */
-    private List<Integer> takeGroup(String transferId) {
+    /** Does nothing for a group that has been taken. */
+    private void sync(String transferId, Bytes32 capsuleId, List<Integer> group) throws IOException {
         synchronized (written) {
-            List<Integer> group = written.getOrDefault(transferId, List.of());
-            if (group.isEmpty()) {
-                written.remove(transferId);
-            } else {
-                written.put(transferId, new ArrayList<>());
+            if (!written.remove(transferId, group)) {
+                return;
             }
-            return group;
         }
+        long start = System.nanoTime();
+        storage.content().sync(capsuleId);
+        metrics.sync().record(Duration.ofNanos(System.nanoTime() - start));
+        inbox.accept(new StateInput.GenerationsStored(transferId, group));
     }
 
     /** At once, since somebody may wait for the room. */
@@ -114,7 +119,11 @@ final class ContentWorker implements AutoCloseable {
     }
 
     private void run(String transferId, DiskWork work) {
-        threads.execute(() -> {
+        threads.execute(guarded(transferId, work));
+    }
+
+    private Runnable guarded(String transferId, DiskWork work) {
+        return () -> {
             try {
                 work.run();
             } catch (IOException e) {
@@ -123,8 +132,12 @@ final class ContentWorker implements AutoCloseable {
                 stop(
                         transferId,
                         "The state layer " + e.getMessage() + ". " + e.trouble().remedy());
+            } catch (RuntimeException e) {
+                // The executor would keep it to itself, and the fetch wait for ever.
+                LOG.error("work on a capsule's file failed", e);
+                stop(transferId, "The state layer failed while storing; its log says more.");
             }
-        });
+        };
     }
 
     private void stop(String transferId, String sentence) {

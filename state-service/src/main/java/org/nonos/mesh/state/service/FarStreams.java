@@ -9,6 +9,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,6 +32,7 @@ import org.nonos.mesh.state.StateEffect.LegOpening;
 import org.nonos.mesh.state.StateInput;
 import org.nonos.mesh.state.Way;
 import org.nonos.mesh.state.message.MessageFraming;
+import org.nonos.mesh.state.message.StreamCodec;
 
 /**
  * The streams over circuits that the core has opened to far nodes, through the gateway. For the legs of a transfer the
@@ -45,6 +47,7 @@ final class FarStreams {
     private final Consumer<StateInput> later;
     private final long acquireMillis;
     private final Map<Long, FarStream> streams = new ConcurrentHashMap<>();
+    private final Map<Long, ByteString> unsent = new ConcurrentHashMap<>();
 
     /**
      * @param inbox may wait for room
@@ -156,16 +159,30 @@ final class FarStreams {
         public void onCompleted() {}
     }
 
+    /** Goes with the next {@link #flush}, so that short requests share a cell. */
     void send(long session, byte[] message) {
+        ByteString framed = UnsafeByteOperations.unsafeWrap(MessageFraming.frame(message));
+        if (Objects.requireNonNull(unsent.merge(session, framed, ByteString::concat))
+                        .size()
+                >= StreamCodec.MAX_BYTES) {
+            flush(session);
+        }
+    }
+
+    void flush() {
+        unsent.keySet().forEach(this::flush);
+    }
+
+    private void flush(long session) {
+        ByteString messages = unsent.remove(session);
         FarStream stream = streams.get(session);
-        if (stream != null) {
-            stream.send(StreamData.newBuilder()
-                    .setData(UnsafeByteOperations.unsafeWrap(MessageFraming.frame(message)))
-                    .build());
+        if (messages != null && stream != null) {
+            stream.send(StreamData.newBuilder().setData(messages).build());
         }
     }
 
     void close(long session) {
+        flush(session);
         FarStream stream = streams.remove(session);
         if (stream != null) {
             stream.leave();
@@ -237,7 +254,7 @@ final class FarStreams {
                 }
                 return;
             }
-            framing.add(piece.getData().toByteArray())
+            framing.add(piece.getData().asReadOnlyByteBufferList())
                     .asOptional()
                     // An empty message is refused by the core as any other nonsense is, and the holder blamed.
                     .orElseGet(() -> List.of(new byte[0]))

@@ -107,7 +107,7 @@ final class ServedStreams {
         return orReport(capsuleId, index, () -> shards.chunk(capsuleId, layout, index));
     }
 
-    private <T> Optional<T> orReport(Bytes32 capsuleId, int index, Reading<T> reading) {
+    private <T> Optional<T> orReport(Bytes32 capsuleId, int index, ShardSource.Reading<T> reading) {
         Optional<T> read;
         try {
             read = reading.read();
@@ -118,10 +118,6 @@ final class ServedStreams {
             inbox.tell(new StateInput.ChunkDamaged(capsuleId, index));
         }
         return read;
-    }
-
-    private interface Reading<T> {
-        Optional<T> read() throws IOException;
     }
 
     private void with(long number, Supplier<byte[]> answer) {

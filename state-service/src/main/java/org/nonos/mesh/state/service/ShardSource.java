@@ -99,57 +99,49 @@ final class ShardSource {
 
     private Optional<List<byte[]>> parities(Bytes32 capsuleId, ShardLayout layout, int generation, List<Bytes32> hashes)
             throws IOException {
-        Place place = new Place(capsuleId, generation);
-        synchronized (parities) {
-            List<byte[]> known = parities.get(place);
-            if (known != null) {
-                return Optional.of(known);
-            }
-        }
-        Optional<List<byte[]>> computed = chunks(capsuleId, layout, generation, hashes)
-                .map(chunks -> layout.shards(generation, chunks))
-                .map(shards -> List.copyOf(shards.subList(layout.chunksOf(generation), shards.size())));
-        synchronized (parities) {
-            computed.ifPresent(all -> parities.put(place, all));
-        }
-        return computed;
+        return kept(
+                parities,
+                new Place(capsuleId, generation),
+                () -> chunks(capsuleId, layout, generation, hashes)
+                        .map(chunks -> layout.shards(generation, chunks))
+                        .map(shards -> List.copyOf(shards.subList(layout.chunksOf(generation), shards.size()))));
     }
 
-    /** They never change: a capsule's id fixes them. */
-    private Optional<List<Bytes32>> hashes(Place place) {
-        synchronized (shardHashes) {
-            List<Bytes32> known = shardHashes.get(place);
-            if (known != null) {
-                return Optional.of(known);
-            }
-        }
-        Optional<List<Bytes32>> stored = storage.shardHashes(place.capsuleId(), place.generation());
-        synchronized (shardHashes) {
-            stored.ifPresent(all -> shardHashes.put(place, all));
-        }
-        return stored;
+    private Optional<List<Bytes32>> hashes(Place place) throws IOException {
+        return kept(shardHashes, place, () -> storage.shardHashes(place.capsuleId(), place.generation()));
     }
 
-    /** A tree never changes: a capsule's id fixes it. */
-    private Optional<ShardTree> tree(Bytes32 capsuleId, ShardLayout layout) {
-        synchronized (trees) {
-            ShardTree known = trees.get(capsuleId);
+    private Optional<ShardTree> tree(Bytes32 capsuleId, ShardLayout layout) throws IOException {
+        return kept(trees, capsuleId, () -> {
+            List<Bytes32> leaves = new ArrayList<>();
+            for (int generation = 0; generation < layout.generations(); generation++) {
+                Optional<List<Bytes32>> hashes = hashes(new Place(capsuleId, generation));
+                if (hashes.isEmpty()) {
+                    return Optional.empty();
+                }
+                leaves.add(ShardTree.leaf(hashes.get()));
+            }
+            return Optional.of(new ShardTree(leaves));
+        });
+    }
+
+    /** For what a capsule's id fixes, and so never changes. It is read outside the lock. */
+    private static <K, V> Optional<V> kept(Map<K, V> cache, K key, Reading<V> reading) throws IOException {
+        synchronized (cache) {
+            V known = cache.get(key);
             if (known != null) {
                 return Optional.of(known);
             }
         }
-        List<Bytes32> leaves = new ArrayList<>();
-        for (int generation = 0; generation < layout.generations(); generation++) {
-            Optional<List<Bytes32>> hashes = storage.shardHashes(capsuleId, generation);
-            if (hashes.isEmpty()) {
-                return Optional.empty();
-            }
-            leaves.add(ShardTree.leaf(hashes.get()));
+        Optional<V> read = reading.read();
+        synchronized (cache) {
+            read.ifPresent(value -> cache.put(key, value));
         }
-        ShardTree tree = new ShardTree(leaves);
-        synchronized (trees) {
-            trees.put(capsuleId, tree);
-        }
-        return Optional.of(tree);
+        return read;
+    }
+
+    /** Empty where the disk does not have it. */
+    interface Reading<T> {
+        Optional<T> read() throws IOException;
     }
 }

@@ -14,6 +14,7 @@ import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.loop.CoreLoop;
+import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.identity.Signer;
@@ -26,7 +27,7 @@ import org.nonos.mesh.state.StateInput;
 import org.nonos.mesh.state.Timing;
 
 /** The state layer at work: its core in a loop, and all that carries out what the core wants. Exists once the node's identity is known. */
-final class StateEngine implements AutoCloseable {
+final class StateEngine implements EffectHandler<StateEffect>, AutoCloseable {
 
     private static final long TICK_MILLIS = 200;
     private static final long RETRY_MILLIS = 2_000;
@@ -80,7 +81,7 @@ final class StateEngine implements AutoCloseable {
                         name,
                         core,
                         parts.clock(),
-                        this::carryOut,
+                        this,
                         parts.storage().records(),
                         parts.findings().all(),
                         parts.properties().inputQueue()),
@@ -102,7 +103,8 @@ final class StateEngine implements AutoCloseable {
                 this::tell,
                 parts.metrics(),
                 parts.findings(),
-                parts.properties().diskThreads());
+                parts.properties().diskThreads(),
+                limits.maxGenerations());
         keeper = new ContentRecovery(parts.storage(), this::tell);
         servedStreams = new ServedStreams(
                 shards,
@@ -142,8 +144,14 @@ final class StateEngine implements AutoCloseable {
     }
 
     /** Runs once the loop has started, and with it everything that effects are carried out by. */
-    void carryOut(StateEffect effect) {
+    @Override
+    public void carryOut(StateEffect effect) {
         effects.carryOut(effect);
+    }
+
+    @Override
+    public void flush() {
+        farStreams.flush();
     }
 
     StateEngine start() {

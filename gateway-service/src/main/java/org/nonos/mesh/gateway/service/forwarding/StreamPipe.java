@@ -115,7 +115,10 @@ final class StreamPipe implements StreamSide {
     @Override
     public synchronized void data(byte[] data) {
         toLocal.add(data);
-        pumpIn();
+        if (toLocal.size() == 1) {
+            // Behind the cells that came with this one: each local message wakes a thread.
+            loop.execute(this::pumpIn);
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.layer.Frame;
@@ -12,7 +13,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 
 /**
  * Cuts the stream into frames. A length is judged before its frame is read, and buffers grow only as bytes arrive, so a
- * peer cannot make this node reserve what it has not sent. A cell comes out as its bare bytes.
+ * peer cannot make this node reserve more than one cell that it has not sent. A cell comes out as its bare bytes.
  */
 public final class FrameDecoder extends ByteToMessageDecoder {
 
@@ -20,6 +21,11 @@ public final class FrameDecoder extends ByteToMessageDecoder {
 
     private final CellArena arena;
     private int maxPayloadBytes;
+
+    /** The cell that is arriving. Left in the stream, its beginning would have each read copied behind it. */
+    private byte @Nullable [] cell;
+
+    private int cellFilled;
 
     /**
      * @param firstMaxPayloadBytes bound of the first frame, which must be a HELLO
@@ -37,6 +43,10 @@ public final class FrameDecoder extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        if (cell != null) {
+            fill(cell, in, out);
+            return;
+        }
         if (in.readableBytes() < LENGTH_BYTES) {
             return;
         }
@@ -44,25 +54,39 @@ public final class FrameDecoder extends ByteToMessageDecoder {
         if (length < Frame.HEAD_BYTES || length > Frame.HEAD_BYTES + (long) maxPayloadBytes) {
             throw new RefusedFrame(length < Frame.HEAD_BYTES ? "frame-too-short" : "frame-too-long");
         }
+        if (in.readableBytes() < LENGTH_BYTES + Frame.HEAD_BYTES) {
+            return;
+        }
+        int payloadBytes = (int) length - Frame.HEAD_BYTES;
+        if (in.getUnsignedByte(in.readerIndex() + LENGTH_BYTES) == Layer.CELL_WIRE_NUMBER) {
+            if (payloadBytes != Cell.CELL_BYTES) {
+                throw new RefusedFrame("cell-length");
+            }
+            fill(arena.take(), in.skipBytes(LENGTH_BYTES + Frame.HEAD_BYTES), out);
+            return;
+        }
         if (in.readableBytes() < LENGTH_BYTES + length) {
             return;
         }
         in.skipBytes(LENGTH_BYTES);
         int layer = in.readUnsignedByte();
         int message = in.readUnsignedByte();
-        int payloadBytes = (int) length - Frame.HEAD_BYTES;
-        if (layer == Layer.CELL_WIRE_NUMBER) {
-            if (payloadBytes != Cell.CELL_BYTES) {
-                throw new RefusedFrame("cell-length");
-            }
-            byte[] cell = arena.take();
-            in.readBytes(cell);
-            out.add(cell);
-            return;
-        }
+
         byte[] payload = new byte[payloadBytes];
         in.readBytes(payload);
         out.add(new Frame(layer, message, payload));
+    }
+
+    private void fill(byte[] arriving, ByteBuf in, List<Object> out) {
+        int part = Math.min(in.readableBytes(), arriving.length - cellFilled);
+        in.readBytes(arriving, cellFilled, part);
+        cellFilled += part;
+        cell = arriving;
+        if (cellFilled == arriving.length) {
+            out.add(arriving);
+            cell = null;
+            cellFilled = 0;
+        }
     }
 
     /** The peer broke the framing; the link cannot go on. */

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.link.LinkClaim;
 import org.nonos.mesh.gateway.link.ShortCells;
 import org.nonos.mesh.onion.cell.Cell;
@@ -44,8 +45,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         CLOSED
     }
 
-    /** Cells that go on together: what one read of a socket brings. */
-    private static final int MOST_CELLS_TOGETHER = 16;
+    /** Cells that go on together: what one write takes, so that a relay needs no second one for a remainder. */
+    private static final int MOST_CELLS_TOGETHER = ForwardingCore.BATCH_CELLS;
 
     private final LinkNode node;
     private final LinkTable table;

@@ -180,6 +180,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
                 }
                 if (commit(writesOf(effects))) {
                     effects.forEach(this::carryOutSafely);
+                    handler.flush();
                 }
             } catch (InterruptedException e) {
                 return;

@@ -14,4 +14,7 @@ public interface EffectHandler<E> {
 
     /** Does what the effect says. What it persists is already durable. */
     void carryOut(E effect);
+
+    /** The effects that were due together have been carried out: what was gathered of them goes now. */
+    default void flush() {}
 }

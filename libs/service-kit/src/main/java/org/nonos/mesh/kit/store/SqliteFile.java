@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.core.Write;
@@ -38,7 +39,10 @@ final class SqliteFile implements AutoCloseable {
     }
 
     static SqliteFile open(Path file) throws SQLException {
-        SqliteFile opened = new SqliteFile(DriverManager.getConnection("jdbc:sqlite:" + file));
+        Properties driver = new Properties();
+        // Otherwise a query follows each insertion.
+        driver.setProperty("jdbc.get_generated_keys", "false");
+        SqliteFile opened = new SqliteFile(DriverManager.getConnection("jdbc:sqlite:" + file, driver));
         try {
             opened.execute("PRAGMA busy_timeout=2000");
             opened.execute("PRAGMA journal_mode=WAL");
