@@ -20,9 +20,8 @@ final class ShowTransfer {
     @GetMapping("/transfers/{id}")
     Mono<TransferJson> transfer(@PathVariable String id) {
         String wanted = Params.word(id);
-        return TransferListing.all(layers)
+        return TransferListing.those(layers, wanted::equals)
                 .map(items -> items.stream()
-                        .filter(transfer -> transfer.transferId().equals(wanted))
                         .findFirst()
                         .orElseThrow(() ->
                                 Problem.notFound("no-such-transfer", "This node remembers no transfer of that id.")));
