@@ -47,6 +47,10 @@ final class SimulatedMesh {
     long lifetimeCycles = 100;
 
     final Random random;
+
+    /** A way over a wire or to the disk takes 5 ms, and less than this besides. */
+    int jitterMillis = 40;
+
     final List<Node> nodes = new ArrayList<>();
     boolean gossip = true;
     private final VirtualTime time = new VirtualTime();
@@ -559,7 +563,7 @@ final class SimulatedMesh {
     }
 
     private long delayMicros() {
-        return 1_000L * (5 + random.nextInt(40));
+        return 1_000L * (5 + random.nextInt(jitterMillis));
     }
 
     /** The true time of day. */

@@ -70,7 +70,9 @@ class SizeObserverTest {
 
     /** How many answers of each length come back, of those that are as long as a shard; 1 KiB and less is talk. */
     private static Map<Integer, Integer> answers(int bytes) {
-        SimulatedMesh mesh = new SimulatedMesh(11, 2);
+        SimulatedMesh mesh = new SimulatedMesh(bytes, 2);
+        // There, to the disk and back in under 100 ms: no leg is late, so no substitute is asked for.
+        mesh.jitterMillis = 25;
         SimulatedMesh.Node holder = mesh.nodes.get(0);
         SimulatedMesh.Node asking = mesh.nodes.get(1);
         mesh.linkAll();
