@@ -40,7 +40,7 @@ final class LegLoad {
                 .min()
                 .orElse(0);
         List<Leg> ready = new ArrayList<>(open);
-        ready.removeIf(leg -> room(leg, best) < Math.max(1, (room(leg, best) + leg.asked()) / REFILL_PART));
+        ready.removeIf(leg -> room(leg, best) < Math.max(1, window(leg, best) / REFILL_PART));
         while (!ready.isEmpty()) {
             Leg leg = ready.get(random.nextInt(ready.size()));
             int turn = Math.min(room(leg, best), 1 + random.nextInt(LONGEST_TURN));
@@ -59,9 +59,12 @@ final class LegLoad {
     }
 
     private int room(Leg leg, double bestMillis) {
+        return window(leg, bestMillis) - leg.asked();
+    }
+
+    private int window(Leg leg, double bestMillis) {
         double share = leg.answerMillis() <= 0 ? 1 : Math.max(1, bestMillis) / Math.max(1, leg.answerMillis());
-        int its = Math.max(Math.min(LEAST_WINDOW, window), (int) Math.round(window * Math.min(1, share)));
-        return its - leg.asked();
+        return Math.max(Math.min(LEAST_WINDOW, window), (int) Math.round(window * Math.min(1, share)));
     }
 
     /** After how long another leg is late, as this one sees it. */

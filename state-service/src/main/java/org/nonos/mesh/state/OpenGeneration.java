@@ -3,7 +3,6 @@ package org.nonos.mesh.state;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
@@ -71,7 +70,20 @@ final class OpenGeneration {
 
     /** How many shards this leg was the last to be asked for. */
     int shareOf(int leg) {
-        return (int) Arrays.stream(lastAskedLeg).filter(asked -> asked == leg).count();
+        int share = 0;
+        for (int asked : lastAskedLeg) {
+            share += asked == leg ? 1 : 0;
+        }
+        return share;
+    }
+
+    /** How many of the first shards have come. */
+    private int arrivedOf(int shards) {
+        int there = 0;
+        for (int shard = 0; shard < shards; shard++) {
+            there += arrived[shard] == null ? 0 : 1;
+        }
+        return there;
     }
 
     /**
@@ -79,7 +91,7 @@ final class OpenGeneration {
      * it: first what nobody will bring any more, then a parity, then what another leg is late with.
      */
     Optional<Integer> substitute(int leg, long lateBeforeMillis) {
-        int coming = (int) Arrays.stream(arrived).filter(Objects::nonNull).count();
+        int coming = arrivedOf(shards());
         int lost = NOBODY;
         int parity = NOBODY;
         int late = NOBODY;
@@ -127,12 +139,12 @@ final class OpenGeneration {
         }
         hashes = verifiedHashes;
         arrived[shard] = content;
-        return Arrays.stream(arrived).filter(Objects::nonNull).count() >= chunks;
+        return arrivedOf(shards()) >= chunks;
     }
 
     /** How many chunks must be computed from parities. */
     int lostChunks() {
-        return (int) Arrays.stream(arrived, 0, chunks).filter(Objects::isNull).count();
+        return chunks - arrivedOf(chunks);
     }
 
     /**

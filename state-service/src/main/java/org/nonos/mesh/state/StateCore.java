@@ -295,6 +295,8 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private void fetch(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
         retention.fetching(fetch, out);
         out.add(new Answer<>(fetch.ask(), transfers.fetch(fetch.capsuleId(), fetch.options(), nowMillis, out)));
+        // Somebody waits for it: it begins now, if it is its turn.
+        transfers.tick(nowMillis, out);
     }
 
     private void gossiped(StateInput.Gossiped item, Effects<StateEffect> out) {

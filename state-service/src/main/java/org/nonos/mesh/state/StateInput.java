@@ -119,6 +119,8 @@ public sealed interface StateInput {
     /** The newest first. */
     record AskTransfers(Ask<List<TransferInfo>> ask) implements Asked {}
 
+    record AskTransfer(String transferId, Ask<Reply<TransferInfo>> ask) implements Asked {}
+
     record AskRoots(Ask<RootsInfo> ask) implements Asked {}
 
     record AskRunning(Ask<List<Running>> ask) implements Asked {}

@@ -51,6 +51,7 @@ final class StateQuestions {
             case StateInput.AskRequiredReceipts(Bytes32 id, var ask) ->
                 new Answer<>(ask, catalogue.receipts().requiredOf(id));
             case StateInput.AskTransfers(var ask) -> new Answer<>(ask, transfers.list());
+            case StateInput.AskTransfer(String id, var ask) -> new Answer<>(ask, transfers.one(id));
             case StateInput.AskRunning(var ask) ->
                 new Answer<>(ask, List.copyOf(catalogue.running().all()));
             case StateInput.AskRoots(var ask) -> new Answer<>(ask, roots());

@@ -60,7 +60,11 @@ final class TransferHistory {
     List<TransferInfo> newestFirst(Function<String, Optional<TransferInfo>> live) {
         return begun.reversed().stream()
                 .map(Begun::transferId)
-                .flatMap(id -> Optional.ofNullable(ended.get(id)).or(() -> live.apply(id)).stream())
+                .flatMap(id -> find(id, live).stream())
                 .toList();
+    }
+
+    Optional<TransferInfo> find(String transferId, Function<String, Optional<TransferInfo>> live) {
+        return Optional.ofNullable(ended.get(transferId)).or(() -> live.apply(transferId));
     }
 }

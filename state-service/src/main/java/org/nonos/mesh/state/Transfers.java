@@ -234,7 +234,17 @@ final class Transfers {
 
     /** Newest first. */
     List<TransferInfo> list() {
-        return history.newestFirst(id -> Optional.ofNullable(live.get(id)).map(Transfer::info));
+        return history.newestFirst(this::liveInfo);
+    }
+
+    Reply<TransferInfo> one(String transferId) {
+        return history.find(transferId, this::liveInfo)
+                .map(Reply::given)
+                .orElseGet(() -> Reply.refused(Why.NOT_FOUND, "This node remembers no transfer of that id."));
+    }
+
+    private Optional<TransferInfo> liveInfo(String transferId) {
+        return Optional.ofNullable(live.get(transferId)).map(Transfer::info);
     }
 
     /** How much of a capsule that is not held can be read already, from its beginning. */

@@ -59,6 +59,29 @@ class FetchTest {
     }
 
     @Test
+    void aFetchOpensItsLegsWithoutWaitingForATick() {
+        second.step(fetch(capsule));
+
+        assertThat(second.transfer().legs()).isNotEmpty();
+    }
+
+    @Test
+    void oneTransferIsFoundByItsIdWhileItRunsAndAfterwards() {
+        second.step(fetch(capsule));
+        String id = second.transfer().transferId();
+        assertThat(transfer(id)).isEqualTo(Reply.given(second.transfer()));
+
+        mesh.run(20_000);
+
+        assertThat(transfer(id)).isEqualTo(Reply.given(second.transfer()));
+        assertThat(transfer("another")).isInstanceOf(Reply.Refused.class);
+    }
+
+    private Reply<TransferInfo> transfer(String id) {
+        return second.ask(ask -> new StateInput.AskTransfer(id, ask));
+    }
+
+    @Test
     void fetchingTwiceAtOnceIsOneTransfer() {
         second.step(fetch(capsule));
         second.step(fetch(capsule));

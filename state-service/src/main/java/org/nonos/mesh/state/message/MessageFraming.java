@@ -28,6 +28,17 @@ public final class MessageFraming {
                 .array();
     }
 
+    /** The same for a message in pieces, which are not copied. */
+    public static List<byte[]> frame(List<byte[]> message) {
+        int length = 0;
+        for (byte[] piece : message) {
+            length += piece.length;
+        }
+        List<byte[]> framed = new ArrayList<>(message);
+        framed.addFirst(ByteBuffer.allocate(LENGTH_BYTES).putInt(length).array());
+        return framed;
+    }
+
     /** The messages that are complete with this piece, in order. */
     public Decoded<List<byte[]>> add(byte[] piece) {
         return add(List.of(ByteBuffer.wrap(piece)));

@@ -139,7 +139,7 @@ public final class StreamCodec {
                 head(writer, OFFER_REPLY, request).u16(outcomes.size());
                 outcomes.forEach(outcome -> writer.u8(OUTCOMES.indexOf(outcome)));
             }
-            case Shard shard -> writeShard(writer, shard);
+            case Shard shard -> fill(writeShardHead(writer, shard).bytes(shard.content()), shard.messageBytes());
             case GetPadding(int request, Bytes32 capsule) ->
                 head(writer, GET_PADDING, request).bytes32(capsule);
             case Padding(int request, int messageBytes) -> fill(head(writer, PADDING, request), messageBytes);
@@ -147,6 +147,15 @@ public final class StreamCodec {
                 head(writer, REFUSED, request).u8(refusal.wireNumber());
         }
         return writer.toArray();
+    }
+
+    /** What {@link #encode} gives, cut so that a shard's content is not copied. */
+    public static List<byte[]> encodeInPieces(StreamMessage message) {
+        if (!(message instanceof Shard shard)) {
+            return List.of(encode(message));
+        }
+        byte[] head = writeShardHead(new ByteWriter(SHARD_HEAD_BYTES), shard).toArray();
+        return List.of(head, shard.content(), new byte[shard.messageBytes() - head.length - shard.content().length]);
     }
 
     /** From bytes of unknown origin; refuses what is not canonical. */
@@ -213,14 +222,13 @@ public final class StreamCodec {
         hashes.forEach(writer::bytes32);
     }
 
-    private static void writeShard(ByteWriter writer, Shard shard) {
+    private static ByteWriter writeShardHead(ByteWriter writer, Shard shard) {
         head(writer, SHARD, shard.request());
         writer.u8(shard.neighbours().size());
         shard.neighbours().forEach(writer::bytes32);
         writer.u8(shard.path().size());
         shard.path().forEach(writer::bytes32);
-        writer.u32(shard.content().length).bytes(shard.content());
-        fill(writer, shard.messageBytes());
+        return writer.u32(shard.content().length);
     }
 
     private static void fill(ByteWriter writer, int messageBytes) {

@@ -141,6 +141,10 @@ final class ContentWorker implements AutoCloseable {
     }
 
     private void stop(String transferId, String sentence) {
+        if (threads.isShutdown()) {
+            // Closing interrupts and refuses work. The fetch has not failed: it goes on after the next start.
+            return;
+        }
         synchronized (written) {
             written.remove(transferId);
         }

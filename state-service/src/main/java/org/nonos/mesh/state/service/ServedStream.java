@@ -1,9 +1,11 @@
 package org.nonos.mesh.state.service;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -23,6 +25,10 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
 
     private static final int WAITING_PIECES = 8;
     private static final int UNANSWERED = 16;
+
+    /** Answers that go to the gateway as one message, if they wait together: each message wakes four threads. */
+    private static final int ANSWERS_TOGETHER = 4;
+
     private static final long GLANCE_MILLIS = 1_000;
 
     private final ServerCallStreamObserver<StreamData> out;
@@ -30,7 +36,7 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
     private final long number;
     private final long idleMillis;
     private final BlockingQueue<StreamData> pieces = new ArrayBlockingQueue<>(WAITING_PIECES + 1);
-    private final BlockingQueue<Supplier<byte[]>> answers = new ArrayBlockingQueue<>(UNANSWERED);
+    private final BlockingQueue<Supplier<List<byte[]>>> answers = new ArrayBlockingQueue<>(UNANSWERED);
     private final Semaphore unanswered = new Semaphore(UNANSWERED);
     private final MessageFraming framing = new MessageFraming();
     private final Object readiness = new Object();
@@ -82,8 +88,8 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
         }
     }
 
-    /** From the core, by way of its effects: the answer to the next request that has none. */
-    void answer(Supplier<byte[]> message) {
+    /** From the core, by way of its effects: the answer to the next request that has none, in pieces. */
+    void answer(Supplier<List<byte[]>> message) {
         if (!answers.offer(message)) {
             stop();
         }
@@ -103,7 +109,7 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
                 }
                 lastHeardNanos = System.nanoTime();
                 out.request(1);
-                boolean going = serve(piece.getData().toByteArray());
+                boolean going = serve(piece.getData());
                 if (!going || piece.getLast()) {
                     finishWhenAnswered(going);
                     return;
@@ -126,8 +132,8 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
         finish("");
     }
 
-    private boolean serve(byte[] bytes) throws InterruptedException {
-        return switch (framing.add(bytes)) {
+    private boolean serve(ByteString bytes) throws InterruptedException {
+        return switch (framing.add(bytes.asReadOnlyByteBufferList())) {
             case Decoded.Refused<List<byte[]>>(String code, String ignored) -> {
                 owner.refused(code);
                 yield false;
@@ -152,8 +158,8 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
     void sendAnswers() {
         try {
             while (!over) {
-                Supplier<byte[]> answer = answers.poll(GLANCE_MILLIS, TimeUnit.MILLISECONDS);
-                if (answer != null && !send(answer.get())) {
+                Supplier<List<byte[]>> first = answers.poll(GLANCE_MILLIS, TimeUnit.MILLISECONDS);
+                if (first != null && !sendFrom(first)) {
                     finish("answers were not taken for too long");
                 }
             }
@@ -164,18 +170,25 @@ final class ServedStream implements StreamObserver<StreamData>, Runnable {
         }
     }
 
-    private boolean send(byte[] message) throws InterruptedException {
+    /** Answers are made only when they can go, so those of a slow reader take no memory here. */
+    private boolean sendFrom(Supplier<List<byte[]>> first) throws InterruptedException {
         if (!waitUntilReady()) {
             return false;
+        }
+        List<Supplier<List<byte[]>>> together = new ArrayList<>(List.of(first));
+        answers.drainTo(together, ANSWERS_TOGETHER - 1);
+        List<ByteString> framed = new ArrayList<>();
+        for (Supplier<List<byte[]>> answer : together) {
+            MessageFraming.frame(answer.get()).forEach(piece -> framed.add(UnsafeByteOperations.unsafeWrap(piece)));
         }
         synchronized (out) {
             if (!over) {
                 out.onNext(StreamData.newBuilder()
-                        .setData(UnsafeByteOperations.unsafeWrap(MessageFraming.frame(message)))
+                        .setData(ByteString.copyFrom(framed))
                         .build());
             }
         }
-        unanswered.release();
+        unanswered.release(together.size());
         lastHeardNanos = System.nanoTime();
         return true;
     }

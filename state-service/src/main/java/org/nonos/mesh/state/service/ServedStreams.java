@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,7 +90,7 @@ final class ServedStreams {
     }
 
     void reply(StateEffect.ServeReply effect) {
-        with(effect.stream(), () -> effect.message());
+        with(effect.stream(), () -> List.of(effect.message()));
     }
 
     void shard(StateEffect.ServeShard wanted) {
@@ -97,7 +98,7 @@ final class ServedStreams {
             Optional<StreamMessage.Shard> shard =
                     orReport(wanted.capsuleId(), wanted.generation(), () -> shards.shard(wanted));
             shard.ifPresent(found -> metrics.served(found.content().length));
-            return StreamCodec.encode(shard.<StreamMessage>map(found -> found)
+            return StreamCodec.encodeInPieces(shard.<StreamMessage>map(found -> found)
                     .orElseGet(() -> new StreamMessage.Refused(wanted.request(), StreamMessage.Refusal.NOT_HELD)));
         });
     }
@@ -120,7 +121,7 @@ final class ServedStreams {
         return read;
     }
 
-    private void with(long number, Supplier<byte[]> answer) {
+    private void with(long number, Supplier<List<byte[]>> answer) {
         ServedStream stream = streams.get(number);
         if (stream != null) {
             stream.answer(answer);

@@ -115,7 +115,7 @@ final class ShardSource {
         return kept(trees, capsuleId, () -> {
             List<Bytes32> leaves = new ArrayList<>();
             for (int generation = 0; generation < layout.generations(); generation++) {
-                Optional<List<Bytes32>> hashes = hashes(new Place(capsuleId, generation));
+                Optional<List<Bytes32>> hashes = storage.shardHashes(capsuleId, generation);
                 if (hashes.isEmpty()) {
                     return Optional.empty();
                 }

@@ -104,6 +104,11 @@ final class StateEffects implements EffectHandler<StateEffect> {
         }
     }
 
+    @Override
+    public void flush() {
+        farStreams.flush();
+    }
+
     /** Not waited for: the exchange of roots makes up for what gossip missed. */
     private void publish(GossipKind kind, byte[] payload) {
         gossip.publish(kind, payload, outcome -> {

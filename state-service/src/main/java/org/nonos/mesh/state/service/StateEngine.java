@@ -151,7 +151,7 @@ final class StateEngine implements EffectHandler<StateEffect>, AutoCloseable {
 
     @Override
     public void flush() {
-        farStreams.flush();
+        effects.flush();
     }
 
     StateEngine start() {

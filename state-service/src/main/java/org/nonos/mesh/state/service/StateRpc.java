@@ -39,6 +39,7 @@ import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.RunningResponse;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.StorageView;
+import org.nonos.mesh.local.state.TransferRequest;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.local.state.TransfersResponse;
 import org.nonos.mesh.proof.receipt.Receipt;
@@ -184,6 +185,14 @@ final class StateRpc extends StateGrpc.StateImplBase {
                     .forEach(transfer -> response.addTransfers(StateViews.transfer(transfer)));
             return response.build();
         });
+    }
+
+    @Override
+    public void transfer(TransferRequest request, StreamObserver<TransferView> answer) {
+        reply(
+                answer,
+                () -> StateViews.transfer(
+                        core().request(ask -> new StateInput.AskTransfer(request.getTransferId(), ask))));
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,12 +44,13 @@ class ServedStreamTest {
 
     /** The far end of a stream, as it sees it. */
     private static final class Far implements StreamObserver<StreamData> {
-        final List<StreamData> heard = new CopyOnWriteArrayList<>();
+        final MessageFraming framing = new MessageFraming();
+        final List<byte[]> heard = new CopyOnWriteArrayList<>();
         volatile boolean over;
 
         @Override
         public void onNext(StreamData data) {
-            heard.add(data);
+            framing.add(data.getData().toByteArray()).asOptional().ifPresent(heard::addAll);
         }
 
         @Override
@@ -109,11 +111,9 @@ class ServedStreamTest {
                     StreamCodec.encode(new StreamMessage.GetTree(i, Tree.MANIFESTS, List.of(Prefix.ROOT))))));
         }
         StateServiceTest.await(() -> far.heard.size() >= 20);
-        for (int i = 0; i < 20; i++) {
-            byte[] framed = far.heard.get(i).getData().toByteArray();
-            assertThat(StreamCodec.requestOf(java.util.Arrays.copyOfRange(framed, 4, framed.length)))
-                    .isEqualTo(i + 1);
-        }
+        assertThat(far.heard)
+                .map(StreamCodec::requestOf)
+                .isEqualTo(IntStream.rangeClosed(1, 20).boxed().toList());
         out.onCompleted();
         StateServiceTest.await(() -> far.over);
     }

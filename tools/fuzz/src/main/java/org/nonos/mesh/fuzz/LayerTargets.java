@@ -1,5 +1,6 @@
 package org.nonos.mesh.fuzz;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -204,7 +205,7 @@ final class LayerTargets {
                         StreamCodec.encode(new StreamMessage.Refused(10, StreamMessage.Refusal.NOT_HELD)));
     }
 
-    /** In two pieces, as a stream brings them; it may hold one message that is announced and not there yet. */
+    /** In three pieces, as a stream brings them; it may hold one message that is announced and not there yet. */
     private static Target<List<byte[]>> framing() {
         return Target.of("state-framing", 4_096, LayerTargets::cut, "MessageFraming.add")
                 .within(new Bound(StreamCodec.MAX_BYTES + 16_384, 32))
@@ -214,7 +215,8 @@ final class LayerTargets {
     private static Decoded<List<byte[]>> cut(byte[] input) {
         MessageFraming framing = new MessageFraming();
         int half = input.length / 2;
-        return framing.add(Arrays.copyOf(input, half))
+        int third = input.length / 3;
+        return framing.add(List.of(ByteBuffer.wrap(input, 0, third), ByteBuffer.wrap(input, third, half - third)))
                 .then(first -> framing.add(Arrays.copyOfRange(input, half, input.length)));
     }
 

@@ -180,7 +180,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
                 }
                 if (commit(writesOf(effects))) {
                     effects.forEach(this::carryOutSafely);
-                    handler.flush();
+                    flushSafely();
                 }
             } catch (InterruptedException e) {
                 return;
@@ -219,6 +219,14 @@ public final class CoreLoop<I, E> implements AutoCloseable {
             handler.carryOut(effect);
         } catch (RuntimeException e) {
             LOG.warn("{}: effect {} failed", name, effect.getClass().getSimpleName(), e);
+        }
+    }
+
+    private void flushSafely() {
+        try {
+            handler.flush();
+        } catch (RuntimeException e) {
+            LOG.warn("{}: effects that go together failed", name, e);
         }
     }
 

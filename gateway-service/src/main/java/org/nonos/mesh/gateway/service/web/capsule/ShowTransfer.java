@@ -4,6 +4,8 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.local.state.TransferRequest;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
@@ -19,11 +21,10 @@ final class ShowTransfer {
 
     @GetMapping("/transfers/{id}")
     Mono<TransferJson> transfer(@PathVariable String id) {
-        String wanted = Params.word(id);
-        return TransferListing.those(layers, wanted::equals)
-                .map(items -> items.stream()
-                        .findFirst()
-                        .orElseThrow(() ->
-                                Problem.notFound("no-such-transfer", "This node remembers no transfer of that id.")));
+        TransferRequest request =
+                TransferRequest.newBuilder().setTransferId(Params.word(id)).build();
+        return layers.state(StateGrpc.StateStub::transfer, request, LayerCalls.QUICK)
+                .onErrorMap(Problem.unknown("no-such-transfer", "This node remembers no transfer of that id."))
+                .map(TransferJson::of);
     }
 }

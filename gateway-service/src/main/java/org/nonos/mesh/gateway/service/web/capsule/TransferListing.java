@@ -3,7 +3,6 @@ package org.nonos.mesh.gateway.service.web.capsule;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Params;
@@ -21,14 +20,9 @@ public final class TransferListing {
 
     /** Fails where the state layer does not answer. */
     public static Mono<List<TransferJson>> all(LayerCalls layers) {
-        return those(layers, _ -> true);
-    }
 
-    /** Only the wanted ones are written out: whoever follows a fetch asks many times a second. */
-    static Mono<List<TransferJson>> those(LayerCalls layers, Predicate<String> wantedId) {
         return layers.state(StateGrpc.StateStub::transfers, Empty.getDefaultInstance(), LayerCalls.QUICK)
                 .map(answer -> answer.getTransfersList().stream()
-                        .filter(transfer -> wantedId.test(transfer.getTransferId()))
                         .map(TransferJson::of)
                         .sorted(Comparator.comparing(TransferListing::byAge))
                         .toList());
