@@ -138,7 +138,7 @@ public final class Tables {
                 .toArray();
     }
 
-    static Write generation(Bytes32 capsuleId, int generation, List<Bytes32> shardHashes) {
+    public static Write generation(Bytes32 capsuleId, int generation, List<Bytes32> shardHashes) {
         ByteWriter writer = new ByteWriter(Bytes32.LENGTH * shardHashes.size());
         shardHashes.forEach(writer::bytes32);
         return Write.put(GENERATION, generationKey(capsuleId, generation), writer.toArray());

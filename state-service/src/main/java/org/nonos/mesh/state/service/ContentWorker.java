@@ -108,7 +108,9 @@ final class ContentWorker implements AutoCloseable {
         run(effect.transferId(), () -> {
             BitSet present = new BitSet();
 
-            for (int generation = 0; generation < effect.layout().generations(); generation++) {
+            int generations =
+                    storage.recordsTellOf(effect.capsuleId()) ? effect.layout().generations() : 0;
+            for (int generation = 0; generation < generations; generation++) {
                 boolean there = shards.isThere(effect.capsuleId(), effect.layout(), generation);
                 present.set(generation, there);
             }

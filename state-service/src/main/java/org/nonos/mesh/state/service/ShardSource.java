@@ -27,14 +27,16 @@ final class ShardSource {
     /** A coded generation takes at most 192 KiB. */
     private static final int KEPT_PARITIES = 16;
 
-    /** The legs of a fetch ask for the shards of the same few generations. */
-    private static final int KEPT_HASHES = 256;
+    /** Generations whose hashes are read together, about 25 KiB: a fetch asks for one after the other. */
+    private static final int PAGE_GENERATIONS = 64;
+
+    private static final int KEPT_PAGES = 32;
 
     private final StateStorage storage;
     private final Map<Bytes32, ShardTree> trees = new BoundedMap<>(KEPT_TREES);
     private final Map<Place, List<byte[]>> parities = new BoundedMap<>(KEPT_PARITIES);
 
-    private final Map<Place, List<Bytes32>> shardHashes = new BoundedMap<>(KEPT_HASHES);
+    private final Map<Place, List<List<Bytes32>>> pages = new BoundedMap<>(KEPT_PAGES);
 
     private record Place(Bytes32 capsuleId, int generation) {}
 
@@ -44,7 +46,7 @@ final class ShardSource {
 
     /** A shard of a held capsule with its proof; empty when the disk does not have it, or has it damaged. */
     Optional<Shard> shard(ServeShard wanted) throws IOException {
-        Optional<List<Bytes32>> hashes = hashes(new Place(wanted.capsuleId(), wanted.generation()));
+        Optional<List<Bytes32>> hashes = hashes(wanted.capsuleId(), wanted.layout(), wanted.generation());
         Optional<ShardTree> tree = tree(wanted.capsuleId(), wanted.layout());
         if (hashes.isEmpty() || tree.isEmpty() || wanted.shard() >= hashes.get().size()) {
             return Optional.empty();
@@ -107,19 +109,25 @@ final class ShardSource {
                         .map(shards -> List.copyOf(shards.subList(layout.chunksOf(generation), shards.size()))));
     }
 
-    private Optional<List<Bytes32>> hashes(Place place) throws IOException {
-        return kept(shardHashes, place, () -> storage.shardHashes(place.capsuleId(), place.generation()));
+    private Optional<List<Bytes32>> hashes(Bytes32 capsuleId, ShardLayout layout, int generation) throws IOException {
+        int first = generation - generation % PAGE_GENERATIONS;
+        return kept(pages, new Place(capsuleId, first), () -> page(capsuleId, layout, first))
+                .map(page -> page.get(generation - first));
+    }
+
+    private Optional<List<List<Bytes32>>> page(Bytes32 capsuleId, ShardLayout layout, int first) {
+        return storage.shardHashes(capsuleId, first, Math.min(PAGE_GENERATIONS, layout.generations() - first));
     }
 
     private Optional<ShardTree> tree(Bytes32 capsuleId, ShardLayout layout) throws IOException {
         return kept(trees, capsuleId, () -> {
             List<Bytes32> leaves = new ArrayList<>();
-            for (int generation = 0; generation < layout.generations(); generation++) {
-                Optional<List<Bytes32>> hashes = storage.shardHashes(capsuleId, generation);
-                if (hashes.isEmpty()) {
+            for (int first = 0; first < layout.generations(); first += PAGE_GENERATIONS) {
+                Optional<List<List<Bytes32>>> page = page(capsuleId, layout, first);
+                if (page.isEmpty()) {
                     return Optional.empty();
                 }
-                leaves.add(ShardTree.leaf(hashes.get()));
+                page.get().forEach(hashes -> leaves.add(ShardTree.leaf(hashes)));
             }
             return Optional.of(new ShardTree(leaves));
         });

@@ -82,6 +82,19 @@ record StateStorage(DataFolder folder, Store records, ContentStore content) impl
                 .map(Tables::readGeneration);
     }
 
+    /** The same of so many generations in a row, in one query; empty unless all are there. */
+    Optional<List<List<Bytes32>>> shardHashes(Bytes32 capsuleId, int first, int count) {
+        byte[] before = first == 0 ? capsuleId.toArray() : Tables.generationKey(capsuleId, first - 1);
+        List<Store.Entry> rows = records.page(Tables.GENERATION, before, count);
+        // Keys come in order, so with the last all are the right ones.
+        return rows.size() == count
+                        && Arrays.equals(rows.getLast().key(), Tables.generationKey(capsuleId, first + count - 1))
+                ? Optional.of(rows.stream()
+                        .map(row -> Tables.readGeneration(row.value()))
+                        .toList())
+                : Optional.empty();
+    }
+
     @Override
     public void close() {
         records.close();

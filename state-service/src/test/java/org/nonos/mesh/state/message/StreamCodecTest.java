@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -135,6 +136,17 @@ class StreamCodecTest {
                 7, Records.RECEIPTS, java.util.Collections.nCopies(16, new byte[4_096])));
         assertThat(reply.length).isLessThanOrEqualTo(StreamCodec.MAX_BYTES);
         assertThat(StreamCodec.decode(reply).isOk()).isTrue();
+    }
+
+    @Test
+    void aMessageFramedInPiecesHasTheSameBytes() {
+        List<StreamMessage> messages = new ArrayList<>(examples());
+        messages.add(new StreamMessage.Shard(2, List.of(B), List.of(A), new byte[] {7, 8}, 80));
+        for (StreamMessage message : messages) {
+            ByteWriter joined = new ByteWriter();
+            MessageFraming.frame(StreamCodec.encodeInPieces(message)).forEach(joined::bytes);
+            assertThat(joined.toArray()).isEqualTo(MessageFraming.frame(StreamCodec.encode(message)));
+        }
     }
 
     @Test

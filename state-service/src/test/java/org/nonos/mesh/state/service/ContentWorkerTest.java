@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,6 +81,26 @@ class ContentWorkerTest {
             }
         }
         assertThat(reported).containsExactlyInAnyOrderElementsOf(all);
+    }
+
+    @Test
+    void workThatClosingCutsShortDoesNotFailItsFetch() throws InterruptedException {
+        CountDownLatch writing = new CountDownLatch(1);
+        AtomicReference<Thread> writer = new AtomicReference<>();
+        storage.content().room().limit(1, 0, _ -> {
+            writer.set(Thread.currentThread());
+            writing.countDown();
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+        });
+        store(3);
+        writing.await();
+
+        worker.close();
+        writer.get().join();
+
+        assertThat(told).isEmpty();
     }
 
     @Test
