@@ -162,7 +162,8 @@ services:
       - local-token:/run/nonos-mesh:ro
 
   prometheus:
-    image: prom/prometheus:v3.5.0
+    # A release with long-term support.
+    image: prom/prometheus:v3.13.5
     profiles: [observability]
     restart: unless-stopped
     user: "65534:65534"
@@ -187,7 +188,8 @@ services:
       retries: 3
 
   grafana:
-    image: grafana/grafana:12.1.0
+    # From 13.2 on, the Prometheus data source is a plugin that replaces itself, which a read-only file system refuses.
+    image: grafana/grafana:12.4.15
     profiles: [observability]
     restart: unless-stopped
     user: "472:472"
