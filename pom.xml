@@ -51,7 +51,7 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.install.skip>false</maven.install.skip>
 
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <commons-statistics.version>1.1</commons-statistics.version>
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -59,14 +59,14 @@
     <graalvm.version>25.0.2</graalvm.version>
     <fabric8.version>7.8.0</fabric8.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <error-prone.version>2.50.0</error-prone.version>
-    <jacoco.version>0.8.15</jacoco.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jblst.version>0.3.17</jblst.version>
     <jmh.version>1.37</jmh.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <nullaway.version>0.13.4</nullaway.version>
-    <palantir-java-format.version>2.90.0</palantir-java-format.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
     <jserialcomm.version>2.11.4</jserialcomm.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
@@ -509,7 +509,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>

@@ -238,7 +238,7 @@ final class DialPlanner {
                         chosen);
             }
         }
-        return chosen;
+        return List.copyOf(chosen);
     }
 
     /** Whether a plan in a large mesh may choose any node, and not only one that is {@link #sought} or unheard. */

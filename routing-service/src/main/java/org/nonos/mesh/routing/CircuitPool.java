@@ -166,12 +166,10 @@ final class CircuitPool {
         long due = Long.MAX_VALUE;
         for (OriginCircuit circuit : byHandle.values()) {
             long oldAtMillis = circuit.createdAtMillis + softLifeMillis();
-            long own =
-                    switch (circuit.state) {
-                        case CircuitState.Idle(long sinceMillis) ->
-                            Math.min(oldAtMillis, sinceMillis + limits.idleMillis());
-                        case CircuitState.Lent _, CircuitState.Draining _ -> oldAtMillis;
-                    };
+            long own = switch (circuit.state) {
+                case CircuitState.Idle(long sinceMillis) -> Math.min(oldAtMillis, sinceMillis + limits.idleMillis());
+                case CircuitState.Lent _, CircuitState.Draining _ -> oldAtMillis;
+            };
             due = Math.min(due, own);
         }
         return due;

@@ -15,12 +15,11 @@ import org.nonos.mesh.protocol.wire.Decoded;
 record Imports(Catalogue catalogue, RecordIntake intake, Transfers transfers, StateQuestions questions) {
 
     void expect(StateInput.ExpectImport expected, Effects<StateEffect> out) {
-        Reply<CapsuleInfo> reply =
-                switch (Manifest.decode(expected.manifest())) {
-                    case Decoded.Ok<Manifest>(Manifest manifest) -> learn(manifest, expected.receipts(), out);
-                    case Decoded.Refused<Manifest>(String _, String detail) ->
-                        Reply.refused(Reply.Why.BAD_REQUEST, "Its manifest is not usable: " + detail + ".");
-                };
+        Reply<CapsuleInfo> reply = switch (Manifest.decode(expected.manifest())) {
+            case Decoded.Ok<Manifest>(Manifest manifest) -> learn(manifest, expected.receipts(), out);
+            case Decoded.Refused<Manifest>(String _, String detail) ->
+                Reply.refused(Reply.Why.BAD_REQUEST, "Its manifest is not usable: " + detail + ".");
+        };
         out.add(new StateEffect.Answer<>(expected.ask(), reply));
     }
 

@@ -300,16 +300,15 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     }
 
     private void gossiped(StateInput.Gossiped item, Effects<StateEffect> out) {
-        Result result =
-                switch (item.kind()) {
-                    case MANIFEST -> intake.manifest(item.payload(), out);
-                    case RECEIPT ->
-                        item.verified()
-                                ? intake.verifiedReceipt(item.payload(), out)
-                                : intake.receipt(item.payload(), false, out);
-                    case HOLDER -> intake.holder(item.payload(), out);
-                    case EVIDENCE, OPERATOR_EVENT, LINK_STATE, ROLL_LINE, RING, SLASHING -> Result.LEFT;
-                };
+        Result result = switch (item.kind()) {
+            case MANIFEST -> intake.manifest(item.payload(), out);
+            case RECEIPT ->
+                item.verified()
+                        ? intake.verifiedReceipt(item.payload(), out)
+                        : intake.receipt(item.payload(), false, out);
+            case HOLDER -> intake.holder(item.payload(), out);
+            case EVIDENCE, OPERATOR_EVENT, LINK_STATE, ROLL_LINE, RING, SLASHING -> Result.LEFT;
+        };
         if (result == Result.FALSE) {
             item.source().ifPresent(source -> {
                 out.add(new Observe(source, Behaviour.FALSE_CONTENT, "gossiped-forgery"));

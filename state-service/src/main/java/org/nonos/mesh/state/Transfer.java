@@ -140,21 +140,20 @@ final class Transfer implements Leg.User {
 
     private void ask(Leg leg, Want want, long nowMillis, Effects<StateEffect> out) {
         int request = leg.nextRequest();
-        StreamMessage message =
-                switch (want) {
-                    case Want.Proofs() -> {
-                        proofs.asked();
-                        yield new GetAbout(request, Records.RECEIPTS, capsuleId);
-                    }
-                    case Want.Shard(Place place) -> {
-                        window.asked(place, leg.number(), nowMillis);
-                        yield new GetShard(request, capsuleId, place.generation(), place.shard());
-                    }
-                    case Want.Padding() -> {
-                        paddingLeft--;
-                        yield new GetPadding(request, capsuleId);
-                    }
-                };
+        StreamMessage message = switch (want) {
+            case Want.Proofs() -> {
+                proofs.asked();
+                yield new GetAbout(request, Records.RECEIPTS, capsuleId);
+            }
+            case Want.Shard(Place place) -> {
+                window.asked(place, leg.number(), nowMillis);
+                yield new GetShard(request, capsuleId, place.generation(), place.shard());
+            }
+            case Want.Padding() -> {
+                paddingLeft--;
+                yield new GetPadding(request, capsuleId);
+            }
+        };
         leg.ask(want, message, nowMillis, out);
     }
 

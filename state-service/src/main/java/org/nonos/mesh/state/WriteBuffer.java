@@ -60,7 +60,7 @@ final class WriteBuffer {
         untaken.clear();
         writes.add(Write.put(
                 TABLE, LAST, ByteBuffer.allocate(Long.BYTES).putLong(++taken).array()));
-        return writes;
+        return List.copyOf(writes);
     }
 
     /** Frees the memory of writes that the store holds by now. */

@@ -65,13 +65,12 @@ final class Explainer {
 
     private static String work(EvidenceClass evidenceClass, Aggregate aggregate, Reputation reputation) {
         ClassPolicy policy = ClassPolicy.of(evidenceClass);
-        String what =
-                switch (evidenceClass) {
-                    case PROOF -> "proofs verified: %d good, %d invalid";
-                    case UPTIME -> "link uptime: %d probes stood, %d unexpected losses";
-                    case RELAY -> "relayed: %d MiB or legs that held, %d failed";
-                    case GOSSIP -> "items and chunks: %d good first, %d invalid";
-                };
+        String what = switch (evidenceClass) {
+            case PROOF -> "proofs verified: %d good, %d invalid";
+            case UPTIME -> "link uptime: %d probes stood, %d unexpected losses";
+            case RELAY -> "relayed: %d MiB or legs that held, %d failed";
+            case GOSSIP -> "items and chunks: %d good first, %d invalid";
+        };
         Aggregate.Tally tally = aggregate.tally();
         return evidenceClass
                 + " "

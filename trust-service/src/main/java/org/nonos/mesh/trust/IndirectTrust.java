@@ -1,5 +1,6 @@
 package org.nonos.mesh.trust;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -59,7 +60,7 @@ final class IndirectTrust {
                 self, node -> node.equals(self) ? trusted(direct) : believed(node, direct, now.wallMillis()), seed);
         chances.values().removeIf(chance -> chance < LEAST_CHANCE);
         moved.addAll(chances.keySet());
-        return moved;
+        return Collections.unmodifiableSet(moved);
     }
 
     private static Map<NodeId, Double> trusted(Map<NodeId, TrustScore> direct) {

@@ -68,7 +68,7 @@ final class PeerSchedule {
             }
             earliestMillis = Math.min(earliestMillis, entry.getValue());
         }
-        return due;
+        return List.copyOf(due);
     }
 
     private void round(long nowMillis) {

@@ -576,12 +576,11 @@ class TrustCoreTest {
     }
 
     private static byte[] mutate(byte[] good, Random random) {
-        byte[] bytes =
-                switch (random.nextInt(3)) {
-                    case 0 -> Arrays.copyOf(good, random.nextInt(good.length + 20));
-                    case 1 -> new byte[random.nextInt(600)];
-                    default -> good.clone();
-                };
+        byte[] bytes = switch (random.nextInt(3)) {
+            case 0 -> Arrays.copyOf(good, random.nextInt(good.length + 20));
+            case 1 -> new byte[random.nextInt(600)];
+            default -> good.clone();
+        };
         if (bytes.length > 0 && random.nextInt(5) > 0) {
             for (int i = random.nextInt(4); i >= 0; i--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();

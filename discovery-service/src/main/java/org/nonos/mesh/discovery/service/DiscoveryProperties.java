@@ -117,13 +117,12 @@ public record DiscoveryProperties(
 
     /** The port of the link listener is the gateway's to know, so each needs its own. */
     private static List<Endpoint> endpoints(List<String> typed) {
-        List<Endpoint> endpoints =
-                switch (TypedEndpoints.read(typed, 0)) {
-                    case Decoded.Ok<List<Endpoint>>(List<Endpoint> read) -> read;
-                    case Decoded.Refused<List<Endpoint>>(String ignored, String detail) ->
-                        throw new IllegalArgumentException("mesh.discovery.advertised-endpoints must be host:port with"
-                                + " a port of 1 to 65535; " + detail);
-                };
+        List<Endpoint> endpoints = switch (TypedEndpoints.read(typed, 0)) {
+            case Decoded.Ok<List<Endpoint>>(List<Endpoint> read) -> read;
+            case Decoded.Refused<List<Endpoint>>(String ignored, String detail) ->
+                throw new IllegalArgumentException("mesh.discovery.advertised-endpoints must be host:port with"
+                        + " a port of 1 to 65535; " + detail);
+        };
         if (endpoints.stream().anyMatch(Endpoint::fromSource)) {
             throw new IllegalArgumentException(
                     "mesh.discovery.advertised-endpoints must name a host that others reach, not 0.0.0.0 or ::");

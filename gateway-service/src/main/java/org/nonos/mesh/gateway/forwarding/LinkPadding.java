@@ -28,11 +28,13 @@ final class LinkPadding {
     }
 
     private void draw() {
-        waitMillis = Math.max(draw(random), draw(random));
+        int first = uniform();
+        int second = uniform();
+        waitMillis = Math.max(first, second);
     }
 
-    private int draw(RandomGenerator from) {
-        return lowMillis + from.nextInt(highMillis - lowMillis + 1);
+    private int uniform() {
+        return lowMillis + random.nextInt(highMillis - lowMillis + 1);
     }
 
     /** A cell went or came. */

@@ -128,13 +128,11 @@ final class LinkSide {
         if (fare != null) {
             fare.heard();
         }
-        boolean passedOn =
-                switch (port.circuit) {
-                    case Origin origin -> origins.arrived(link.peer, origin, command, cell);
-                    case Relayed relayed
-                    when port.role == CircuitPort.Role.PREVIOUS -> relays.forward(relayed, command, cell);
-                    case Relayed relayed -> relays.backward(link.peer, relayed, command, cell);
-                };
+        boolean passedOn = switch (port.circuit) {
+            case Origin origin -> origins.arrived(link.peer, origin, command, cell);
+            case Relayed relayed when port.role == CircuitPort.Role.PREVIOUS -> relays.forward(relayed, command, cell);
+            case Relayed relayed -> relays.backward(link.peer, relayed, command, cell);
+        };
         if (!passedOn) {
             circuits.arena.give(cell);
         }

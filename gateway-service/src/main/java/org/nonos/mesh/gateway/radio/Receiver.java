@@ -110,11 +110,10 @@ public final class Receiver {
     }
 
     private void take(String port, AirFrame frame, Clocks now, Effects<RadioEffect> out) {
-        String refusal =
-                switch (frame) {
-                    case AirBeacon beacon -> beacon(port, beacon, now, out);
-                    case AirSymbol symbol -> symbol(port, symbol, now.steadyMillis(), out);
-                };
+        String refusal = switch (frame) {
+            case AirBeacon beacon -> beacon(port, beacon, now, out);
+            case AirSymbol symbol -> symbol(port, symbol, now.steadyMillis(), out);
+        };
         if (!refusal.isEmpty()) {
             out.add(new RadioEffect.Refused(refusal));
         }

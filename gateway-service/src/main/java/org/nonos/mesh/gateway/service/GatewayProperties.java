@@ -136,13 +136,12 @@ public record GatewayProperties(
     }
 
     private static List<String> endpoints(List<String> typed, int linkPort) {
-        List<Endpoint> endpoints =
-                switch (TypedEndpoints.read(typed, linkPort)) {
-                    case Decoded.Ok<List<Endpoint>>(List<Endpoint> read) -> read;
-                    case Decoded.Refused<List<Endpoint>>(String ignored, String detail) ->
-                        throw new IllegalArgumentException("mesh.gateway.advertised-endpoints must be like"
-                                + " 192.0.2.1:40511 or [2001:db8::1]:40511; " + detail);
-                };
+        List<Endpoint> endpoints = switch (TypedEndpoints.read(typed, linkPort)) {
+            case Decoded.Ok<List<Endpoint>>(List<Endpoint> read) -> read;
+            case Decoded.Refused<List<Endpoint>>(String ignored, String detail) ->
+                throw new IllegalArgumentException("mesh.gateway.advertised-endpoints must be like"
+                        + " 192.0.2.1:40511 or [2001:db8::1]:40511; " + detail);
+        };
         if (endpoints.size() > Hello.MAX_ENDPOINTS) {
             throw new IllegalArgumentException("mesh.gateway.advertised-endpoints must be at most "
                     + Hello.MAX_ENDPOINTS + ", are " + endpoints.size());

@@ -48,7 +48,7 @@ final class ReceiveBuffer {
             next += slice.length();
             ready.add(slice.compact());
         }
-        return ready;
+        return List.copyOf(ready);
     }
 
     /** False when the other end broke the protocol. */

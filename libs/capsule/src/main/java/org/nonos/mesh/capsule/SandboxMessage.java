@@ -104,30 +104,29 @@ public sealed interface SandboxMessage {
     /** @param bytes from anyone */
     static Decoded<SandboxMessage> decode(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
-        SandboxMessage message =
-                switch (in.u8()) {
-                    case 1 -> new Run(Invocation.read(in), blob(in, Invocation.MOST_INPUT_BYTES), engine(in));
-                    case 2 -> new Read(new String(in.var(0xffff), UTF_8), Invocation.atMost(in, MOST_CAPSULE_BYTES));
-                    case 3 ->
-                        new Opened(
-                                CapsuleKind.ofId(in.text(MOST_SENTENCE_BYTES)).orElse(CapsuleKind.SITE),
-                                in.u8() != 0,
-                                in.u8() != 0,
-                                in.u16(),
-                                in.u8() != 0);
-                    case 4 ->
-                        new Ended(
-                                in.text(MOST_SENTENCE_BYTES),
-                                (int) in.i64(),
-                                in.u63(),
-                                blob(in, Invocation.MOST_OUTPUT_BYTES),
-                                blob(in, Invocation.MOST_OUTPUT_BYTES),
-                                in.bytes32(),
-                                engine(in));
-                    case 5 -> new Piece(Invocation.atMost(in, MOST_CAPSULE_BYTES), blob(in, PIECE_BYTES));
-                    case 6 -> new NoFile();
-                    default -> new Failed(in.text(MOST_SENTENCE_BYTES));
-                };
+        SandboxMessage message = switch (in.u8()) {
+            case 1 -> new Run(Invocation.read(in), blob(in, Invocation.MOST_INPUT_BYTES), engine(in));
+            case 2 -> new Read(new String(in.var(0xffff), UTF_8), Invocation.atMost(in, MOST_CAPSULE_BYTES));
+            case 3 ->
+                new Opened(
+                        CapsuleKind.ofId(in.text(MOST_SENTENCE_BYTES)).orElse(CapsuleKind.SITE),
+                        in.u8() != 0,
+                        in.u8() != 0,
+                        in.u16(),
+                        in.u8() != 0);
+            case 4 ->
+                new Ended(
+                        in.text(MOST_SENTENCE_BYTES),
+                        (int) in.i64(),
+                        in.u63(),
+                        blob(in, Invocation.MOST_OUTPUT_BYTES),
+                        blob(in, Invocation.MOST_OUTPUT_BYTES),
+                        in.bytes32(),
+                        engine(in));
+            case 5 -> new Piece(Invocation.atMost(in, MOST_CAPSULE_BYTES), blob(in, PIECE_BYTES));
+            case 6 -> new NoFile();
+            default -> new Failed(in.text(MOST_SENTENCE_BYTES));
+        };
         return in.finish(() -> message);
     }
 

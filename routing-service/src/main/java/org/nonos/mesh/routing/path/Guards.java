@@ -290,7 +290,7 @@ public final class Guards implements FirstHops {
                 due.add(node.get());
             }
         }
-        return due;
+        return List.copyOf(due);
     }
 
     /** What is to be made durable: which guards there are at once, how they do once a minute. */
@@ -308,7 +308,7 @@ public final class Guards implements FirstHops {
                 writes.add(guard.row());
             }
         }
-        return writes;
+        return List.copyOf(writes);
     }
 
     // Numbers

@@ -37,7 +37,7 @@ final class RecordReading {
                 .asOptional()
                 .ifPresent(teller -> inputs.add(new RoutingInput.Introduced(node, teller.nodeId())));
         anchor(view).ifPresent(anchor -> inputs.add(new RoutingInput.AnchorSeen(node, anchor)));
-        return inputs;
+        return List.copyOf(inputs);
     }
 
     static List<RoutingInput> ofOwn(RecordChange change) {

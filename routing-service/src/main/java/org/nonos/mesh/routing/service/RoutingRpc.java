@@ -215,14 +215,13 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
     }
 
     private static RuntimeException failure(String code, String sentence) {
-        Status status =
-                switch (code) {
-                    case "destination-self" -> Status.INVALID_ARGUMENT;
-                    case "destination-unknown" -> Status.NOT_FOUND;
-                    case "destination-distrusted" -> Status.FAILED_PRECONDITION;
-                    case "busy" -> Status.RESOURCE_EXHAUSTED;
-                    default -> Status.UNAVAILABLE;
-                };
+        Status status = switch (code) {
+            case "destination-self" -> Status.INVALID_ARGUMENT;
+            case "destination-unknown" -> Status.NOT_FOUND;
+            case "destination-distrusted" -> Status.FAILED_PRECONDITION;
+            case "busy" -> Status.RESOURCE_EXHAUSTED;
+            default -> Status.UNAVAILABLE;
+        };
         return status.withDescription(code + ": " + sentence).asRuntimeException();
     }
 

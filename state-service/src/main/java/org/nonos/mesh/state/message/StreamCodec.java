@@ -116,12 +116,11 @@ public final class StreamCodec {
                 head(writer, records == Records.HOLDERS ? GET_HOLDERS : GET_CAPSULE_RECEIPTS, request)
                         .bytes32(capsule);
             case RecordsReply(int request, Records records, List<byte[]> encoded) -> {
-                int type =
-                        switch (records) {
-                            case MANIFESTS -> MANIFESTS;
-                            case RECEIPTS -> RECEIPTS;
-                            case HOLDERS -> HOLDERS;
-                        };
+                int type = switch (records) {
+                    case MANIFESTS -> MANIFESTS;
+                    case RECEIPTS -> RECEIPTS;
+                    case HOLDERS -> HOLDERS;
+                };
                 head(writer, type, request).u16(encoded.size());
                 encoded.forEach(writer::var);
             }
@@ -166,42 +165,39 @@ public final class StreamCodec {
         ByteReader reader = new ByteReader(bytes);
         int type = reader.u8();
         int request = smallNumber(reader);
-        StreamMessage message =
-                switch (type) {
-                    case GET_TREE -> new GetTree(request, readTree(reader), readPrefixes(reader));
-                    case GET_SKETCH ->
-                        new GetSketch(
-                                request,
-                                readTree(reader),
-                                readPrefix(reader),
-                                SketchKey.read(reader),
-                                smallNumber(reader),
-                                readCount(reader, MAX_CELLS));
-                    case SKETCH -> new SketchReply(request, smallNumber(reader), Sketch.read(reader, MAX_CELLS));
-                    case GET_STARTING -> readStarting(reader, request);
-                    case TREE_NODES -> new TreeNodes(request, readNodes(reader));
-                    case GET_MANIFESTS ->
-                        new GetRecords(request, Records.MANIFESTS, readHashes(reader, Records.MANIFESTS.most()));
-                    case GET_RECEIPTS ->
-                        new GetRecords(request, Records.RECEIPTS, readHashes(reader, Records.RECEIPTS.most()));
-                    case GET_HOLDERS -> new GetAbout(request, Records.HOLDERS, reader.bytes32());
-                    case GET_CAPSULE_RECEIPTS -> new GetAbout(request, Records.RECEIPTS, reader.bytes32());
-                    case MANIFESTS ->
-                        new RecordsReply(request, Records.MANIFESTS, readRecords(reader, Records.MANIFESTS));
-                    case RECEIPTS -> new RecordsReply(request, Records.RECEIPTS, readRecords(reader, Records.RECEIPTS));
-                    case HOLDERS -> new RecordsReply(request, Records.HOLDERS, readRecords(reader, Records.HOLDERS));
-                    case GET_SHARD -> new GetShard(request, reader.bytes32(), smallNumber(reader), reader.u8());
-                    case OFFER -> new OfferRecords(request, readList(reader, MAX_OFFERED, () -> readOffered(reader)));
-                    case OFFER_REPLY ->
-                        new OfferReply(request, readList(reader, MAX_OFFERED, () -> readOneOf(reader, OUTCOMES)));
-                    case SHARD -> readShard(reader, request, bytes.length);
-                    case GET_PADDING -> new GetPadding(request, reader.bytes32());
-                    case PADDING -> {
-                        readZeros(reader);
-                        yield new Padding(request, bytes.length);
-                    }
-                    default -> new Refused(request, readRefusal(reader, type));
-                };
+        StreamMessage message = switch (type) {
+            case GET_TREE -> new GetTree(request, readTree(reader), readPrefixes(reader));
+            case GET_SKETCH ->
+                new GetSketch(
+                        request,
+                        readTree(reader),
+                        readPrefix(reader),
+                        SketchKey.read(reader),
+                        smallNumber(reader),
+                        readCount(reader, MAX_CELLS));
+            case SKETCH -> new SketchReply(request, smallNumber(reader), Sketch.read(reader, MAX_CELLS));
+            case GET_STARTING -> readStarting(reader, request);
+            case TREE_NODES -> new TreeNodes(request, readNodes(reader));
+            case GET_MANIFESTS ->
+                new GetRecords(request, Records.MANIFESTS, readHashes(reader, Records.MANIFESTS.most()));
+            case GET_RECEIPTS -> new GetRecords(request, Records.RECEIPTS, readHashes(reader, Records.RECEIPTS.most()));
+            case GET_HOLDERS -> new GetAbout(request, Records.HOLDERS, reader.bytes32());
+            case GET_CAPSULE_RECEIPTS -> new GetAbout(request, Records.RECEIPTS, reader.bytes32());
+            case MANIFESTS -> new RecordsReply(request, Records.MANIFESTS, readRecords(reader, Records.MANIFESTS));
+            case RECEIPTS -> new RecordsReply(request, Records.RECEIPTS, readRecords(reader, Records.RECEIPTS));
+            case HOLDERS -> new RecordsReply(request, Records.HOLDERS, readRecords(reader, Records.HOLDERS));
+            case GET_SHARD -> new GetShard(request, reader.bytes32(), smallNumber(reader), reader.u8());
+            case OFFER -> new OfferRecords(request, readList(reader, MAX_OFFERED, () -> readOffered(reader)));
+            case OFFER_REPLY ->
+                new OfferReply(request, readList(reader, MAX_OFFERED, () -> readOneOf(reader, OUTCOMES)));
+            case SHARD -> readShard(reader, request, bytes.length);
+            case GET_PADDING -> new GetPadding(request, reader.bytes32());
+            case PADDING -> {
+                readZeros(reader);
+                yield new Padding(request, bytes.length);
+            }
+            default -> new Refused(request, readRefusal(reader, type));
+        };
         return reader.finish(() -> message);
     }
 

@@ -155,7 +155,7 @@ final class ContentRecovery implements AutoCloseable {
         ShardLayout layout = manifest.description().layout();
         List<List<Bytes32>> all = new ArrayList<>();
         if (Files.size(storage.content().fileOf(id)) != layout.length()) {
-            return all;
+            return List.of();
         }
         for (int generation = 0; generation < layout.generations(); generation++) {
             long begun = System.nanoTime();
@@ -168,7 +168,7 @@ final class ContentRecovery implements AutoCloseable {
             all.add(ShardLayout.hashes(layout.shards(generation, chunks)));
             TimeUnit.NANOSECONDS.sleep(REST * (System.nanoTime() - begun));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     @Override

@@ -121,11 +121,10 @@ final class StateEffects implements EffectHandler<StateEffect> {
     }
 
     private void observe(StateEffect.Observe seen) {
-        EvidenceClass evidence =
-                switch (seen.behaviour()) {
-                    case FALSE_CONTENT -> EvidenceClass.PROOF;
-                    case SILENT -> EvidenceClass.RELAY;
-                };
+        EvidenceClass evidence = switch (seen.behaviour()) {
+            case FALSE_CONTENT -> EvidenceClass.PROOF;
+            case SILENT -> EvidenceClass.RELAY;
+        };
         trust.observe(seen.peer(), evidence, 0, 1, seen.reason(), () -> refusals.count("trust-unavailable"));
     }
 }

@@ -53,11 +53,10 @@ public final class PrefixTree {
         if (to - from <= TreeNode.BUCKET_KEYS) {
             return putFew(node, depth, Arrays.copyOfRange(keys, Bytes32.LENGTH * from, Bytes32.LENGTH * to));
         }
-        InnerNode inner =
-                switch (node) {
-                    case InnerNode already -> already;
-                    case BucketNode bucket -> split(bucket, depth);
-                };
+        InnerNode inner = switch (node) {
+            case InnerNode already -> already;
+            case BucketNode bucket -> split(bucket, depth);
+        };
         inner.hash = null;
         for (int first = from, end = from; first < to; first = end) {
             int digit = SortedKeys.digit(keys, first, depth);
@@ -210,10 +209,10 @@ public final class PrefixTree {
 
     private static Node put(Node node, int depth, Bytes32 key, Bytes32 value) {
         node.hash = null;
-        switch (node) {
+        return switch (node) {
             case BucketNode bucket -> {
                 bucket.entries.put(key, value);
-                return bucket.entries.size() <= TreeNode.BUCKET_KEYS ? bucket : split(bucket, depth);
+                yield bucket.entries.size() <= TreeNode.BUCKET_KEYS ? bucket : split(bucket, depth);
             }
             case InnerNode inner -> {
                 int digit = Prefix.digit(key, depth);
@@ -222,9 +221,9 @@ public final class PrefixTree {
                 Node after = put(child == null ? new BucketNode() : child, depth + 1, key, value);
                 inner.children[digit] = after;
                 inner.size += after.size() - before;
-                return inner;
+                yield inner;
             }
-        }
+        };
     }
 
     private static InnerNode split(BucketNode bucket, int depth) {
@@ -235,19 +234,19 @@ public final class PrefixTree {
 
     private static Node remove(Node node, int depth, Bytes32 key) {
         node.hash = null;
-        switch (node) {
+        return switch (node) {
             case BucketNode bucket -> {
                 bucket.entries.remove(key);
-                return bucket;
+                yield bucket;
             }
             case InnerNode inner -> {
                 int digit = Prefix.digit(key, depth);
                 Node child = remove(Objects.requireNonNull(inner.children[digit]), depth + 1, key);
                 inner.children[digit] = child.size() == 0 ? null : child;
                 inner.size--;
-                return inner.size > TreeNode.BUCKET_KEYS ? inner : collapse(inner);
+                yield inner.size > TreeNode.BUCKET_KEYS ? inner : collapse(inner);
             }
-        }
+        };
     }
 
     private static BucketNode collapse(InnerNode inner) {

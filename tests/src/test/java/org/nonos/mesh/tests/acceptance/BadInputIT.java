@@ -240,15 +240,14 @@ class BadInputIT {
         String realm = node.client().get("status").path("realm").asString("");
         byte[] good = beacon(realm, 1);
         for (int i = 0; i < 60; i++) {
-            byte[] datagram =
-                    switch (i % 6) {
-                        case 0 -> new byte[random.nextInt(64)];
-                        case 1 -> noise(1_400);
-                        case 2 -> noise(30_000);
-                        case 3 -> changed(good, random.nextInt(good.length));
-                        case 4 -> java.util.Arrays.copyOf(good, random.nextInt(good.length));
-                        default -> beacon("another-realm", 1);
-                    };
+            byte[] datagram = switch (i % 6) {
+                case 0 -> new byte[random.nextInt(64)];
+                case 1 -> noise(1_400);
+                case 2 -> noise(30_000);
+                case 3 -> changed(good, random.nextInt(good.length));
+                case 4 -> java.util.Arrays.copyOf(good, random.nextInt(good.length));
+                default -> beacon("another-realm", 1);
+            };
             // A new socket, so a new source, for each: the limit per source is another test's business.
             sendDatagram(datagram);
             TimeUnit.MILLISECONDS.sleep(20);

@@ -99,14 +99,13 @@ class FeesIT {
     }
 
     private static List<String> settings(int number) {
-        List<String> own =
-                switch (number) {
-                    case 1 -> List.of();
-                    case 2 -> List.of("--mesh.trust.settlement.note=" + NOTE);
-                    case 3 -> List.of(NarrowLink.CAP);
-                    case 4 -> List.of("--mesh.trust.settlement.desk=" + payeesWallet.url());
-                    default -> List.of("--mesh.trust.settlement.desk=" + payersWallet.url());
-                };
+        List<String> own = switch (number) {
+            case 1 -> List.of();
+            case 2 -> List.of("--mesh.trust.settlement.note=" + NOTE);
+            case 3 -> List.of(NarrowLink.CAP);
+            case 4 -> List.of("--mesh.trust.settlement.desk=" + payeesWallet.url());
+            default -> List.of("--mesh.trust.settlement.desk=" + payersWallet.url());
+        };
         List<String> common = List.of(
                 "--mesh.cycle-seconds=10",
                 "--mesh.trust.uptime-probe=2s",

@@ -109,13 +109,12 @@ final class BroadcastCommand implements Callable<Integer> {
             throw new CtlFailure(
                     ExitCode.USAGE, "--for takes a time with its unit, like 90s, 30m, 6h or 2d, not \"" + typed + "\"");
         }
-        int unit =
-                switch (span.group(2).charAt(0)) {
-                    case 's' -> 1;
-                    case 'm' -> 60;
-                    case 'h' -> 3_600;
-                    default -> 86_400;
-                };
+        int unit = switch (span.group(2).charAt(0)) {
+            case 's' -> 1;
+            case 'm' -> 60;
+            case 'h' -> 3_600;
+            default -> 86_400;
+        };
         return Math.min(
                 Integer.MAX_VALUE, Math.round(Double.parseDouble(span.group(1).replace(',', '.')) * unit));
     }

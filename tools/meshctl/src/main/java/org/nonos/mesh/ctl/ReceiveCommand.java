@@ -94,12 +94,11 @@ final class ReceiveCommand implements Callable<Integer> {
         byte[] file = QrSheet.scan(source, bytes)
                 .map(text -> text.getBytes(StandardCharsets.UTF_8))
                 .orElse(bytes);
-        List<AirFrame> frames =
-                switch (FrameFile.read(file)) {
-                    case Decoded.Ok<List<AirFrame>>(List<AirFrame> read) -> read;
-                    case Decoded.Refused<List<AirFrame>>(String _, String detail) ->
-                        throw new CtlFailure(ExitCode.FAILED, source + " " + detail);
-                };
+        List<AirFrame> frames = switch (FrameFile.read(file)) {
+            case Decoded.Ok<List<AirFrame>>(List<AirFrame> read) -> read;
+            case Decoded.Refused<List<AirFrame>>(String _, String detail) ->
+                throw new CtlFailure(ExitCode.FAILED, source + " " + detail);
+        };
         System.err.println(source + ": " + frames.size() + " frames");
         Set<String> taken = before.stream()
                 .filter(it -> is(it, "taken"))

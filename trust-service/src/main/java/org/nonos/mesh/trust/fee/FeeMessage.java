@@ -126,22 +126,21 @@ public sealed interface FeeMessage {
     /** Refuses "unknown-message" for what a later release may send; any other refusal is the sender's fault. */
     static Decoded<FeeMessage> decode(int number, byte[] payload) {
         ByteReader in = new ByteReader(payload);
-        FeeMessage message =
-                switch (number) {
-                    case TERMS -> terms(in);
-                    case CHEQUE -> new ShownCheque(Cheque.read(in));
-                    case CLEAR -> new Clear(in.bytes32(), roundSum(in));
-                    case SEEK -> new Seek(in.bytes32(), roundSum(in), flag(in), flag(in));
-                    case FOUND -> new Found(in.bytes32());
-                    case LOCK -> new Lock(in.bytes32(), roundSum(in), in.u63());
-                    case CANCEL -> new Cancel(in.bytes32());
-                    case UNLOCK -> new Unlock(in.bytes32());
-                    case UNLOCKED -> new Unlocked(in.bytes32());
-                    case BILL -> new Billed(BillId.read(in), roundSum(in), Price.read(in), in.text(MAX_REQUEST_BYTES));
-                    case PAYMENT -> new Payment(BillId.read(in), in.text(MAX_PROOF_BYTES));
-                    case QUITTANCE -> new Quittance(BillId.read(in), flag(in));
-                    default -> null;
-                };
+        FeeMessage message = switch (number) {
+            case TERMS -> terms(in);
+            case CHEQUE -> new ShownCheque(Cheque.read(in));
+            case CLEAR -> new Clear(in.bytes32(), roundSum(in));
+            case SEEK -> new Seek(in.bytes32(), roundSum(in), flag(in), flag(in));
+            case FOUND -> new Found(in.bytes32());
+            case LOCK -> new Lock(in.bytes32(), roundSum(in), in.u63());
+            case CANCEL -> new Cancel(in.bytes32());
+            case UNLOCK -> new Unlock(in.bytes32());
+            case UNLOCKED -> new Unlocked(in.bytes32());
+            case BILL -> new Billed(BillId.read(in), roundSum(in), Price.read(in), in.text(MAX_REQUEST_BYTES));
+            case PAYMENT -> new Payment(BillId.read(in), in.text(MAX_PROOF_BYTES));
+            case QUITTANCE -> new Quittance(BillId.read(in), flag(in));
+            default -> null;
+        };
         return message == null ? Decoded.refused("unknown-message", "number " + number) : in.finish(() -> message);
     }
 

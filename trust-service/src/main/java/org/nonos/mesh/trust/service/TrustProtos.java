@@ -75,14 +75,13 @@ final class TrustProtos {
     }
 
     static Decoded<Observation> observation(org.nonos.mesh.local.trust.Observation seen) {
-        EvidenceClass evidenceClass =
-                switch (seen.getEvidenceClass()) {
-                    case PROOF -> EvidenceClass.PROOF;
-                    case UPTIME -> EvidenceClass.UPTIME;
-                    case RELAY -> EvidenceClass.RELAY;
-                    case GOSSIP -> EvidenceClass.GOSSIP;
-                    case UNRECOGNIZED -> null;
-                };
+        EvidenceClass evidenceClass = switch (seen.getEvidenceClass()) {
+            case PROOF -> EvidenceClass.PROOF;
+            case UPTIME -> EvidenceClass.UPTIME;
+            case RELAY -> EvidenceClass.RELAY;
+            case GOSSIP -> EvidenceClass.GOSSIP;
+            case UNRECOGNIZED -> null;
+        };
         if (evidenceClass == null) {
             return Decoded.refused("bad-observation", "an evidence class that this node does not know");
         }

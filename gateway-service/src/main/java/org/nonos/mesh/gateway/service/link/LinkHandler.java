@@ -308,12 +308,11 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LinkEnd reason =
-                switch (cause) {
-                    case FrameDecoder.RefusedFrame refused -> LinkEnd.ofCode(refused.code());
-                    case DecoderException decoding -> handshakeRefusal(decoding);
-                    default -> LinkEnd.CONNECTION_LOST;
-                };
+        LinkEnd reason = switch (cause) {
+            case FrameDecoder.RefusedFrame refused -> LinkEnd.ofCode(refused.code());
+            case DecoderException decoding -> handshakeRefusal(decoding);
+            default -> LinkEnd.CONNECTION_LOST;
+        };
         NodeId proven = peer;
         if (cause instanceof FrameDecoder.RefusedFrame && proven != null) {
             table.penalise(proven, reason.code(), 50);

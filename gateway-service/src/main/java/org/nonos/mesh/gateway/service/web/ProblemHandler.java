@@ -102,15 +102,14 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
         HttpStatus status = HttpStatus.resolve(web.getStatusCode().value());
         String reason = reason(web);
         HttpStatus known = status == null ? HttpStatus.BAD_REQUEST : status;
-        String code =
-                switch (known) {
-                    case NOT_FOUND -> "no-such-path";
-                    case METHOD_NOT_ALLOWED -> "method-not-allowed";
-                    case UNSUPPORTED_MEDIA_TYPE -> "unsupported-media-type";
-                    case NOT_ACCEPTABLE -> "not-acceptable";
-                    case CONTENT_TOO_LARGE -> "too-large";
-                    default -> "bad-request";
-                };
+        String code = switch (known) {
+            case NOT_FOUND -> "no-such-path";
+            case METHOD_NOT_ALLOWED -> "method-not-allowed";
+            case UNSUPPORTED_MEDIA_TYPE -> "unsupported-media-type";
+            case NOT_ACCEPTABLE -> "not-acceptable";
+            case CONTENT_TOO_LARGE -> "too-large";
+            default -> "bad-request";
+        };
         return new Problem(known, code, reason == null ? known.getReasonPhrase() : reason);
     }
 

@@ -96,7 +96,7 @@ record CapsuleSettings(CapsuleKind kind, String run, String folder, List<String>
         while (json.nextToken() != JsonToken.END_ARRAY) {
             values.add(value(json, name));
         }
-        return values;
+        return List.copyOf(values);
     }
 
     private static String value(JsonParser json, String name) throws IOException {

@@ -55,12 +55,11 @@ final class PreparedModule {
 
     /** @throws IOException with a clause for people */
     PreparedModule(CapsulePackage capsule) throws IOException {
-        byte[] rewritten =
-                switch (ModuleRewriter.rewrite(
-                        capsule.module(), capsule.settings().memoryMib())) {
-                    case Decoded.Ok<byte[]>(byte[] bytes) -> bytes;
-                    case Decoded.Refused<byte[]>(String _, String detail) -> throw new IOException(detail);
-                };
+        byte[] rewritten = switch (ModuleRewriter.rewrite(
+                capsule.module(), capsule.settings().memoryMib())) {
+            case Decoded.Ok<byte[]>(byte[] bytes) -> bytes;
+            case Decoded.Refused<byte[]>(String _, String detail) -> throw new IOException(detail);
+        };
         this.capsule = capsule;
         this.module = Parser.parse(rewritten);
         this.small = capsule.settings().kind() == CapsuleKind.PROGRAM && rewritten.length <= SMALL_BYTES;

@@ -95,12 +95,11 @@ class HopRenewalTest {
         Random random = new Random(seed);
         var pending = origin.begin(SECRET, CYCLE);
         for (int i = 0; i < 300; i++) {
-            int length =
-                    switch (i % 3) {
-                        case 0 -> random.nextInt(3_000);
-                        case 1 -> HopRenewal.REQUEST_BYTES;
-                        default -> HopRenewal.REPLY_BYTES;
-                    };
+            int length = switch (i % 3) {
+                case 0 -> random.nextInt(3_000);
+                case 1 -> HopRenewal.REQUEST_BYTES;
+                default -> HopRenewal.REPLY_BYTES;
+            };
             byte[] bytes = new byte[length];
             random.nextBytes(bytes);
             assertThat(hop.answer(bytes, SECRET, CYCLE, KEY_BYTES).isOk())

@@ -34,7 +34,7 @@ public record Workers(Executor executor, int threads) {
 
     /** {@code each} of 0 to {@code count - 1}, in this order. */
     <T> List<T> map(int count, IntFunction<T> each, Progress.Stage stage, Progress progress) {
-        List<@Nullable T> results = new ArrayList<>(Collections.nCopies(count, null));
+        List<@Nullable T> results = new ArrayList<@Nullable T>(Collections.nCopies(count, null));
         boolean all = all(
                 count,
                 i -> {

@@ -69,12 +69,11 @@ public record TinyCircuit(int constant) implements Circuit {
         for (int i = 0; i < rows.size(); i++) {
             int row = i;
             Row at = rows.get(i);
-            var matrix =
-                    switch (side) {
-                        case A -> at.a();
-                        case B -> at.b();
-                        case C -> at.c();
-                    };
+            var matrix = switch (side) {
+                case A -> at.a();
+                case B -> at.b();
+                case C -> at.c();
+            };
             new TreeMap<>(matrix).forEach((variable, factor) -> entries.at(row, variable, number(factor)));
         }
     }

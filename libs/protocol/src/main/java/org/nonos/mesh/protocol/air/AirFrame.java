@@ -21,12 +21,11 @@ public sealed interface AirFrame permits AirBeacon, AirSymbol {
         }
         ByteReader in = new ByteReader(bytes);
         int type = in.u8() == MAGIC ? in.u8() : 0;
-        AirFrame frame =
-                switch (type) {
-                    case AirBeacon.TYPE -> AirBeacon.read(in);
-                    case AirSymbol.TYPE -> AirSymbol.read(in);
-                    default -> null;
-                };
+        AirFrame frame = switch (type) {
+            case AirBeacon.TYPE -> AirBeacon.read(in);
+            case AirSymbol.TYPE -> AirSymbol.read(in);
+            default -> null;
+        };
         if (frame == null) {
             return Decoded.refused("not-a-frame", "neither a beacon nor a symbol");
         }

@@ -81,14 +81,12 @@ public sealed interface Cargo {
 
     static Decoded<Cargo> decode(ObjectKind kind, byte[] object) {
         ByteReader in = new ByteReader(object);
-        Cargo cargo =
-                switch (kind) {
-                    case CAPSULE ->
-                        new Capsule(
-                                in.var(Manifest.MAX_BYTES), read(in, MAX_RECEIPTS, 0xffff), in.bytes(in.remaining()));
-                    case RECORDS -> new Records(read(in, MAX_RECORDS, NodeRecord.MAX_BYTES));
-                    case INVITATION -> new Invite(in.text(Invitation.MAX_CHARS));
-                };
+        Cargo cargo = switch (kind) {
+            case CAPSULE ->
+                new Capsule(in.var(Manifest.MAX_BYTES), read(in, MAX_RECEIPTS, 0xffff), in.bytes(in.remaining()));
+            case RECORDS -> new Records(read(in, MAX_RECORDS, NodeRecord.MAX_BYTES));
+            case INVITATION -> new Invite(in.text(Invitation.MAX_CHARS));
+        };
         return in.finish(() -> cargo);
     }
 

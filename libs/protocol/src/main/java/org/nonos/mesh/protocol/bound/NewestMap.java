@@ -2,6 +2,7 @@ package org.nonos.mesh.protocol.bound;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A map in the order of putting, of the {@code max} entries that were put last; one put again becomes the newest. */
 public final class NewestMap<K, V> extends LinkedHashMap<K, V> {
@@ -14,7 +15,7 @@ public final class NewestMap<K, V> extends LinkedHashMap<K, V> {
     }
 
     @Override
-    public V put(K key, V value) {
+    public @Nullable V put(K key, V value) {
         V before = remove(key);
         super.put(key, value);
         return before;

@@ -60,17 +60,16 @@ public record Endpoint(String host, int port) {
     public static Decoded<Endpoint> decode(byte[] value) {
         ByteReader in = new ByteReader(value);
         int kind = in.u8();
-        byte[] host =
-                switch (kind) {
-                    case SOURCE -> new byte[0];
-                    case NAME -> in.bytes(in.u8());
-                    case IPV4 -> in.bytes(4);
-                    case IPV6 -> in.bytes(16);
-                    default -> {
-                        in.fail("bad-endpoint", "address kind " + kind);
-                        yield new byte[0];
-                    }
-                };
+        byte[] host = switch (kind) {
+            case SOURCE -> new byte[0];
+            case NAME -> in.bytes(in.u8());
+            case IPV4 -> in.bytes(4);
+            case IPV6 -> in.bytes(16);
+            default -> {
+                in.fail("bad-endpoint", "address kind " + kind);
+                yield new byte[0];
+            }
+        };
         int port = in.u16();
         if (port == 0) {
             in.fail("bad-endpoint", "port 0");

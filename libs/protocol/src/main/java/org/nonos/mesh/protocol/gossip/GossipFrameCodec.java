@@ -152,6 +152,6 @@ public final class GossipFrameCodec {
         while (reader.remaining() > 0) {
             ids.add(reader.i64());
         }
-        return ids;
+        return List.copyOf(ids);
     }
 }

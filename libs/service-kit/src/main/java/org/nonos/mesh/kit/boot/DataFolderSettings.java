@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.springframework.boot.context.config.ConfigData;
@@ -43,7 +42,7 @@ public final class DataFolderSettings implements ConfigDataLocationResolver<Data
 
         @Override
         public int hashCode() {
-            return Objects.hash(path);
+            return path.hashCode();
         }
 
         @Override

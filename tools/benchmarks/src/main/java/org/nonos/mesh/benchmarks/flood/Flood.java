@@ -110,11 +110,10 @@ public final class Flood {
         try (LocalApi from = new LocalApi(mesh.node(1), ports.getFirst());
                 LocalApi to = new LocalApi(mesh.node(HONEST), ports.get(HONEST - 1))) {
             for (int number = HONEST + 1; number <= HONEST + HOSTILE; number++) {
-                Supplier<GossipItem> falseReceipts =
-                        switch (falseProofs) {
-                            case NAMED -> new Receipts(realm, number)::forged;
-                            case TRIPTYCH -> new UnnamedForgeries(realm, commonRing(mesh), number);
-                        };
+                Supplier<GossipItem> falseReceipts = switch (falseProofs) {
+                    case NAMED -> new Receipts(realm, number)::forged;
+                    case TRIPTYCH -> new UnnamedForgeries(realm, commonRing(mesh), number);
+                };
                 Flooder flooder = new Flooder(new LocalApi(mesh.node(number), ports.get(number - 1)), falseReceipts);
                 flooder.start();
                 flooders.add(flooder);

@@ -62,12 +62,11 @@ final class SinkStream implements AutoCloseable {
         byte[] head = new byte[4];
         in.readFully(head);
         expect(head[1] == 0, "SOCKS reply " + head[1]);
-        int address =
-                switch (head[3]) {
-                    case 1 -> 4;
-                    case 4 -> 16;
-                    default -> in.readUnsignedByte();
-                };
+        int address = switch (head[3]) {
+            case 1 -> 4;
+            case 4 -> 16;
+            default -> in.readUnsignedByte();
+        };
         in.readFully(new byte[address + 2]);
     }
 

@@ -276,23 +276,21 @@ public final class NodeClient implements AutoCloseable {
         } catch (JacksonException e) {
             detail = "HTTP " + status;
         }
-        int exit =
-                switch (status) {
-                    case 401, 403 -> ExitCode.DENIED;
-                    case 404 -> ExitCode.NOT_FOUND;
-                    default -> ExitCode.FAILED;
-                };
+        int exit = switch (status) {
+            case 401, 403 -> ExitCode.DENIED;
+            case 404 -> ExitCode.NOT_FOUND;
+            default -> ExitCode.FAILED;
+        };
         String sentence = detail.isEmpty() ? "the node answered HTTP " + status : detail;
         return status == 503 ? new LayerUnavailable(sentence, busy) : new CtlFailure(exit, sentence);
     }
 
     private CtlFailure unreachable(IOException e) {
-        String why =
-                switch (e) {
-                    case ConnectException refused -> "nothing listens there";
-                    case HttpTimeoutException late -> "nothing came in time";
-                    default -> "the connection broke off";
-                };
+        String why = switch (e) {
+            case ConnectException refused -> "nothing listens there";
+            case HttpTimeoutException late -> "nothing came in time";
+            default -> "the connection broke off";
+        };
         return new CtlFailure(
                 ExitCode.UNREACHABLE,
                 "the node at " + url() + " does not answer (" + why + "); is it running? " + startHint());

@@ -68,14 +68,13 @@ final class Prover {
                 slots,
                 random,
                 ReceiptLimits.DEFAULTS);
-        List<ProofSystem<?>> systems =
-                switch (settings.cryptography()) {
-                    case REAL -> List.of(named, unnamed);
-                    case STAND_IN ->
-                        List.of(
-                                settings.verdicts().of(named, claim -> true),
-                                settings.verdicts().of(unnamed, this::knowsRing));
-                };
+        List<ProofSystem<?>> systems = switch (settings.cryptography()) {
+            case REAL -> List.of(named, unnamed);
+            case STAND_IN ->
+                List.of(
+                        settings.verdicts().of(named, claim -> true),
+                        settings.verdicts().of(unnamed, this::knowsRing));
+        };
         this.standIn = settings.cryptography() == Cryptography.REAL
                 ? Optional.empty()
                 : Optional.of(new StandInRingProver(

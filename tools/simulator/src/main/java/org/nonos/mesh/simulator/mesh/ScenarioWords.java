@@ -30,13 +30,12 @@ final class ScenarioWords {
 
     private static long millis(String span) {
         int last = span.length() - 1;
-        int unit =
-                switch (span.charAt(last)) {
-                    case 's' -> 1_000;
-                    case 'm' -> 60_000;
-                    case 'h' -> 3_600_000;
-                    default -> 86_400_000;
-                };
+        int unit = switch (span.charAt(last)) {
+            case 's' -> 1_000;
+            case 'm' -> 60_000;
+            case 'h' -> 3_600_000;
+            default -> 86_400_000;
+        };
         return Math.round(Double.parseDouble(span.substring(0, last)) * unit);
     }
 

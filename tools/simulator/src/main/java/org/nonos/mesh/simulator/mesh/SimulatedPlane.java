@@ -169,32 +169,28 @@ final class SimulatedPlane {
 
     /** What routing wants of the plane; false when it is no matter of the plane's. */
     boolean carryOut(RoutingEffect effect) {
-        Optional<ForwardingInput> input =
-                switch (effect) {
-                    case RoutingEffect.CreateOrigin it ->
-                        Optional.of(new ForwardingInput.CreateOrigin(it.handle(), it.firstHop(), it.handshake()));
-                    case RoutingEffect.ExtendOrigin it ->
-                        Optional.of(new ForwardingInput.ExtendOrigin(it.handle(), it.nextHop(), it.handshake()));
-                    case RoutingEffect.DialOrigin it ->
-                        Optional.of(new ForwardingInput.DialOrigin(it.handle(), it.nextHop()));
-                    case RoutingEffect.PeerRecord it ->
-                        Optional.of(new ForwardingInput.PeerRecord(it.peer(), it.record()));
-                    case RoutingEffect.InstallHop it ->
-                        Optional.of(new ForwardingInput.InstallHop(it.handle(), it.keyMaterial()));
-                    case RoutingEffect.OriginReady it -> {
-                        List<NodeId> hops = it.path().hops();
-                        yield Optional.of(
-                                new ForwardingInput.OriginReady(it.handle(), hops.getLast(), hops, it.fare()));
-                    }
-                    case RoutingEffect.DestroyOrigin it ->
-                        Optional.of(new ForwardingInput.DestroyOrigin(it.handle(), it.reason()));
-                    case RoutingEffect.InstallRelay it ->
-                        Optional.of(new ForwardingInput.InstallRelay(it.request(), it.keyMaterial(), it.reply()));
-                    case RoutingEffect.RefuseLink(NodeId peer) -> Optional.of(new ForwardingInput.RefuseLink(peer));
-                    case RoutingEffect.RefuseRelay it ->
-                        Optional.of(new ForwardingInput.RefuseRelay(it.request(), it.reason()));
-                    default -> Optional.empty();
-                };
+        Optional<ForwardingInput> input = switch (effect) {
+            case RoutingEffect.CreateOrigin it ->
+                Optional.of(new ForwardingInput.CreateOrigin(it.handle(), it.firstHop(), it.handshake()));
+            case RoutingEffect.ExtendOrigin it ->
+                Optional.of(new ForwardingInput.ExtendOrigin(it.handle(), it.nextHop(), it.handshake()));
+            case RoutingEffect.DialOrigin it -> Optional.of(new ForwardingInput.DialOrigin(it.handle(), it.nextHop()));
+            case RoutingEffect.PeerRecord it -> Optional.of(new ForwardingInput.PeerRecord(it.peer(), it.record()));
+            case RoutingEffect.InstallHop it ->
+                Optional.of(new ForwardingInput.InstallHop(it.handle(), it.keyMaterial()));
+            case RoutingEffect.OriginReady it -> {
+                List<NodeId> hops = it.path().hops();
+                yield Optional.of(new ForwardingInput.OriginReady(it.handle(), hops.getLast(), hops, it.fare()));
+            }
+            case RoutingEffect.DestroyOrigin it ->
+                Optional.of(new ForwardingInput.DestroyOrigin(it.handle(), it.reason()));
+            case RoutingEffect.InstallRelay it ->
+                Optional.of(new ForwardingInput.InstallRelay(it.request(), it.keyMaterial(), it.reply()));
+            case RoutingEffect.RefuseLink(NodeId peer) -> Optional.of(new ForwardingInput.RefuseLink(peer));
+            case RoutingEffect.RefuseRelay it ->
+                Optional.of(new ForwardingInput.RefuseRelay(it.request(), it.reason()));
+            default -> Optional.empty();
+        };
         input.ifPresent(this::tell);
         return input.isPresent();
     }

@@ -219,14 +219,13 @@ final class StateSide {
     }
 
     private void acquired(List<Session> waiting, Decoded<LentSet> lent) {
-        String why =
-                switch (lent) {
-                    case Decoded.Ok<LentSet>(LentSet set) -> {
-                        set.legs().forEach(circuit -> acquired(circuit, waiting));
-                        yield "routing had no circuit for this leg: " + set.disjointness();
-                    }
-                    case Decoded.Refused<LentSet>(String _, String sentence) -> "no circuit to a holder: " + sentence;
-                };
+        String why = switch (lent) {
+            case Decoded.Ok<LentSet>(LentSet set) -> {
+                set.legs().forEach(circuit -> acquired(circuit, waiting));
+                yield "routing had no circuit for this leg: " + set.disjointness();
+            }
+            case Decoded.Refused<LentSet>(String _, String sentence) -> "no circuit to a holder: " + sentence;
+        };
         waiting.stream()
                 .filter(leg -> sessions.remove(leg.number) != null)
                 .forEach(leg -> loop.tell(new StateInput.SessionEnded(leg.number, why)));

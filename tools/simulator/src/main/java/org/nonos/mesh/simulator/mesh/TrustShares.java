@@ -38,7 +38,7 @@ final class TrustShares {
                 RunResult.row("of that, " + it.name().toLowerCase(Locale.ROOT), "%.2f %%", percent(List.of(it)))));
         rows.add(RunResult.row(
                 "an honest node trusts a hostile one; distrusts one", "%d; %d", trustedHostile, distrustedHostile));
-        return rows;
+        return List.copyOf(rows);
     }
 
     private double percent(Collection<Conduct> part) {
