@@ -48,12 +48,16 @@ class RepositoryTest {
 
     /** Otherwise it would do nothing in a packaged program, and work in every other test. */
     @Test
-    void preparedBeansKnowEverySettingThatABeanDependsOn() {
+    void preparedBeansKnowEverySettingThatABeanDependsOnAndItsDefault() {
         Path prepared =
                 SourceTree.ROOT.resolve("libs/service-kit/src/main/java/org/nonos/mesh/kit/boot/PreparedBeans.java");
-        assertThat(SourceTree.inMainSources(Pattern.compile("@Conditional\\w*\\([^)\"]*(\"[^\"]+\")")))
+        assertThat(SourceTree.inMainSources(Pattern.compile("@Conditional\\w*\\([^)\"]*(\"[^)]+)")))
                 .isNotEmpty()
-                .allSatisfy(setting -> assertThat(SourceTree.read(prepared)).contains(setting));
+                .allSatisfy(condition -> {
+                    String setting = condition.split(",")[0];
+                    boolean onByDefault = condition.contains("matchIfMissing = true");
+                    assertThat(SourceTree.read(prepared)).contains(setting + ", " + onByDefault);
+                });
     }
 
     @Test
