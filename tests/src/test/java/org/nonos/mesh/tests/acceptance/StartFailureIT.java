@@ -121,20 +121,31 @@ class StartFailureIT {
 
     @Test
     void aServiceThatStillWaitsForTheGatewayCanBeStopped() throws Exception {
-        Process service = process("--mesh.gateway.enabled=false", "--mesh.local.mode=network", "--server.port=0");
+        stopOnceItSays(
+                "waiting for the local token",
+                process("--mesh.gateway.enabled=false", "--mesh.local.mode=network", "--server.port=0"));
+    }
+
+    @Test
+    void aNodeThatIsStoppedWarnsOfNothing() throws Exception {
+        stopOnceItSays("state layer of", process("--mesh.gateway.socks-port=0"));
+
+        assertThat(home.resolve("out")).content().contains("AOT-processed").doesNotContain(" WARN ", " ERROR ");
+    }
+
+    private void stopOnceItSays(String words, Process process) throws Exception {
         try {
             Path out = home.resolve("out");
-            String waiting = "waiting for the local token";
-            for (int i = 0; i < LIMIT_SECONDS * 10 && !Files.readString(out).contains(waiting); i++) {
+            for (int i = 0; i < LIMIT_SECONDS * 10 && !Files.readString(out).contains(words); i++) {
                 TimeUnit.MILLISECONDS.sleep(100);
             }
-            assertThat(out).content().contains(waiting);
+            assertThat(out).content().contains(words);
 
-            service.destroy();
+            process.destroy();
 
-            assertThat(service.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         } finally {
-            service.destroyForcibly().waitFor();
+            process.destroyForcibly().waitFor();
         }
     }
 

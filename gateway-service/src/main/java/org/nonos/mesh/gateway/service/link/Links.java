@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -32,6 +33,7 @@ public final class Links implements AutoCloseable {
     private final LinkTable table;
     private final LinkDialer dialer;
     private final LinkAcceptor acceptor;
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     public Links(
             LinkSettings settings,
@@ -231,6 +233,10 @@ public final class Links implements AutoCloseable {
 
     @Override
     public void close() {
+        // With prepared beans the framework closes this again, after the lifecycle: they lose destroyMethod = "".
+        if (closed.getAndSet(true)) {
+            return;
+        }
         table.close();
         acceptor.close();
         sockets.close();
