@@ -141,10 +141,15 @@ says() { [[ $(api "$1" "$2") == *"$3"* ]]; }
 
 fail() {
   echo "FAILED: $1"
-  local host
+  local host peer
   for host in public a b; do
     printf '\n-- %s\n' "$host"
     api "$host" doctor || true
+    for peer in "${!id[@]}"; do
+      [ "$peer" = "$host" ] || printf '\nwith %s: %s' "$peer" "$(api "$host" "peers/${id[$peer]}/link" 2>&1)"
+    done
+    echo
+    on "$host" ss -Htn '( sport = :40511 or dport = :40511 )' || true
     tail -n 15 "$folder/$host.log"
   done
   exit 1

@@ -60,7 +60,7 @@ final class CircuitPunching {
     private boolean mayPunch(NodeId other, long nowMillis) {
         return !self.isSelf(other)
                 && wanted.test(other)
-                && links.ownEndpoint().isPresent()
+                && links.usualSighting().isPresent()
                 && budget.allows(CIRCUITS, other, nowMillis);
     }
 
@@ -74,7 +74,7 @@ final class CircuitPunching {
                         0,
                         Objects.requireNonNull(self.self()),
                         0,
-                        links.ownEndpoint().orElseThrow())));
+                        links.usualSighting().orElseThrow().endpoint())));
     }
 
     void heard(DiscoveryInput.CircuitFrameIn frame, long nowMillis, Effects<DiscoveryEffect> out) {
@@ -96,7 +96,9 @@ final class CircuitPunching {
             int waitMillis =
                     asker ? 0 : Math.clamp((nowMillis - known.spokeAtMillis()) / 2, 0, PunchMessage.MOST_WAIT_MILLIS);
             budget.spend(CIRCUITS, known.other(), nowMillis);
-            out.add(new DiscoveryEffect.Punch(known.other(), known.endpoint(), waitMillis, random.nextInt(20, 61)));
+            NodeId seenBy = links.usualSighting().orElseThrow().by();
+            out.add(new DiscoveryEffect.Punch(
+                    known.other(), known.endpoint(), seenBy, waitMillis, random.nextInt(20, 61)));
         }
     }
 }

@@ -35,8 +35,13 @@ public sealed interface DiscoveryEffect {
     /** @param named those of the endpoints whose host names the operator gave */
     record Dial(NodeId peer, List<String> endpoints, List<String> named) implements DiscoveryEffect {}
 
-    /** A dial at the same moment as the peer's, and again at this pace while it is refused. */
-    record Punch(NodeId peer, String endpoint, int waitMillis, int retryMillis) implements DiscoveryEffect {}
+    /**
+     * A dial at the same moment as the peer's, and again at this pace while it is refused.
+     *
+     * @param seenBy the peer dials where that linked node sees this one
+     */
+    record Punch(NodeId peer, String endpoint, NodeId seenBy, int waitMillis, int retryMillis)
+            implements DiscoveryEffect {}
 
     /** @param destination present where this begins the conversation */
     record SendOverCircuit(long conversation, Optional<NodeId> destination, ExchangeMessage message)

@@ -155,7 +155,8 @@ final class HolePunching {
             budget.spend(peer, go.other(), nowMillis);
             mediated.put(go.other(), true);
             // Two ends that try again at different paces meet sooner or later.
-            out.add(new DiscoveryEffect.Punch(go.other(), go.endpoint(), go.waitMillis(), random.nextInt(20, 61)));
+            out.add(new DiscoveryEffect.Punch(
+                    go.other(), go.endpoint(), peer, go.waitMillis(), random.nextInt(20, 61)));
         }
     }
 

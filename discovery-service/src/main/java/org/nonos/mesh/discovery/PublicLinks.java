@@ -17,6 +17,9 @@ final class PublicLinks {
     /** @param seenPort from which the peer sees this node dial; 0 where it has not said */
     record Link(String endpoint, long rttMicros, String seenHost, int seenPort) {}
 
+    /** Where a peer sees this node. */
+    record Sighting(NodeId by, String endpoint) {}
+
     private final Map<NodeId, Link> links = new LinkedHashMap<>();
 
     void take(DiscoveryInput input, Effects<DiscoveryEffect> out) {
@@ -57,16 +60,19 @@ final class PublicLinks {
                         link.seenPort()));
     }
 
-    /** From where most of the peers that this node has dialled see it come. */
-    Optional<String> ownEndpoint() {
-        List<String> seen = links.values().stream()
-                .filter(link -> link.seenPort() != 0)
-                .map(link -> link.seenHost() + ":" + link.seenPort())
-                .filter(Endpoint::isPublic)
+    /** From where most of the peers that this node has dialled see it come, and one of those. */
+    Optional<Sighting> usualSighting() {
+        List<Sighting> sightings = links.entrySet().stream()
+                .filter(it -> it.getValue().seenPort() != 0)
+                .map(it -> new Sighting(
+                        it.getKey(),
+                        it.getValue().seenHost() + ":" + it.getValue().seenPort()))
+                .filter(it -> Endpoint.isPublic(it.endpoint()))
                 .toList();
+        List<String> seen = sightings.stream().map(Sighting::endpoint).toList();
         return portsVary()
                 ? Optional.empty()
-                : seen.stream().max(Comparator.comparingInt(one -> Collections.frequency(seen, one)));
+                : sightings.stream().max(Comparator.comparingInt(it -> Collections.frequency(seen, it.endpoint())));
     }
 
     Optional<Link> with(NodeId peer) {

@@ -138,6 +138,24 @@ class HolePunchingTest {
     }
 
     @Test
+    void aPunchLeavesFromTheLinkOfThePeerWhoseWordTheOtherHas() {
+        for (int peer = 1; peer <= 3; peer++) {
+            says(peer, new PunchMessage.SeenPort(peer == 1 ? 33_000 : 40_511));
+            tell(new DiscoveryInput.FrameIn(
+                    id(peer), ExchangeMessage.OBSERVED, new ExchangeMessage.Observed("203.0.113.1").encode()));
+        }
+
+        mediates(1, 100, VICTIM);
+        overCircuit(-1, 101, VICTIM);
+        overCircuit(-1, 101, VICTIM);
+
+        assertThat(effects)
+                .filteredOn(DiscoveryEffect.Punch.class::isInstance)
+                .map(it -> ((DiscoveryEffect.Punch) it).seenBy())
+                .containsExactly(id(1), id(2));
+    }
+
+    @Test
     void whoAsksAndCanBeDialledIsDialledBackAndOnlyThenPunched() {
         IdentityKey asker = SimulatedDomain.key(new Random(9));
         SignedCore other =

@@ -84,7 +84,8 @@ final class DiscoveryRuntime implements EffectHandler<DiscoveryEffect>, AutoClos
             case DiscoveryEffect.SendFrame it ->
                 gateway.send(it.peers(), it.message().number(), it.message().encode());
             case DiscoveryEffect.Dial it -> gateway.dial(it.peer(), it.endpoints(), it.named());
-            case DiscoveryEffect.Punch it -> gateway.punch(it.peer(), it.endpoint(), it.waitMillis(), it.retryMillis());
+            case DiscoveryEffect.Punch it ->
+                gateway.punch(it.peer(), it.endpoint(), it.seenBy(), it.waitMillis(), it.retryMillis());
             case DiscoveryEffect.SendOverCircuit it ->
                 gateway.converse(
                         it.conversation(),

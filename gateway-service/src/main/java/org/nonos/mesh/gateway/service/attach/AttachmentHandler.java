@@ -102,7 +102,12 @@ public final class AttachmentHandler implements StreamObserver<LayerUp> {
                 PunchPeer punch = message.getPunch();
                 node(punch.getNodeId())
                         .ifPresent(peer -> parts.links()
-                                .punch(peer, punch.getEndpoint(), punch.getWaitMillis(), punch.getRetryMillis()));
+                                .punch(
+                                        peer,
+                                        punch.getEndpoint(),
+                                        node(punch.getSeenBy()),
+                                        punch.getWaitMillis(),
+                                        punch.getRetryMillis()));
             }
             case CIRCUIT_FRAME ->
                 parts.conversations()

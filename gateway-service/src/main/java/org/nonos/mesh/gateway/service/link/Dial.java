@@ -98,7 +98,8 @@ final class Dial implements LinkDialer.Attempt {
                 dialer.nextSequence(),
                 false,
                 end -> loop.execute(() -> failed(target, end, end == LinkEnd.TLS_HANDSHAKE)));
-        dialer.connect(target.address(), target.fromListener(), opening).ifPresent(future -> {
+        int fromPort = target.fromListener() ? dialer.listeningPort() : LinkSockets.ANY_PORT;
+        dialer.connect(target.address(), fromPort, opening).ifPresent(future -> {
             connecting.put(target, future);
             future.addListener(_ -> loop.execute(() -> done(target, future)));
         });

@@ -49,6 +49,11 @@ final class LinkDialer {
         if (!mayBegin(peer) || attempts.putIfAbsent(peer, dial) != null) {
             return;
         }
+        if (table.has(peer)) {
+            // The last dial has come to its link since the look above.
+            attempts.remove(peer, dial);
+            return;
+        }
         List<Detour> ways = detours.stream()
                 .flatMap(source -> source.to(peer, targets).stream())
                 .toList();
@@ -77,9 +82,10 @@ final class LinkDialer {
     }
 
     /** Takes the place of a dial, which may hold the very ports that it needs. */
-    void punch(NodeId peer, InetSocketAddress address, int waitMillis, int retryMillis) {
+    void punch(NodeId peer, InetSocketAddress address, Optional<NodeId> seenBy, int waitMillis, int retryMillis) {
         if (mayDialDirectly(peer) && mayBegin(peer)) {
-            Punch punch = new Punch(peer, address, node.self().compareTo(peer) > 0, this, sockets.executor());
+            int fromPort = seenBy.flatMap(table::localPort).orElseGet(sockets::listeningPort);
+            Punch punch = new Punch(peer, address, fromPort, node.self().compareTo(peer) > 0, this, sockets.executor());
             Optional.ofNullable(attempts.put(peer, punch)).ifPresent(Attempt::cancel);
             punch.begin(waitMillis, retryMillis);
         }
@@ -120,8 +126,12 @@ final class LinkDialer {
         return sequence.incrementAndGet();
     }
 
+    int listeningPort() {
+        return sockets.listeningPort();
+    }
+
     /** Empty where there is no room for it, and then the opening has heard why. */
-    Optional<ChannelFuture> connect(InetSocketAddress address, boolean fromListener, Opening opening) {
+    Optional<ChannelFuture> connect(InetSocketAddress address, int fromPort, Opening opening) {
         String refusal = table.isClosed()
                 ? LinkEnd.SHUTTING_DOWN.code()
                 : node.admission().admitOutbound(address.getAddress());
@@ -131,7 +141,7 @@ final class LinkDialer {
         }
         return Optional.of(sockets.connect(
                 address,
-                fromListener,
+                fromPort,
                 channel ->
                         sockets.assemble(channel, address.getAddress(), new LinkHandler(node, table, this, opening))));
     }

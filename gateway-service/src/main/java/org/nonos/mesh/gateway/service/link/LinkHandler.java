@@ -246,8 +246,10 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         link = standing;
         stage = Stage.UP;
         context.pipeline().get(FrameDecoder.class).allowFullFrames();
+        boolean stands = table.register(standing);
+        // Not before: between the end of the dial and the entry in the table, a second dial could begin.
         dialer.reached(proven);
-        if (table.register(standing)) {
+        if (stands) {
             standing.startPinging(() -> heardAtMillis);
         } else {
             standing.close(LinkEnd.DUPLICATE_LINK);

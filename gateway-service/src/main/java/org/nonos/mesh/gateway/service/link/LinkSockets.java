@@ -27,6 +27,8 @@ import org.nonos.mesh.protocol.link.Hello;
 
 /** The threads and sockets of links, and what a connection's bytes pass through: TLS, frames, its handler. */
 final class LinkSockets {
+    static final int ANY_PORT = 0;
+
     private static final int BACKLOG = 128;
     /**
      * Batches of cells are larger than what Netty's newer, adaptive allocator pools: it would ask the system for zeroed
@@ -64,14 +66,25 @@ final class LinkSockets {
         return bound;
     }
 
-    /** @param fromListener whether to leave from the listening port, where that can be done: a router then shows all peers one port */
-    ChannelFuture connect(InetSocketAddress address, boolean fromListener, Consumer<SocketChannel> opened) {
-        Bootstrap bootstrap = new Bootstrap();
+    /** {@link #ANY_PORT} where nothing listens. */
+    int listeningPort() {
         Channel listening = listener;
-        if (fromListener && listening != null && NativeSockets.sharePorts()) {
-            NativeSockets.sharingPort(bootstrap)
-                    .option(ChannelOption.SO_REUSEADDR, true)
-                    .localAddress(listening.localAddress());
+        return listening != null && listening.localAddress() instanceof InetSocketAddress address
+                ? address.getPort()
+                : ANY_PORT;
+    }
+
+    /** @param fromPort the listener's or a link's, to leave from where that can be done: a router then shows both as one port */
+    ChannelFuture connect(InetSocketAddress address, int fromPort, Consumer<SocketChannel> opened) {
+        Bootstrap bootstrap = new Bootstrap();
+        if (NativeSockets.sharePorts()) {
+            // With any port too, so that a punch can leave from it later.
+            bootstrap.option(ChannelOption.SO_REUSEADDR, true);
+            if (fromPort != ANY_PORT) {
+                NativeSockets.sharingPort(bootstrap)
+                        .localAddress(
+                                new InetSocketAddress(node.settings().bind().getAddress(), fromPort));
+            }
         }
         return bootstrap
                 .group(loops)

@@ -73,6 +73,11 @@ final class LinkTable {
         return Optional.ofNullable(table.get(peer));
     }
 
+    /** Of this end of the link with that peer. */
+    Optional<Integer> localPort(NodeId peer) {
+        return Optional.ofNullable(table.get(peer)).flatMap(NettyLink::localPort);
+    }
+
     List<NettyLink> standing() {
         return List.copyOf(table.values());
     }

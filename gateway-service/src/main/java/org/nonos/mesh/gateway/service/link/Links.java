@@ -105,9 +105,14 @@ public final class Links implements AutoCloseable {
         dialer.dial(peer, targets, named);
     }
 
-    /** Dials a peer that dials this node at the same moment; ends as {@link #dial} does. */
-    public void punch(NodeId peer, String endpoint, int waitMillis, int retryMillis) {
-        Endpoints.parse(endpoint, false).ifPresent(address -> dialer.punch(peer, address, waitMillis, retryMillis));
+    /**
+     * Dials a peer that dials this node at the same moment; ends as {@link #dial} does.
+     *
+     * @param seenBy the peer dials where that node sees this one, so the punch leaves from the port of the link with it
+     */
+    public void punch(NodeId peer, String endpoint, Optional<NodeId> seenBy, int waitMillis, int retryMillis) {
+        Endpoints.parse(endpoint, false)
+                .ifPresent(address -> dialer.punch(peer, address, seenBy, waitMillis, retryMillis));
     }
 
     /** Whether all links run over an overlay. */

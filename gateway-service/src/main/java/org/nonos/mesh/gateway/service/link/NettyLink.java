@@ -159,6 +159,12 @@ final class NettyLink implements Link {
                         node.now() - sinceMillis));
     }
 
+    Optional<Integer> localPort() {
+        return channel.localAddress() instanceof InetSocketAddress local
+                ? Optional.of(local.getPort())
+                : Optional.empty();
+    }
+
     /** Ends it at once if it ran from one of these addresses. */
     void lose(Set<InetAddress> addresses) {
         if (channel.localAddress() instanceof InetSocketAddress local && addresses.contains(local.getAddress())) {

@@ -10,8 +10,8 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 
 /**
- * One half of a simultaneous open (RFC 9293 §3.5) through two NATs: dials from the listening port while the peer does the
- * same. Lives on one event loop.
+ * One half of a simultaneous open (RFC 9293 §3.5) through two NATs: dials from the port that the peer was told of, while the
+ * peer does the same. Lives on one event loop.
  */
 final class Punch implements LinkDialer.Attempt {
 
@@ -22,6 +22,7 @@ final class Punch implements LinkDialer.Attempt {
 
     private final NodeId peer;
     private final InetSocketAddress address;
+    private final int fromPort;
     private final boolean server;
     private final LinkDialer dialer;
     private final EventLoop loop;
@@ -29,9 +30,10 @@ final class Punch implements LinkDialer.Attempt {
     private int triesLeft = MOST_TRIES;
 
     /** @param server the role in TLS, which must stand before the first byte: the higher id's */
-    Punch(NodeId peer, InetSocketAddress address, boolean server, LinkDialer dialer, EventLoop loop) {
+    Punch(NodeId peer, InetSocketAddress address, int fromPort, boolean server, LinkDialer dialer, EventLoop loop) {
         this.peer = peer;
         this.address = address;
+        this.fromPort = fromPort;
         this.server = server;
         this.dialer = dialer;
         this.loop = loop;
@@ -50,7 +52,7 @@ final class Punch implements LinkDialer.Attempt {
 
     private void connect(int retryMillis) {
         if (triesLeft-- > 0) {
-            connecting = dialer.connect(address, true, opening());
+            connecting = dialer.connect(address, fromPort, opening());
             connecting.ifPresent(future -> future.addListener(done -> {
                 if (!done.isSuccess()) {
                     loop.schedule(() -> connect(retryMillis), retryMillis, TimeUnit.MILLISECONDS);

@@ -198,7 +198,7 @@ class CarriedLinksTest {
             hidden.refreshEndpoints(Optional.of("192.0.2.2:2"));
             assertThat(hidden.endpoints()).isEmpty();
             assertThat(hidden.port()).isZero();
-            hidden.punch(far.id(), far.endpoint(), 0, 20);
+            hidden.punch(far.id(), far.endpoint(), Optional.empty(), 0, 20);
             assertThat(hidden.isDialling(far.id())).isFalse();
             hidden.dial(far.id(), List.of(far.endpoint()), List.of(far.endpoint()));
             await().atMost(LIMIT).until(() -> hidden.lastFailure(far.id()).isPresent());

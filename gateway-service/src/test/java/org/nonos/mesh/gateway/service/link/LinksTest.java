@@ -6,8 +6,10 @@ import static org.nonos.mesh.gateway.service.link.TestNode.await;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.protocol.layer.Frame;
@@ -112,6 +114,21 @@ class LinksTest {
                 a.linkTo(b).send(new Frame(Layer.TRUST, 1, new byte[1]));
                 await("it works", () -> b.frames.size() == 1);
             }
+        }
+    }
+
+    @Test
+    void aDialIsUnderWayUntilItsLinkCanBeFoundSoThatNoSecondOneBegins() {
+        try (TestNode a = new TestNode(1);
+                TestNode b = new TestNode(2)) {
+            // No link is entered during a snapshot, in which layers hear of a move and answer with dials.
+            a.links.snapshot(_ -> {
+                a.dial(b);
+                await("up at the other end", () -> b.linkedTo(a));
+                Awaitility.await().during(Duration.ofMillis(500)).until(() -> a.links.isDialling(b.id()));
+            });
+
+            await("up", () -> a.linkedTo(b) && !a.links.isDialling(b.id()));
         }
     }
 

@@ -103,12 +103,22 @@ public final class GatewayAttachment implements SmartLifecycle {
                 .build());
     }
 
-    /** Dials a peer that dials this node at the same moment, again and again while it is refused. */
+    /** Dials a peer that dials this node at the same moment, again and again while it is refused; from the listening port. */
     public void punch(NodeId peer, String endpoint, int waitMillis, int retryMillis) {
+        punch(peer, endpoint, ByteString.EMPTY, waitMillis, retryMillis);
+    }
+
+    /** The same from the port of the link with {@code seenBy}, for a peer that was told where that node sees this one. */
+    public void punch(NodeId peer, String endpoint, NodeId seenBy, int waitMillis, int retryMillis) {
+        punch(peer, endpoint, ByteString.copyFrom(seenBy.toArray()), waitMillis, retryMillis);
+    }
+
+    private void punch(NodeId peer, String endpoint, ByteString seenBy, int waitMillis, int retryMillis) {
         enqueue(LayerUp.newBuilder()
                 .setPunch(PunchPeer.newBuilder()
                         .setNodeId(ByteString.copyFrom(peer.toArray()))
                         .setEndpoint(endpoint)
+                        .setSeenBy(seenBy)
                         .setWaitMillis(waitMillis)
                         .setRetryMillis(retryMillis))
                 .build());
