@@ -22,6 +22,7 @@ final class FeeBooks {
     /** What bringing receipts can add to an account during a test. */
     private static final long PROOF_UNITS = 64;
 
+    private static final Duration LONGER_THAN_A_COUNT = Duration.ofSeconds(4);
     private static final Duration LONGER_THAN_A_CHEQUE = Duration.ofSeconds(12);
 
     private final TestMesh mesh;
@@ -69,7 +70,9 @@ final class FeeBooks {
 
     /** From now on no cheque is expected for what stays without one for longer than cheques take; answers how much that is. */
     long writeOff() {
-        Map<Account, Long> least = unsigned();
+        // What is not in the first look is never written off, and a gateway may not have told its last count yet.
+        Map<Account, Long> least = new HashMap<>(
+                soon("the last counts").pollDelay(LONGER_THAN_A_COUNT).until(this::unsigned, _ -> true));
         soon("what stays unsigned").during(LONGER_THAN_A_CHEQUE).untilAsserted(() -> {
             Map<Account, Long> now = unsigned();
             least.replaceAll((account, units) -> Math.min(units, now.getOrDefault(account, 0L)));
