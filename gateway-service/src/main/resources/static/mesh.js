@@ -40,6 +40,8 @@ function showStatus(status) {
   }));
 }
 
+const WAITING = { slot: ' waiting for other fetches', holder: ' looking for a holder', room: ' waiting for room' };
+
 function capsuleRow(capsule) {
   const row = made('tr');
   const name = made('td', capsule.name, 'name');
@@ -58,13 +60,13 @@ function capsuleRow(capsule) {
     const bar = made('progress');
     bar.max = Math.max(1, transfer.totalBytes);
     bar.value = transfer.doneBytes;
-    cell.append(bar);
+    cell.append(bar, WAITING[transfer.waitingFor] ?? '');
   } else {
     const button = made('button', 'Fetch');
     button.addEventListener('click', () => api(`capsules/${capsule.capsuleId}/fetch`, { method: 'POST' })
       .then(refresh, error => tell(error.message)));
     cell.append(button);
-    if (transfer?.state === 'failed') button.title = transfer.failure;
+    if (transfer?.state === 'failed') cell.append(' ', made('small', transfer.failure));
   }
   row.append(name, made('td', size(capsule.length)), made('td', String(capsule.holders?.length ?? 0)), cell);
   return row;

@@ -42,6 +42,8 @@ final class Catalogue {
     private final RunningTable running;
     private final TreeMap<Bytes32, Long> held = new TreeMap<>();
     private final CapsuleMarks marks = new CapsuleMarks();
+    private final OfferReviews reviews = new OfferReviews();
+    private final ContentLeases leases = new ContentLeases();
     private final long maxCapsuleBytes;
     private long seenMarks;
     private long holdChanges;
@@ -187,6 +189,9 @@ final class Catalogue {
     Outcome offer(Holder offer, long currentCycle, List<Write> writes) {
         StoredManifest known = manifests.get(offer.capsuleId());
         Outcome outcome = holders.add(offer, known != null, currentCycle, writes);
+        if (offer.holder().equals(self)) {
+            reviews.add(offer.capsuleId());
+        }
         if (outcome == Outcome.NEW
                 && known != null
                 && !manifests.isShared(known.manifest())
@@ -218,6 +223,7 @@ final class Catalogue {
     void loseHold(Bytes32 capsuleId, List<Write> writes) {
         if (held.remove(capsuleId) != null) {
             writes.add(Tables.notHeld(capsuleId));
+            reviews.add(capsuleId);
         }
     }
 
@@ -240,6 +246,23 @@ final class Catalogue {
 
     CapsuleMarks marks() {
         return marks;
+    }
+
+    /** Sets whether this node serves what others have published. */
+    List<Write> seed(boolean seeds) {
+        List<Write> writes = marks.unlist(CapsuleMarks.OF_OTHERS, !seeds);
+        if (!writes.isEmpty()) {
+            held.keySet().forEach(reviews::add);
+        }
+        return writes;
+    }
+
+    OfferReviews reviews() {
+        return reviews;
+    }
+
+    ContentLeases leases() {
+        return leases;
     }
 
     boolean isInUse(Bytes32 capsuleId) {

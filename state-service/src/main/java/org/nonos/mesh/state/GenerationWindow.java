@@ -133,6 +133,21 @@ final class GenerationWindow {
         return Optional.of(generation.hashes());
     }
 
+    /** What lay on the disk was deleted. */
+    void clear() {
+        open.clear();
+        begun.clear();
+        stored.clear();
+    }
+
+    /** Frees the memory of generations that lack shards; they are begun anew. No leg may still be asked for one of them. */
+    void dropIncomplete() {
+        open.values().stream()
+                .filter(generation -> !generation.isComplete())
+                .forEach(generation -> begun.clear(generation.number()));
+        open.values().removeIf(generation -> !generation.isComplete());
+    }
+
     /** Whether all generations have come, though some may not be on the disk yet. */
     boolean allArrived() {
         return begun.cardinality() == layout.generations()

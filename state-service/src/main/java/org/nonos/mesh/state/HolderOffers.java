@@ -2,6 +2,7 @@ package org.nonos.mesh.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
@@ -14,7 +15,8 @@ import org.nonos.mesh.state.StateEffect.SignHolder;
 
 /**
  * This node's offers to serve what it holds, each renewed half a lease before its end. Every renewal goes to every node, so
- * among many capsules it is for several leases; who has missed it asks when it matters ({@link Lookups}).
+ * among many capsules it is for several leases; who has missed it asks when it matters ({@link Lookups}). An offer of what
+ * the node serves no more is withdrawn.
  */
 final class HolderOffers {
 
@@ -22,6 +24,7 @@ final class HolderOffers {
     static final int LONG_LEASES = 7;
 
     private static final int RENEWALS_PER_TICK = 8;
+    private static final int REVIEWS_PER_TICK = 1_024;
 
     private final NodeId self;
     private final int leaseCycles;
@@ -46,6 +49,7 @@ final class HolderOffers {
     void tick(long nowMillis, Effects<StateEffect> out) {
         signing.tick(nowMillis);
         long cycle = cycles.current();
+        review(cycle, out);
         long changes = catalogue.holdChanges();
         if (cycle == quietCycle && changes == quietChanges) {
             return;
@@ -55,15 +59,56 @@ final class HolderOffers {
             quietCycle = cycle;
             quietChanges = changes;
         }
-        for (Bytes32 capsuleId : due) {
-            if (signing.add(capsuleId)) {
-                out.add(new SignHolder(capsuleId, cycle, cycle + spanCycles(capsuleId)));
+        due.forEach(capsuleId -> sign(offer(capsuleId, cycle), out));
+    }
+
+    /** A review ends when record and disk agree, so a signature that fails is asked for again. */
+    private void review(long cycle, Effects<StateEffect> out) {
+        for (Bytes32 capsuleId : catalogue.reviews().due(cycle, REVIEWS_PER_TICK)) {
+            Optional<SignHolder> correction = catalogue
+                    .holders()
+                    .latest(capsuleId, self)
+                    .filter(said -> said.untilCycle() >= cycle && !isTrue(said))
+                    .map(said -> said.isWithdrawal() ? offer(capsuleId, cycle) : withdrawal(said));
+            if (correction.isEmpty()) {
+                catalogue.reviews().remove(capsuleId);
+            } else if (signing.all().size() < RENEWALS_PER_TICK) {
+                sign(correction.get(), out);
             }
         }
     }
 
+    private boolean isTrue(Holder own) {
+        return own.isWithdrawal() != catalogue.serves(own.capsuleId());
+    }
+
+    private static SignHolder withdrawal(Holder offer) {
+        return new SignHolder(offer.capsuleId(), offer.untilCycle() + 1, offer.untilCycle() + 1);
+    }
+
+    /** The record that ends last counts, so an offer must outlast a withdrawal. */
+    private SignHolder offer(Bytes32 capsuleId, long cycle) {
+        long withdrawnUntil = catalogue
+                .holders()
+                .latest(capsuleId, self)
+                .filter(Holder::isWithdrawal)
+                .map(Holder::untilCycle)
+                .orElse(0L);
+        long until = Math.max(cycle + spanCycles(capsuleId), withdrawnUntil + 1);
+        return new SignHolder(capsuleId, Math.max(cycle, until - Holder.MAX_SPAN_CYCLES), until);
+    }
+
+    private void sign(SignHolder record, Effects<StateEffect> out) {
+        if (signing.add(record.capsuleId())) {
+            out.add(record);
+        }
+    }
+
     boolean isIdle() {
-        return signing.isIdle() && cycles.current() == quietCycle && catalogue.holdChanges() == quietChanges;
+        return signing.isIdle()
+                && catalogue.reviews().due(cycles.current(), 1).isEmpty()
+                && cycles.current() == quietCycle
+                && catalogue.holdChanges() == quietChanges;
     }
 
     /** A first offer is short: many who fetch do not stay. */
@@ -77,11 +122,13 @@ final class HolderOffers {
     void signed(Holder holder, Effects<StateEffect> out) {
         Bytes32 capsuleId = holder.capsuleId();
         signing.remove(capsuleId);
-        if (!holder.holder().equals(self) || !catalogue.holds(capsuleId)) {
+        if (!holder.holder().equals(self) || !isTrue(holder)) {
             return;
         }
         List<Write> writes = new ArrayList<>();
-        catalogue.hold(capsuleId, holder.untilCycle(), writes);
+        if (!holder.isWithdrawal()) {
+            catalogue.hold(capsuleId, holder.untilCycle(), writes);
+        }
         catalogue.offer(holder, cycles.current(), writes);
         out.add(new Persist(writes));
         out.add(new Gossip(GossipKind.HOLDER, holder.encode()));

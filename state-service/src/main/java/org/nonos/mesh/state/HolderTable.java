@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,7 +21,8 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * Who offers which capsule: the newest offer of each holder. Of a capsule with more holders than are kept, half are those
  * whose offers end last and half are drawn anew each day, so that nobody can fill a capsule's places for long. In all, the
  * capsule with most offers gives way first, its offer that ends first. The last offer of a capsule whose manifest is known
- * stays when it is over: it says until when the capsule was offered.
+ * stays when it is over: it says until when the capsule was offered. A withdrawal takes the place of the offer that it takes back,
+ * and is the first to be evicted.
  */
 final class HolderTable {
 
@@ -93,6 +95,11 @@ final class HolderTable {
     }
 
     private Holder oneTooMany(Collection<Holder> offers, long cycle) {
+        Optional<Holder> withdrawal =
+                offers.stream().filter(Holder::isWithdrawal).min(FIRST_TO_END);
+        if (withdrawal.isPresent()) {
+            return withdrawal.get();
+        }
         long day = cycle / cyclesPerDay;
         return offers.stream()
                 .sorted(FIRST_TO_END.reversed())
@@ -160,12 +167,17 @@ final class HolderTable {
 
     List<NodeId> offering(Bytes32 capsuleId, long cycle) {
         return of(capsuleId).stream()
-                .filter(offer -> offer.untilCycle() >= cycle)
+                .filter(offer -> offer.untilCycle() >= cycle && !offer.isWithdrawal())
                 .map(Holder::holder)
                 .toList();
     }
 
-    /** The last one may be over. */
+    /** The holder's last word on the capsule: an offer, which may be over, or a withdrawal. */
+    Optional<Holder> latest(Bytes32 capsuleId, NodeId holder) {
+        return Optional.ofNullable(byCapsule.get(capsuleId)).map(offers -> offers.get(holder));
+    }
+
+    /** With withdrawals; the last one may be over. */
     Collection<Holder> of(Bytes32 capsuleId) {
         TreeMap<NodeId, Holder> offers = byCapsule.get(capsuleId);
         return offers == null ? List.of() : offers.values();

@@ -71,12 +71,14 @@ final class Lookups {
     /**
      * Offers are in no tree, so a node lacks those made while it was away. A small mesh has no storers; holders of other capsules
      * are asked there.
+     *
+     * @return false where too many lookups run
      */
-    void findHolders(Bytes32 capsuleId, Set<NodeId> failed, long nowMillis) {
+    boolean findHolders(Bytes32 capsuleId, Set<NodeId> failed, long nowMillis) {
         Set<NodeId> without = new HashSet<>(failed);
         without.add(self);
         List<NodeId> storers = storersOf(capsuleId, without);
-        start(capsuleId, storers.isEmpty() ? anyHolders(without) : storers, nowMillis);
+        return start(capsuleId, storers.isEmpty() ? anyHolders(without) : storers, nowMillis);
     }
 
     private boolean start(Bytes32 capsuleId, List<NodeId> nodes, long nowMillis) {
@@ -127,6 +129,10 @@ final class Lookups {
                 .toList();
         waiting.removeAll(decided);
         return decided;
+    }
+
+    boolean isRunning(Bytes32 capsuleId) {
+        return running.containsKey(capsuleId);
     }
 
     boolean isIdle() {

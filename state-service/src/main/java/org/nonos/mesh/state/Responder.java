@@ -77,7 +77,7 @@ final class Responder {
             case GetAbout(int request, Records records, Bytes32 capsuleId) ->
                 reply(stream, new RecordsReply(request, records, about(records, capsuleId)), out);
             case GetShard(int request, Bytes32 capsuleId, int generation, int shard) ->
-                shard(stream, request, capsuleId, generation, shard, out);
+                shard(stream, request, capsuleId, generation, shard, nowMillis, out);
             case GetPadding(int request, Bytes32 capsuleId) -> {
                 if (held(capsuleId).isPresent()) {
                     reply(stream, new StreamMessage.Padding(request, TransferShape.ANSWER_BYTES), out);
@@ -125,7 +125,13 @@ final class Responder {
     }
 
     private void shard(
-            long stream, int request, Bytes32 capsuleId, int generation, int shard, Effects<StateEffect> out) {
+            long stream,
+            int request,
+            Bytes32 capsuleId,
+            int generation,
+            int shard,
+            long nowMillis,
+            Effects<StateEffect> out) {
         Optional<ShardLayout> layout =
                 held(capsuleId).filter(held -> generation < held.generations() && shard < held.shardsOf(generation));
         if (layout.isEmpty()) {
@@ -133,6 +139,7 @@ final class Responder {
             return;
         }
         servedThisCycle.add(capsuleId);
+        catalogue.leases().served(capsuleId, nowMillis);
         out.add(new ServeShard(stream, request, capsuleId, layout.get(), generation, shard));
         out.add(new Counted(Happening.SHARD_SERVED, 1));
     }

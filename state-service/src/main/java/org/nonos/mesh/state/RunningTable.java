@@ -41,6 +41,10 @@ final class RunningTable {
         return stopped;
     }
 
+    boolean contains(Bytes32 capsuleId) {
+        return capsules.containsKey(capsuleId);
+    }
+
     Collection<Running> all() {
         return capsules.values();
     }

@@ -106,6 +106,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                         neighbourhood,
                         lookups,
                         ranking,
+                        new TransferSlots(limits.maxTransfers()),
                         random),
                 foundContent);
         this.responder = new Responder(catalogue, new OfferIntake(intake));
@@ -115,7 +116,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.offers = new HolderOffers(self, timing.holderLeaseCycles(), catalogue, cycles, handovers);
         this.running = new RunningReports(catalogue.running());
         this.damaged = new DamagedCapsules(catalogue, transfers);
-        this.retention = new Retention(self, catalogue);
+        this.retention = new Retention(self, catalogue, transfers, cycles, random);
         this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent);
     }
 
@@ -181,7 +182,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.Fetch fetch -> fetch(fetch, nowMillis, out);
             case StateInput.CancelFetch(Bytes32 id, var ask) ->
                 out.add(new Answer<>(ask, transfers.cancel(id, nowMillis, out)));
-            case StateInput.OfRetention it -> retention.take(it, out);
+            case StateInput.OfRetention it -> retention.take(it, nowMillis, out);
             case StateInput.ReportRunning report -> running.report(report, out);
             case StateInput.RemoveRunning remove -> running.remove(remove, out);
             case StateInput.Asked question -> out.add(questions.answer(question));
@@ -190,6 +191,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.SessionEnded ended -> sessions.ended(ended, nowMillis, out);
             case StateInput.GenerationsFound(String id, var present) ->
                 transfers.with(id, out, transfer -> transfer.found(present, nowMillis, out));
+            case StateInput.RoomAnswered answer -> transfers.roomAnswered(answer, nowMillis, out);
             case StateInput.GenerationsStored(String id, List<Integer> generations) -> {
                 transfers.stored(id, generations, nowMillis, out);
                 damaged.tick(out);

@@ -62,6 +62,11 @@ public sealed interface StateEffect {
     /** Finds out which generations of a capsule are on the disk, content checked. */
     record FindGenerations(String transferId, Bytes32 capsuleId, ShardLayout layout) implements StateEffect {}
 
+    /** Keeps room for the whole capsule from others, evicting if need be, until {@link ReleaseRoom}. */
+    record ReserveRoom(String transferId, Bytes32 capsuleId, long bytes) implements StateEffect {}
+
+    record ReleaseRoom(String transferId) implements StateEffect {}
+
     /** Writes the chunks of a generation; together with others it is made durable, and {@link StateInput} told. */
     record StoreGeneration(
             String transferId, Bytes32 capsuleId, ShardLayout layout, int generation, List<byte[]> chunks)

@@ -86,8 +86,17 @@ public sealed interface StateInput {
 
     record Remove(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements OfRetention {}
 
-    /** @param anyCopy false: only unlisted copies may go, since the operator has set no limit */
-    record MakeRoom(long bytes, boolean anyCopy, List<StoredContent> files, Ask<Boolean> ask) implements OfRetention {}
+    /**
+     * @param anyCopy false: only unlisted copies may go, since the operator has set no limit
+     * @param files those with a reservation at their final length
+     */
+    record MakeRoom(long bytes, boolean anyCopy, List<StoredContent> files, Ask<Eviction> ask) implements OfRetention {}
+
+    /** Keeps a capsule from eviction until the lease of this number is closed. Stores nothing, so reading works on a full disk. */
+    record OpenLease(long lease, Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements OfRetention, Question {}
+
+    /** @param delivered whether its reader got all of the content */
+    record CloseLease(long lease, boolean delivered) implements OfRetention, Question {}
 
     /** Whether this node serves what others have published. */
     record Seeding(boolean seeds) implements OfRetention {}
@@ -137,6 +146,9 @@ public sealed interface StateInput {
     /** Which of a transfer's generations are on the disk already. */
     record GenerationsFound(String transferId, BitSet present) implements StateInput {}
 
+    /** @param reserved false: the room is taken by content that is in use, so asking again may help */
+    record RoomAnswered(String transferId, boolean reserved) implements StateInput {}
+
     /** These generations of a transfer are durable. */
     record GenerationsStored(String transferId, List<Integer> generations) implements StateInput {
         public GenerationsStored {
@@ -144,7 +156,7 @@ public sealed interface StateInput {
         }
     }
 
-    /** A generation could not be written. */
+    /** A generation could not be written, or there will be no room for it. */
     record StoringFailed(String transferId, String sentence) implements StateInput {}
 
     /** A chunk of a held capsule is missing or damaged on this node's own disk. */

@@ -289,7 +289,19 @@ public final class Tables {
         }
         String id = new String(key, StandardCharsets.US_ASCII);
         return reader.finish(() -> new TransferInfo(
-                id, capsuleId, options, state, progress, failure, holders, started, ended, anonymity, List.of(), ""));
+                id,
+                capsuleId,
+                options,
+                state,
+                progress,
+                failure,
+                holders,
+                started,
+                ended,
+                anonymity,
+                List.of(),
+                "",
+                TransferPhase.ACTIVE));
     }
 
     /** Short, and printable, whatever another layer said. */

@@ -50,12 +50,14 @@ final class Transfer implements Leg.User {
     private final ArrivingContent content;
     private final ProofRequests proofs;
     private final TransferLegs legs;
+    private final TransferTurn turn;
     private final LegLoad load;
     private final LegPatience patience;
     private TransferState state = TransferState.RUNNING;
     private String failure = "";
     private boolean searching;
     private boolean searched;
+    private int clients = 1;
     private long paddingLeft;
     private long endedAtMillis;
 
@@ -72,6 +74,7 @@ final class Transfer implements Leg.User {
             Neighbourhood links,
             Lookups lookups,
             SourceRanking ranking,
+            TransferSlots slots,
             RandomGenerator random) {}
 
     /** @param startedAtMillis by the steady clock, as all times here */
@@ -96,13 +99,20 @@ final class Transfer implements Leg.User {
                 parts,
                 this);
         this.patience = new LegPatience(legs, parts.timing(), this);
+        this.turn = new TransferTurn(id, manifest, parts.slots());
         this.load = new LegLoad(parts.limits().legWindow(), parts.random());
         this.paddingLeft = TransferShape.of(layout, options.profile()).padding();
     }
 
-    /** Several times a second, while it is this fetch's turn. */
+    /** Several times a second. */
     void advance(long nowMillis, Effects<StateEffect> out) {
-        if (state == TransferState.RUNNING && !searching) {
+        if (state == TransferState.RUNNING && !turn.tick(legs.knowsHolders(), nowMillis, out)) {
+            fail(
+                    "There is no room for the capsule while others are read, served or run. Remove one of them, or raise mesh.state.storage.quota-bytes.",
+                    nowMillis,
+                    out);
+        }
+        if (state == TransferState.RUNNING && !searching && turn.phase() != TransferPhase.WAITING_FOR_SLOT) {
             searching = true;
             out.add(new FindGenerations(id, capsuleId, layout));
         }
@@ -111,14 +121,11 @@ final class Transfer implements Leg.User {
     }
 
     private void goOn(long nowMillis, Effects<StateEffect> out) {
-        if (state == TransferState.RUNNING && !window.allArrived() && !legs.maintain(nowMillis, out)) {
-            fail(
-                    "The capsule could not be fetched: " + legs.trouble()
-                            + ". What came is kept; fetch again to go on.",
-                    nowMillis,
-                    out);
+        if (state == TransferState.RUNNING
+                && !(window.allArrived() && parts.catalogue().receipts().isProven(manifest))) {
+            keepConnected(nowMillis, out);
         }
-        if (!searched || state == TransferState.FAILED) {
+        if (!searched || state == TransferState.FAILED || state == TransferState.RUNNING && !turn.mayAsk()) {
             return;
         }
         proofs.next(legs.open()).ifPresent(leg -> ask(leg, new Want.Proofs(), nowMillis, out));
@@ -128,6 +135,26 @@ final class Transfer implements Leg.User {
         legs.live().stream()
                 .filter(leg -> !leg.waits() && (leg.isDraining() || state == TransferState.DONE))
                 .forEach(leg -> leg.close(LegState.CLOSED, out));
+    }
+
+    private void keepConnected(long nowMillis, Effects<StateEffect> out) {
+        // Until the disk is searched, it may turn out that no holder is needed.
+        if (turn.mayOpenLegs() && !legs.maintain(nowMillis, out) && searched) {
+            fail(legs.failure(), nowMillis, out);
+            return;
+        }
+        turn.follow(legs.live(), nowMillis, out);
+        if (turn.phase() != TransferPhase.ACTIVE) {
+            window.dropIncomplete();
+        }
+    }
+
+    void roomAnswered(boolean reserved, long nowMillis, Effects<StateEffect> out) {
+        turn.roomAnswered(reserved, nowMillis, out);
+        if (turn.phase() == TransferPhase.WAITING_FOR_ROOM) {
+            legs.suspend(out);
+        }
+        advance(nowMillis, out);
     }
 
     private Optional<Want> next(Leg leg, long nowMillis) {
@@ -161,6 +188,8 @@ final class Transfer implements Leg.User {
     public void legOpened(Leg leg, long nowMillis, Effects<StateEffect> out) {
         if (!legs.opened(leg, nowMillis, out)) {
             takeBackAll(leg);
+        } else if (state == TransferState.RUNNING && !turn.connected(nowMillis, out)) {
+            legs.suspend(out);
         }
         goOn(nowMillis, out);
     }
@@ -169,8 +198,11 @@ final class Transfer implements Leg.User {
     public void answered(Leg leg, Want want, StreamMessage answer, long nowMillis, Effects<StateEffect> out) {
         settle(want);
         switch (answer) {
-            case StreamMessage.Refused ignored -> {
+            case StreamMessage.Refused(int _, StreamMessage.Refusal why) -> {
                 takeBack(want);
+                if (why == StreamMessage.Refusal.NOT_HELD) {
+                    legs.denied(leg.holder());
+                }
                 leave(leg, "a holder does not have it after all", nowMillis, out);
             }
             case RecordsReply(int ignored, Records kind, List<byte[]> encoded)
@@ -217,7 +249,7 @@ final class Transfer implements Leg.User {
     }
 
     /** True once, when all content is durable and proven: this is the end of the fetch. */
-    boolean complete(long nowMillis) {
+    boolean complete(long nowMillis, Effects<StateEffect> out) {
         if (state != TransferState.RUNNING
                 || !searched
                 || !window.allStored()
@@ -226,6 +258,8 @@ final class Transfer implements Leg.User {
         }
         state = TransferState.DONE;
         endedAtMillis = nowMillis;
+        turn.end(out);
+        parts.catalogue().leases().awaitPickup(capsuleId, clients, nowMillis);
         return true;
     }
 
@@ -293,12 +327,28 @@ final class Transfer implements Leg.User {
             state = TransferState.FAILED;
             failure = sentence;
             endedAtMillis = nowMillis;
+            turn.end(out);
             legs.closeAll(out);
         }
     }
 
     void end(Effects<StateEffect> out) {
         legs.closeAll(out);
+    }
+
+    /** One more client waits for this fetch. */
+    void joined() {
+        clients++;
+    }
+
+    /** Whether it waits for room, and could begin anew. */
+    boolean isSuspended() {
+        return searched && turn.isSuspended();
+    }
+
+    /** What it had stored is gone. */
+    void evicted() {
+        window.clear();
     }
 
     TransferState state() {
@@ -322,6 +372,7 @@ final class Transfer implements Leg.User {
                 state == TransferState.RUNNING ? 0 : parts.time().of(endedAtMillis),
                 legs.anonymity(),
                 legs.infos(),
-                legs.fare());
+                legs.fare(),
+                state == TransferState.RUNNING ? turn.phase() : TransferPhase.ACTIVE);
     }
 }

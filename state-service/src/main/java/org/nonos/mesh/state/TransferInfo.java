@@ -27,7 +27,8 @@ public record TransferInfo(
         long endedAtMillis,
         String anonymity,
         List<LegInfo> legs,
-        String fare) {
+        String fare,
+        TransferPhase phase) {
 
     public TransferInfo {
         holders = List.copyOf(holders);

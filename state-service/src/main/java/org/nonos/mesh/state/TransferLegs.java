@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -33,6 +34,9 @@ final class TransferLegs {
     private static final int REMEMBERED = 16;
     private static final int MAX_SUSPECTS = 8;
 
+    /** A holder that says "not held" is asked once more: it may have been repairing its copy. */
+    private static final int MAX_DENIALS = 2;
+
     private final Manifest manifest;
     private final int wanted;
     private final FareOrder fare;
@@ -41,6 +45,7 @@ final class TransferLegs {
     private final List<Leg> legs = new ArrayList<>();
     private final Map<NodeId, Integer> failures = new HashMap<>();
     private final Set<NodeId> failedThisAttempt = new HashSet<>();
+    private final Map<NodeId, Integer> denials = new HashMap<>();
     private final Set<NodeId> liars = new LinkedHashSet<>();
     private final LinkedHashSet<NodeId> suspects = new LinkedHashSet<>();
     private int opened;
@@ -76,6 +81,9 @@ final class TransferLegs {
                         .count();
         cutOffAtMillis = parts.links().isCutOff() ? Math.min(cutOffAtMillis, nowMillis) : Long.MAX_VALUE;
         boolean sitsOut = cutOffAtMillis <= nowMillis && nowMillis - cutOffAtMillis < OUTAGE_MILLIS;
+        if (!sitsOut && live().isEmpty() && isHeldByNobody()) {
+            return looksForHolders(nowMillis);
+        }
         if (sitsOut || missing <= 0 || nowMillis < attemptAtMillis) {
             return true;
         }
@@ -86,27 +94,58 @@ final class TransferLegs {
         if (live().isEmpty()
                 && roundsOver(holders) > 0
                 && lookups < parts.timing().fetchRounds()) {
-            lookups++;
-            parts.lookups().findHolders(manifest.capsuleId(), holders, nowMillis);
+            lookUp(holders, nowMillis);
         }
         pause(nowMillis);
         if (holders.isEmpty()) {
             emptyRounds++;
-            trouble = liars.isEmpty() ? "no other node offers it" : "every holder sent false content";
+            trouble = denials.isEmpty()
+                    ? "every holder sent false content"
+                    : "holders sent false content or do not have it";
         } else {
             open(missing, holders, nowMillis, out);
         }
         return true;
     }
 
+    private boolean isHeldByNobody() {
+        return liars.isEmpty() && !knowsHolders();
+    }
+
+    /** Others may know of an offer that this node has missed; false once they were asked. */
+    private boolean looksForHolders(long nowMillis) {
+        if (lookups == 0) {
+            lookUp(denials.keySet(), nowMillis);
+        }
+        return lookups == 0 || parts.lookups().isRunning(manifest.capsuleId());
+    }
+
+    private void lookUp(Set<NodeId> failed, long nowMillis) {
+        if (parts.lookups().findHolders(manifest.capsuleId(), failed, nowMillis)) {
+            lookups++;
+        }
+    }
+
+    boolean knowsHolders() {
+        return !holders().isEmpty();
+    }
+
     private Set<NodeId> holders() {
         Set<NodeId> all = new LinkedHashSet<>();
-        all.add(manifest.description().publisher());
+        NodeId publisher = manifest.description().publisher();
+        if (parts.catalogue()
+                .holders()
+                .latest(manifest.capsuleId(), publisher)
+                .filter(Holder::isWithdrawal)
+                .isEmpty()) {
+            all.add(publisher);
+        }
         all.addAll(parts.catalogue()
                 .holders()
                 .offering(manifest.capsuleId(), parts.cycles().current()));
         all.remove(parts.self());
         all.removeAll(liars);
+        all.removeIf(holder -> denials.getOrDefault(holder, 0) >= MAX_DENIALS);
         return all;
     }
 
@@ -185,6 +224,7 @@ final class TransferLegs {
         leg.brought();
         parts.ranking().served(leg.holder());
         failures.clear();
+        denials.remove(leg.holder());
         emptyRounds = 0;
         if (leg.shards() == 1) {
             fruitlessAttempts = 0;
@@ -228,6 +268,18 @@ final class TransferLegs {
         }
     }
 
+    /** A holder has answered that it does not have the capsule. */
+    void denied(NodeId holder) {
+        denials.merge(holder, 1, Integer::sum);
+    }
+
+    /** Closes the legs of a fetch that has to wait. None was asked for anything, and none has failed. */
+    void suspend(Effects<StateEffect> out) {
+        closeAll(out);
+        attemptAtMillis = Long.MIN_VALUE;
+        fruitlessAttempts = 0;
+    }
+
     void closeAll(Effects<StateEffect> out) {
         legs.forEach(leg -> leg.close(LegState.CLOSED, out));
     }
@@ -246,8 +298,13 @@ final class TransferLegs {
                 .toList();
     }
 
-    String trouble() {
-        return trouble.isEmpty() ? "no holder answered" : trouble;
+    /** Why {@link #maintain} has given up, and what to do. */
+    String failure() {
+        return "The capsule could not be fetched: "
+                + (isHeldByNobody()
+                        ? "no known holder has it. Ask somebody who has the content to publish it again."
+                        : (trouble.isEmpty() ? "no holder answered" : trouble)
+                                + ". What came is kept; fetch again to go on.");
     }
 
     /** What the circuits hide, and what reduces it: fewer legs than wanted, relays in common, few nodes. */

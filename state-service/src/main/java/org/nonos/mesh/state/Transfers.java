@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
@@ -52,6 +54,7 @@ final class Transfers {
             return Reply.refused(Why.NOT_FOUND, "No manifest of this capsule is known here.");
         }
         if (parts.catalogue().holds(capsuleId)) {
+            parts.catalogue().leases().awaitPickup(capsuleId, 1, nowMillis);
             return Reply.refused(Why.BAD_REQUEST, "This node holds the capsule already.");
         }
         Manifest manifest = stored.manifest();
@@ -63,6 +66,7 @@ final class Transfers {
         }
         Optional<Transfer> running = ofCapsule(capsuleId);
         if (running.isPresent()) {
+            running.get().joined();
             return Reply.given(running.get().info());
         }
         if (live.size() >= parts.limits().maxTransfers() + parts.limits().maxQueuedTransfers()) {
@@ -123,12 +127,11 @@ final class Transfers {
         }
         toResume.forEach(info -> resume(info, nowMillis));
         toResume.clear();
-        List<Transfer> first = live.values().stream()
+        List<Transfer> ready = live.values().stream()
                 .filter(transfer ->
                         !foundContent.isBeingChecked(transfer.manifest().capsuleId()))
-                .limit(parts.limits().maxTransfers())
                 .toList();
-        for (Transfer transfer : first) {
+        for (Transfer transfer : ready) {
             transfer.advance(nowMillis, out);
             finish(transfer, nowMillis, out);
         }
@@ -164,6 +167,33 @@ final class Transfers {
         }
     }
 
+    void roomAnswered(StateInput.RoomAnswered answer, long nowMillis, Effects<StateEffect> out) {
+        Transfer transfer = live.get(answer.transferId());
+        if (transfer == null) {
+            out.add(new StateEffect.ReleaseRoom(answer.transferId()));
+        } else {
+            transfer.roomAnswered(answer.reserved(), nowMillis, out);
+        }
+    }
+
+    /** Capsules whose fetch waits for room, and begins anew if what it has is {@link #evicted}. */
+    Set<Bytes32> suspended() {
+        return live.values().stream()
+                .filter(Transfer::isSuspended)
+                .map(transfer -> transfer.manifest().capsuleId())
+                .collect(Collectors.toSet());
+    }
+
+    void evicted(Bytes32 capsuleId) {
+        ofCapsule(capsuleId).ifPresent(Transfer::evicted);
+    }
+
+    boolean fetchesUnlisted() {
+        return live.values().stream()
+                .anyMatch(transfer ->
+                        parts.catalogue().marks().isUnlisted(transfer.manifest().capsuleId()));
+    }
+
     /** Generations of a fetch are durable: from now on they may be read. */
     void stored(String transferId, List<Integer> generations, long nowMillis, Effects<StateEffect> out) {
         Transfer transfer = live.get(transferId);
@@ -179,7 +209,7 @@ final class Transfers {
 
     /** If a fetch has all: now the capsule is held, and only now does anyone hear of it. */
     private void finish(Transfer transfer, long nowMillis, Effects<StateEffect> out) {
-        if (!transfer.complete(nowMillis)) {
+        if (!transfer.complete(nowMillis, out)) {
             return;
         }
         List<Write> writes = new ArrayList<>();

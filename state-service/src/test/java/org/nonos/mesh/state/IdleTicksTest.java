@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -102,6 +103,8 @@ class IdleTicksTest {
 
     private List<StateInput> reactions(StateEffect effect) {
         return switch (effect) {
+            case StateEffect.FindGenerations find ->
+                List.of(new StateInput.GenerationsFound(find.transferId(), new BitSet()));
             case StateEffect.SignHolder wanted -> List.of(wanted.signedBy(nodes.getFirst().key));
             case StateEffect.OpenSession(long session, var _)
             when session % 4 != 0 -> List.of(new StateInput.SessionEnded(session, "no circuit"));

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
@@ -96,6 +97,11 @@ final class SimulatedMesh {
         final List<Object> answers = new ArrayList<>();
         UnaryOperator<byte[]> liar = UnaryOperator.identity();
         boolean silent;
+
+        Predicate<Bytes32> hasRoom = _ -> true;
+
+        /** Ids of the transfers for which room is reserved. */
+        final Set<String> reservations = new HashSet<>();
 
         /** Then nothing gets signed. */
         boolean gatewayAway;
@@ -285,6 +291,16 @@ final class SimulatedMesh {
                     }
                     later(() -> step(new StateInput.GenerationsFound(transfer, present)));
                 }
+                case StateEffect.ReserveRoom wanted -> {
+                    if (hasRoom.test(wanted.capsuleId())) {
+                        reservations.add(wanted.transferId());
+                    }
+                    boolean reserved = reservations.contains(wanted.transferId());
+                    process.after(0, () -> step(new StateInput.RoomAnswered(wanted.transferId(), reserved)));
+                }
+                case StateEffect.ReleaseRoom(String transfer) -> reservations.remove(transfer);
+                case StateEffect.DeleteContent(Bytes32 capsule) ->
+                    disk.keySet().removeIf(place -> place.capsule().equals(capsule));
                 case StateEffect.StoreGeneration stored -> {
                     disk.put(new Place(stored.capsuleId(), stored.generation()), stored.chunks());
                     later(() ->

@@ -24,7 +24,8 @@ class TransferHistoryTest {
                 state == TransferState.RUNNING ? 0 : startedAtMillis + 1,
                 "",
                 List.of(),
-                "");
+                "",
+                TransferPhase.ACTIVE);
     }
 
     private List<String> newestFirst(String... live) {

@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.CapsuleInfo;
+import org.nonos.mesh.state.StateInput;
 import org.slf4j.LoggerFactory;
 
 /** Streams a capsule, or what there is of it, to a local caller, chunk by chunk, each checked; waits while the caller is slow. */
@@ -17,17 +19,17 @@ final class ContentCall implements Runnable {
 
     private static final long SLOWEST_MILLIS = 60_000;
 
-    private final ServedStreams chunks;
-    private final CapsuleInfo capsule;
-    private final long bytes;
+    private final StateEngine engine;
+    private final Bytes32 capsuleId;
+    private final long maxBytes;
     private final ServerCallStreamObserver<ContentPart> answer;
     private final Object readiness = new Object();
 
-    /** @param bytes how much of the content, from its beginning; all of it, or whole chunks */
-    ContentCall(ServedStreams chunks, CapsuleInfo capsule, long bytes, ServerCallStreamObserver<ContentPart> answer) {
-        this.chunks = chunks;
-        this.capsule = capsule;
-        this.bytes = bytes;
+    /** @param maxBytes 0: all of a held capsule; otherwise whole chunks of what is readable, from its beginning */
+    ContentCall(StateEngine engine, Bytes32 capsuleId, long maxBytes, ServerCallStreamObserver<ContentPart> answer) {
+        this.engine = engine;
+        this.capsuleId = capsuleId;
+        this.maxBytes = maxBytes;
         this.answer = answer;
     }
 
@@ -36,7 +38,7 @@ final class ContentCall implements Runnable {
     public void run() {
         answer.setOnReadyHandler(this::wake);
         answer.setOnCancelHandler(this::wake);
-        Thread.ofVirtual().name("mesh-state-content").start(this::stream);
+        Thread.ofVirtual().name("mesh-state-content").start(this::read);
     }
 
     private void wake() {
@@ -45,9 +47,25 @@ final class ContentCall implements Runnable {
         }
     }
 
-    private void stream() {
+    private void read() {
+        try (ContentLease lease = ContentLease.open(engine, capsuleId)) {
+            CapsuleInfo capsule = engine.core().request(ask -> new StateInput.AskCapsule(capsuleId, ask));
+            boolean all = maxBytes == 0;
+            long bytes = all ? capsule.readableBytes() : Math.min(capsule.readableBytes(), maxBytes);
+            if (bytes == 0 || all && !capsule.held()) {
+                throw Status.FAILED_PRECONDITION
+                        .withDescription("This node does not hold the capsule; fetch it first.")
+                        .asRuntimeException();
+            }
+            stream(capsule.manifest().description().layout(), bytes, lease);
+        } catch (StatusRuntimeException e) {
+            answer.onError(e);
+        }
+    }
+
+    private void stream(ShardLayout layout, long bytes, ContentLease lease) {
         try {
-            ShardLayout layout = capsule.manifest().description().layout();
+
             for (int index = 0; (long) index * ShardLayout.CHUNK_BYTES < bytes; index++) {
                 if (!waitUntilReady()) {
                     answer.onError(Status.DEADLINE_EXCEEDED
@@ -55,7 +73,7 @@ final class ContentCall implements Runnable {
                             .asRuntimeException());
                     return;
                 }
-                Optional<byte[]> chunk = chunks.chunk(capsule.manifest().capsuleId(), layout, index);
+                Optional<byte[]> chunk = engine.served().chunk(capsuleId, layout, index);
                 if (chunk.isEmpty()) {
                     answer.onError(Status.DATA_LOSS
                             .withDescription("A stored chunk is damaged; it is being fetched again.")
@@ -67,6 +85,9 @@ final class ContentCall implements Runnable {
                         .build());
             }
             answer.onCompleted();
+            if (bytes == layout.length()) {
+                lease.delivered();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IllegalStateException | StatusRuntimeException e) {

@@ -15,6 +15,7 @@ import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.StateEffect;
 import org.nonos.mesh.state.StateInput;
+import org.nonos.mesh.state.StoredContent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,10 +115,21 @@ final class ContentWorker implements AutoCloseable {
                 boolean there = shards.isThere(effect.capsuleId(), effect.layout(), generation);
                 present.set(generation, there);
             }
-            ContentRoom room = storage.content().room();
-            room.require(room.growth(effect.capsuleId(), effect.layout().length()));
+
             inbox.accept(new StateInput.GenerationsFound(effect.transferId(), present));
         });
+    }
+
+    void reserve(StateEffect.ReserveRoom effect) {
+        run(effect.transferId(), () -> {
+            StoredContent whole = new StoredContent(effect.capsuleId(), effect.bytes(), System.currentTimeMillis());
+            boolean reserved = storage.content().room().reserve(effect.transferId(), whole);
+            inbox.accept(new StateInput.RoomAnswered(effect.transferId(), reserved));
+        });
+    }
+
+    void release(String transferId) {
+        storage.content().room().endReservation(transferId);
     }
 
     private void run(String transferId, DiskWork work) {

@@ -81,6 +81,8 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.ServeReply reply -> servedStreams.reply(reply);
             case StateEffect.ServeShard shard -> servedStreams.shard(shard);
             case StateEffect.FindGenerations find -> content.find(find);
+            case StateEffect.ReserveRoom wanted -> content.reserve(wanted);
+            case StateEffect.ReleaseRoom(String transferId) -> content.release(transferId);
             case StateEffect.StoreGeneration generation -> content.store(generation);
             case StateEffect.CheckContent(Manifest manifest) -> keeper.check(manifest);
             case StateEffect.DeleteContent(Bytes32 capsuleId) -> content.delete(capsuleId);

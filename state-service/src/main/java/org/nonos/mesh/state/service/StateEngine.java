@@ -3,6 +3,7 @@ package org.nonos.mesh.state.service;
 import io.grpc.StatusRuntimeException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -19,11 +20,13 @@ import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.protocol.core.FromAfar;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.state.Eviction;
 import org.nonos.mesh.state.Limits;
 import org.nonos.mesh.state.RootsInfo;
 import org.nonos.mesh.state.StateCore;
 import org.nonos.mesh.state.StateEffect;
 import org.nonos.mesh.state.StateInput;
+import org.nonos.mesh.state.StoredContent;
 import org.nonos.mesh.state.Timing;
 
 /** The state layer at work: its core in a loop, and all that carries out what the core wants. Exists once the node's identity is known. */
@@ -93,7 +96,10 @@ final class StateEngine implements EffectHandler<StateEffect>, AutoCloseable {
         calls = new CoreCalls(loop);
         ContentRoom room = parts.storage().content().room();
         StateProperties.StorageSettings storage = parts.properties().storage();
-        room.limit(storage.quotaBytes(), storage.freeFloorBytes(), bytes -> evict(bytes, storage.evicts(), room));
+        room.limit(
+                storage.quotaBytes(),
+                storage.freeFloorBytes(),
+                (bytes, files) -> evict(bytes, storage.evicts(), files));
         sources = new SourceSubscription(parts.channels(), this::tell);
         farStreams = new FarStreams(parts.channels(), this::tell, loop::tellSurely, timing.openMillis());
         ShardSource shards = new ShardSource(parts.storage());
@@ -135,11 +141,12 @@ final class StateEngine implements EffectHandler<StateEffect>, AutoCloseable {
                 parts.findings());
     }
 
-    private void evict(long bytes, boolean anyCopy, ContentRoom room) {
+    private Eviction evict(long bytes, boolean anyCopy, List<StoredContent> files) {
         try {
-            calls.<Boolean>ask(ask -> new StateInput.MakeRoom(bytes, anyCopy, room.files(), ask));
+            return calls.<Eviction>ask(ask -> new StateInput.MakeRoom(bytes, anyCopy, files, ask));
         } catch (StatusRuntimeException heldUp) {
             // The content is then refused for want of room.
+            return Eviction.IMPOSSIBLE;
         }
     }
 

@@ -113,16 +113,23 @@ final class StateRpc extends StateGrpc.StateImplBase {
     @Override
     public void content(ContentRequest request, StreamObserver<ContentPart> answer) {
         try {
-            CapsuleInfo info = capsule(id(request.getCapsuleId()));
-            boolean all = request.getMaxBytes() == 0;
-            long bytes = all ? info.readableBytes() : Math.min(info.readableBytes(), request.getMaxBytes());
-            if (bytes == 0 || all && !info.held()) {
-                throw Status.FAILED_PRECONDITION
-                        .withDescription("This node does not hold the capsule; fetch it first.")
-                        .asRuntimeException();
-            }
-            new ContentCall(runtime.engine().served(), info, bytes, (ServerCallStreamObserver<ContentPart>) answer)
+            new ContentCall(
+                            runtime.engine(),
+                            id(request.getCapsuleId()),
+                            request.getMaxBytes(),
+                            (ServerCallStreamObserver<ContentPart>) answer)
                     .run();
+        } catch (StatusRuntimeException e) {
+            answer.onError(e);
+        }
+    }
+
+    @Override
+    public void lease(CapsuleRequest request, StreamObserver<Empty> answer) {
+        try {
+            ContentLease lease = ContentLease.open(runtime.engine(), id(request.getCapsuleId()));
+            ((ServerCallStreamObserver<Empty>) answer).setOnCancelHandler(lease::close);
+            answer.onNext(Empty.getDefaultInstance());
         } catch (StatusRuntimeException e) {
             answer.onError(e);
         }

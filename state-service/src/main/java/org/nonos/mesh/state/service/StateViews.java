@@ -116,6 +116,7 @@ final class StateViews {
                 .setEndedAtMillis(info.endedAtMillis())
                 .setAnonymity(info.anonymity())
                 .setFare(info.fare())
+                .setWaitingFor(info.phase().waitingFor())
                 .setLegsWanted(info.options().legs())
                 .setProfile(
                         switch (info.options().profile()) {

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.Eviction;
+import org.nonos.mesh.state.StoredContent;
 
 class ContentRoomTest {
 
@@ -30,6 +34,23 @@ class ContentRoomTest {
         assertThatThrownBy(() -> room.require(9 * MB)).hasMessageContaining("for capsules on their way: 20 MB");
         room.release(20 * MB);
         room.require(28 * MB);
+    }
+
+    @Test
+    void aReservationKeepsWhatItsFetchHasNotWrittenYet() throws IOException {
+        StoredContent first = new StoredContent(Bytes32.ZERO, 8 * MB, 0);
+        StoredContent second = new StoredContent(Hashes.sha256(new byte[1]), 5 * MB, 0);
+        room.limit(10 * MB, 0, (missing, files) -> {
+            assertThat(missing).isEqualTo(3 * MB);
+            assertThat(files).containsExactly(first);
+            return Eviction.LATER;
+        });
+        assertThat(room.reserve("first", first)).isTrue();
+        room.extend(new StoredContent(Bytes32.ZERO, 4 * MB, 0));
+        assertThat(room.reserve("second", second)).isFalse();
+        room.endReservation("first");
+        assertThat(room.reserve("second", second)).isTrue();
+        assertThat(room.leftBytes()).isEqualTo(MB);
     }
 
     @Test

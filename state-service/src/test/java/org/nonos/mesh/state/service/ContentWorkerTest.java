@@ -23,6 +23,7 @@ import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.Eviction;
 import org.nonos.mesh.state.StateEffect;
 import org.nonos.mesh.state.StateInput;
 
@@ -87,12 +88,13 @@ class ContentWorkerTest {
     void workThatClosingCutsShortDoesNotFailItsFetch() throws InterruptedException {
         CountDownLatch writing = new CountDownLatch(1);
         AtomicReference<Thread> writer = new AtomicReference<>();
-        storage.content().room().limit(1, 0, _ -> {
+        storage.content().room().limit(1, 0, (_, _) -> {
             writer.set(Thread.currentThread());
             writing.countDown();
             while (!Thread.currentThread().isInterrupted()) {
                 LockSupport.park();
             }
+            return Eviction.IMPOSSIBLE;
         });
         store(3);
         writing.await();

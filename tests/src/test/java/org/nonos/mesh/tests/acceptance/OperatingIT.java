@@ -12,6 +12,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -64,6 +68,7 @@ class OperatingIT {
         for (String name : List.of("pinned", "old", "young", "new")) {
             ids.add(publish(first, 220_000, name));
             TestMesh.fetch(second, ids.getLast());
+            TestMesh.content(second, ids.getLast());
             second.client().put("capsules/" + ids.get(1) + "/pin", "{}");
         }
         assertThat(TestMesh.fetch(second, publish(first, 700_000, "too large"))
@@ -77,6 +82,37 @@ class OperatingIT {
         assertThat(second.client().get("storage").path("usedBytes").asLong(-1)).isZero();
         assertThat(second.folder().resolve("state/content/" + ids.get(1).substring(0, 2) + "/" + ids.get(1)))
                 .doesNotExist();
+    }
+
+    @Test
+    void fetchesThatExceedTheQuotaTogetherSucceedInTurn() throws Exception {
+        List<Callable<String>> fetches = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            String id = publish(first, 400_000, "one of five " + i);
+            fetches.add(() -> {
+                mesh(second.folder(), "capsule", "fetch", id, "-o", folder.resolve(id))
+                        .done();
+                return id;
+            });
+        }
+        List<String> ids = new ArrayList<>();
+        try (ExecutorService together = Executors.newCachedThreadPool()) {
+            for (Future<String> fetch : together.invokeAll(fetches)) {
+                ids.add(fetch.get());
+            }
+        }
+        assertThat(ids).allSatisfy(id -> assertThat(folder.resolve(id)).hasBinaryContent(new byte[400_000]));
+        assertThat(ids).filteredOn(id -> holds(second, id)).hasSize(2);
+
+        ids.forEach(id -> nodes.nodes().forEach(node -> node.client().delete("capsules/" + id)));
+        await().atMost(TestMesh.LIMIT)
+                .until(() -> ids.stream()
+                        .allMatch(id -> first.client()
+                                .get("capsules/" + id)
+                                .path("holders")
+                                .isEmpty()));
+        assertThat(mesh(second.folder(), "capsule", "fetch", ids.getFirst()).err())
+                .contains("no known holder has it");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.runtime;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.kit.store.DiskRoom;
@@ -86,6 +88,16 @@ final class CapsuleClient {
         return state().capsule(about(id));
     }
 
+    /** The capsule, held or still to be fetched, is not evicted during the work. */
+    <T> T leased(Bytes32 id, Supplier<T> work) {
+        try (Context.CancellableContext lease = Context.current().withCancellation()) {
+            lease.run(() -> StateGrpc.newBlockingStub(layers.channel(Layer.STATE))
+                    .lease(about(id))
+                    .next());
+            return work.get();
+        }
+    }
+
     Optional<CapsuleView> find(Bytes32 id) {
         try {
             return Optional.of(state().capsule(about(id)));
@@ -122,9 +134,11 @@ final class CapsuleClient {
     }
 
     byte[] read(Bytes32 id, int mostBytes) {
-        ByteBuffer all = ByteBuffer.allocate((int) hold(id, mostBytes).getLength());
-        content(id).forEachRemaining(part -> part.getData().copyTo(all));
-        return all.array();
+        return leased(id, () -> {
+            ByteBuffer all = ByteBuffer.allocate((int) hold(id, mostBytes).getLength());
+            content(id).forEachRemaining(part -> part.getData().copyTo(all));
+            return all.array();
+        });
     }
 
     private Iterator<ContentPart> content(Bytes32 id) {

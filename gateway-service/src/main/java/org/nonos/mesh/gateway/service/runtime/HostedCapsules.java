@@ -81,6 +81,13 @@ public final class HostedCapsules implements AutoCloseable {
 
     /** Blocks; durable when it returns. */
     public void start(Bytes32 id, boolean atNode, String allowed) {
+        capsules.leased(id, () -> {
+            startLeased(id, atNode, allowed);
+            return id;
+        });
+    }
+
+    private void startLeased(Bytes32 id, boolean atNode, String allowed) {
         SandboxMessage.Opened opened = sandboxes.describe(id).blockOptional().orElseThrow();
         if (opened.kind() == CapsuleKind.PROGRAM) {
             throw SandboxPool.notRunnable(

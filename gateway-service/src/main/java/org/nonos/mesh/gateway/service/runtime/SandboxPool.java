@@ -96,7 +96,9 @@ public final class SandboxPool implements AutoCloseable {
                     .getKey());
         }
         Slot slot = slots.computeIfAbsent(
-                id, _ -> new Slot(CompletableFuture.supplyAsync(() -> open(id), Thread::startVirtualThread)));
+                id,
+                _ -> new Slot(CompletableFuture.supplyAsync(
+                        () -> capsules.leased(id, () -> open(id)), Thread::startVirtualThread)));
         slot.users++;
         return slot;
     }

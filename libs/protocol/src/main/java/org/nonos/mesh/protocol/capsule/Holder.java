@@ -15,6 +15,8 @@ import org.nonos.mesh.protocol.wire.SharedValues;
  * "I hold all of this capsule, from this cycle to that one", signed (domain {@code holder}). Wire form, {@value #BYTES}
  * bytes: {@code format u8 = 1 | holder 32 | capsule id 32 | since u63 | until u63 | signature 64}. It is an offer to
  * serve, not a proof of having: whoever fetches checks every chunk.
+ *
+ * <p>A record whose two cycles are equal is a {@linkplain #isWithdrawal withdrawal}.
  */
 public final class Holder {
 
@@ -97,6 +99,14 @@ public final class Holder {
 
     public long untilCycle() {
         return untilCycle;
+    }
+
+    /**
+     * Whether this record takes back the holder's offers that end before {@link #untilCycle}. It has the form of an offer so that
+     * nodes of release 0.1.0 pass it on.
+     */
+    public boolean isWithdrawal() {
+        return sinceCycle == untilCycle;
     }
 
     public byte[] encode() {

@@ -47,8 +47,8 @@ public final class TransferProgress {
             long done = transfer.path("doneBytes").asLong(0);
             long total = transfer.path("totalBytes").asLong(0);
             long millis = (System.nanoTime() - begun) / 1_000_000;
-            String detail =
-                    Sizes.bytes(done) + " of " + Sizes.bytes(total) + ", " + Sizes.rate(done, millis) + legs(transfer);
+            String detail = Sizes.bytes(done) + " of " + Sizes.bytes(total) + ", "
+                    + activity(transfer, Sizes.rate(done, millis));
             switch (transfer.path("state").asString("")) {
                 case "done" -> {
                     bar.end(done, total, detail);
@@ -65,6 +65,15 @@ public final class TransferProgress {
             }
             pause();
         }
+    }
+
+    private static String activity(JsonNode transfer, String rate) {
+        return switch (transfer.path("waitingFor").asString("")) {
+            case "slot" -> "waiting for other fetches";
+            case "holder" -> "looking for a holder";
+            case "room" -> "waiting for room";
+            default -> rate + legs(transfer);
+        };
     }
 
     /** A whole sentence says already what failed. */

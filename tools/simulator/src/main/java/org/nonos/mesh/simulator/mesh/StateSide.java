@@ -178,6 +178,7 @@ final class StateSide {
             case StateEffect.FindGenerations it ->
                 loop.tell(new StateInput.GenerationsFound(
                         it.transferId(), node.content().present(it.capsuleId())));
+            case StateEffect.ReserveRoom it -> loop.tell(new StateInput.RoomAnswered(it.transferId(), true));
             case StateEffect.StoreGeneration it -> {
                 node.content().keep(it.capsuleId(), it.layout(), it.generation(), it.chunks());
                 loop.tell(new StateInput.GenerationsStored(it.transferId(), List.of(it.generation())));

@@ -13,6 +13,7 @@ import org.nonos.mesh.local.state.TransferView;
  * @param endedAtMillis null while it runs
  * @param path of the first leg that has one
  * @param fare what its circuits pay, or why they go free, for people; empty while unknown
+ * @param waitingFor slot, holder or room; null unless it waits
  */
 public record TransferJson(
         String transferId,
@@ -33,7 +34,8 @@ public record TransferJson(
         int legsWanted,
         List<LegJson> legs,
         List<String> path,
-        String fare) {
+        String fare,
+        @Nullable String waitingFor) {
 
     /** As the state layer tells of it. */
     public static TransferJson of(TransferView transfer) {
@@ -64,6 +66,7 @@ public record TransferJson(
                         .map(leg ->
                                 leg.getPathList().stream().map(Params::onion).toList())
                         .orElse(List.of()),
-                transfer.getFare());
+                transfer.getFare(),
+                transfer.getWaitingFor().isEmpty() ? null : transfer.getWaitingFor());
     }
 }
