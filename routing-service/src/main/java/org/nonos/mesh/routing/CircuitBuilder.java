@@ -214,7 +214,11 @@ final class CircuitBuilder {
             // It may be the anchor that was too old: nobody's fault.
             anchors.refused(failedAt, clocks.wallMillis());
         } else {
-            evidence.failed(circuit.path, failedAt, failure.ownDoing(), clocks, out);
+            // This node, and a first hop that occurs again, are known to answer: the hop before may have made them look
+            // silent.
+            boolean answers = failedAt.equals(nodes.own().id())
+                    || (hop > 0 && circuit.hopsDone > 0 && failedAt.equals(circuit.hop(0)));
+            evidence.failed(circuit.path, failedAt, failure.ownDoing() || answers, clocks, out);
         }
         return Optional.of(new BuildOutcome.Failed(circuit.path, circuit.request, failedAt, failure.code()));
     }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -35,7 +36,8 @@ final class CircuitPool {
         this.evidence = evidence;
     }
 
-    void add(OriginCircuit circuit) {
+    void add(OriginCircuit circuit, CircuitPurpose purpose) {
+        circuit.reusable = purpose == CircuitPurpose.GENERAL;
         byHandle.put(circuit.handle, circuit);
     }
 
@@ -54,8 +56,8 @@ final class CircuitPool {
     // Lending
 
     /** An idle circuit that serves; one that hides less than a new one would does not. A fare that the operator has ordered gets a circuit of its own. */
-    Optional<LentCircuit> lend(PathRequest request, FareOrder fare, Clocks clocks) {
-        if (!fare.isOrdinary()) {
+    Optional<LentCircuit> lend(PathRequest request, CircuitPurpose purpose, FareOrder fare, Clocks clocks) {
+        if (purpose != CircuitPurpose.GENERAL || !fare.isOrdinary()) {
             return Optional.empty();
         }
         Predicate<Path> serves = paths.serving(request, clocks.wallMillis());
@@ -72,7 +74,7 @@ final class CircuitPool {
     LentCircuit lend(OriginCircuit circuit, PathRequest request, Clocks clocks) {
         request.take(circuit.path);
         circuit.state = new CircuitState.Lent();
-        spares.wanted(request.destination(), clocks.steadyMillis());
+        wantSpare(circuit, clocks.steadyMillis());
         long createdAtMillis = clocks.wallMillis() - circuit.ageMillis(clocks.steadyMillis());
         return new LentCircuit(
                 circuit.handle,
@@ -80,6 +82,12 @@ final class CircuitPool {
                 createdAtMillis + softLifeMillis(),
                 createdAtMillis + limits.circuitLifeMillis(),
                 circuit.fare);
+    }
+
+    private void wantSpare(OriginCircuit circuit, long steadyMillis) {
+        if (circuit.reusable) {
+            spares.wanted(circuit.path.destination(), steadyMillis);
+        }
     }
 
     /** The circuit is there and lent. */
@@ -108,16 +116,17 @@ final class CircuitPool {
         circuit.state = new CircuitState.Idle(clocks.steadyMillis());
         if (release.outcome() != CircuitOutcome.WORKED) {
             destroy(circuit, "stream-failed", out);
-        } else if (!circuit.fare.order().isOrdinary()
+        } else if (!circuit.reusable
+                || !circuit.fare.order().isOrdinary()
                 || isOld(circuit, clocks)
                 || idleTo(circuit.path.destination()) > limits.idlePerDestination()) {
             destroy(circuit, "finished", out);
         }
     }
 
-    /** Nobody waits for it; it is kept unless it would pay by another's order. */
+    /** Nobody waits for it; it is kept if it is reusable, unless it would pay by another's order. */
     void unwanted(OriginCircuit circuit, Effects<RoutingEffect> out) {
-        if (!circuit.fare.order().isOrdinary()) {
+        if (!circuit.reusable || !circuit.fare.order().isOrdinary()) {
             destroy(circuit, "finished", out);
         }
     }
@@ -205,7 +214,7 @@ final class CircuitPool {
     /** Its successor is built ahead. */
     private void drain(OriginCircuit circuit, long steadyMillis, Effects<RoutingEffect> out) {
         circuit.state = new CircuitState.Draining(steadyMillis);
-        spares.wanted(circuit.path.destination(), steadyMillis);
+        wantSpare(circuit, steadyMillis);
         out.add(new RoutingEffect.Event("circuit-draining", Map.of("handle", Long.toString(circuit.handle))));
     }
 

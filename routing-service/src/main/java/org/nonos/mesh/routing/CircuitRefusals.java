@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing;
 
 import java.util.Optional;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -19,21 +20,25 @@ final class CircuitRefusals {
     }
 
     /** Empty where circuits can end at the node. */
-    Optional<Decoded<LentCircuit>> of(NodeId destination) {
+    Optional<Decoded<LentCircuit>> of(NodeId destination, CircuitPurpose purpose) {
         Optional<Relay> node = nodes.hop(destination);
-        if (destination.equals(self)) {
+        if (destination.equals(self) && purpose == CircuitPurpose.GENERAL) {
             return refused("destination-self", "the destination is this node itself; no circuit is needed");
         }
         if (node.isEmpty()) {
             return refused("destination-unknown", "no record of " + destination.shortName() + " is known yet");
         }
-        return node.get().verdict() == TrustLevel.DISTRUSTED
+        return node.get().verdict() == TrustLevel.DISTRUSTED && !purpose.acceptsDistrusted()
                 ? refused("destination-distrusted", destination.shortName() + " is distrusted")
                 : Optional.empty();
     }
 
     private static Optional<Decoded<LentCircuit>> refused(String code, String sentence) {
         return Optional.of(Decoded.refused(code, sentence));
+    }
+
+    static Decoded<LentCircuit> noPathToSelf() {
+        return Decoded.refused("destination-self", "the mesh has too few links for a circuit back to this node");
     }
 
     static Decoded<LentCircuit> busy(int waiting) {

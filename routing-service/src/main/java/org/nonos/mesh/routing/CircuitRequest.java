@@ -2,6 +2,7 @@ package org.nonos.mesh.routing;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.PathRequest;
@@ -10,6 +11,7 @@ import org.nonos.mesh.routing.path.PathRequest;
 final class CircuitRequest {
 
     final PathRequest path;
+    final CircuitPurpose purpose;
     final FareOrder fare;
     final Borrower borrower;
     final long deadlineMillis;
@@ -21,9 +23,16 @@ final class CircuitRequest {
     boolean building;
     private String lastFailure = "";
 
-    CircuitRequest(PathRequest path, FareOrder fare, Borrower borrower, long deadlineMillis, long patientUntilMillis) {
+    CircuitRequest(
+            PathRequest path,
+            CircuitPurpose purpose,
+            FareOrder fare,
+            Borrower borrower,
+            long deadlineMillis,
+            long patientUntilMillis) {
         this.fare = fare;
         this.path = path;
+        this.purpose = purpose;
         this.borrower = borrower;
         this.deadlineMillis = deadlineMillis;
         this.patientUntilMillis = patientUntilMillis;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -35,6 +36,7 @@ final class CircuitRequests {
     private final SpareDemand spares;
     private final Set<CircuitRequest> waiting = new LinkedHashSet<>();
     private boolean lineUp;
+    private long bypassedUntilMillis = Long.MIN_VALUE;
 
     CircuitRequests(
             RoutingLimits limits,
@@ -55,15 +57,22 @@ final class CircuitRequests {
 
     // Requests
 
-    void acquire(PathRequest path, FareOrder fare, Borrower borrower, Clocks clocks, Effects<RoutingEffect> out) {
-        Optional<Decoded<LentCircuit>> atOnce = refusal(path.destination())
-                .or(() -> pool.lend(path, fare, clocks).map(Decoded::ok));
+    void acquire(
+            PathRequest path,
+            CircuitPurpose purpose,
+            FareOrder fare,
+            Borrower borrower,
+            Clocks clocks,
+            Effects<RoutingEffect> out) {
+        Optional<Decoded<LentCircuit>> atOnce = refusal(path.destination(), purpose)
+                .or(() -> pool.lend(path, purpose, fare, clocks).map(Decoded::ok));
         if (atOnce.isPresent()) {
             borrower.answer(atOnce.get(), out);
             return;
         }
         CircuitRequest request = new CircuitRequest(
                 path,
+                purpose,
                 fare,
                 borrower,
                 clocks.steadyMillis() + limits.acquireMillis(),
@@ -72,8 +81,8 @@ final class CircuitRequests {
         build(request, clocks, out);
     }
 
-    private Optional<Decoded<LentCircuit>> refusal(NodeId destination) {
-        return refusals.of(destination)
+    private Optional<Decoded<LentCircuit>> refusal(NodeId destination, CircuitPurpose purpose) {
+        return refusals.of(destination, purpose)
                 .or(() -> waiting.size() < limits.maxWaiting()
                         ? Optional.empty()
                         : Optional.of(CircuitRefusals.busy(waiting.size())));
@@ -103,18 +112,39 @@ final class CircuitRequests {
             pool.makeRoom(out);
         }
         CircuitFare fare = market.fareFor(request.fare, clocks.wallMillis());
-        Optional<Path> path = paths.choose(request.path, fare.order().fare(), request.failedAt, present(), clocks);
+        Optional<Path> path =
+                paths.choose(request.path, request.purpose, fare.order().fare(), request.failedAt, present(), clocks);
+        boolean patient = clocks.steadyMillis() < request.patientUntilMillis;
+        if (path.isEmpty()
+                && paths.isSelfInSmallMesh(request.path.destination())
+                && !(patient && paths.awaitsLinkStates(clocks.wallMillis()))) {
+            refuseSelf(request, clocks, out);
+            return;
+        }
         if (path.isEmpty() || isFull()) {
             request.failed(path.isEmpty() ? "no-path" : "busy");
             return;
         }
-        boolean patient = clocks.steadyMillis() < request.patientUntilMillis;
         if (patient && paths.isWorthWaiting(path.get(), clocks.wallMillis())) {
             return;
         }
         request.attempts++;
         request.building = true;
         settle(builder.start(path.get(), fare, Optional.of(request), clocks, out), clocks, out);
+    }
+
+    /** The gateway then does without a circuit, except for an introduction point. */
+    private void refuseSelf(CircuitRequest request, Clocks clocks, Effects<RoutingEffect> out) {
+        if (request.purpose != CircuitPurpose.SERVICE_INTRODUCTION) {
+            bypassedUntilMillis = clocks.steadyMillis() + limits.circuitLifeMillis();
+        }
+        waiting.remove(request);
+        request.borrower.answer(CircuitRefusals.noPathToSelf(), out);
+    }
+
+    /** Whether a stream of a hidden service had to do without a circuit, within a circuit's lifetime. */
+    boolean wasBypassed(long steadyMillis) {
+        return steadyMillis < bypassedUntilMillis;
     }
 
     private boolean isFull() {
@@ -149,7 +179,9 @@ final class CircuitRequests {
         Optional<CircuitRequest> request = outcome.request().filter(waiting::contains);
         switch (outcome) {
             case BuildOutcome.Built built -> {
-                pool.add(built.circuit());
+                pool.add(
+                        built.circuit(),
+                        outcome.request().map(asked -> asked.purpose).orElse(CircuitPurpose.GENERAL));
                 if (request.isEmpty()) {
                     pool.unwanted(built.circuit(), out);
                 }
@@ -243,7 +275,7 @@ final class CircuitRequests {
             if (request.building) {
                 continue;
             }
-            Optional<LentCircuit> lent = pool.lend(request.path, request.fare, clocks);
+            Optional<LentCircuit> lent = pool.lend(request.path, request.purpose, request.fare, clocks);
             if (lent.isPresent()) {
                 waiting.remove(request);
                 request.borrower.answer(Decoded.ok(lent.get()), out);
@@ -263,6 +295,7 @@ final class CircuitRequests {
                 CircuitFare fare = market.fareFor(FareOrder.USUAL, clocks.wallMillis());
                 paths.choose(
                                 PathRequest.single(destination, Set.of()),
+                                CircuitPurpose.GENERAL,
                                 fare.order().fare(),
                                 Set.of(),
                                 present(),

@@ -3,8 +3,10 @@ package org.nonos.mesh.routing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -29,7 +31,12 @@ final class LegSet {
 
     Leg add() {
         List<NodeId> destinations = request.destinations();
-        Leg leg = new Leg(paths.add(destinations.get(legs.size() % destinations.size())));
+        NodeId destination = destinations.get(legs.size() % destinations.size());
+        // Legs keep the guards out of their middle hops, which a hidden service's many circuits would show.
+        boolean single = request.purpose() != CircuitPurpose.GENERAL
+                && request.legs() == 1
+                && request.avoid().isEmpty();
+        Leg leg = new Leg(single ? PathRequest.single(destination, Set.of()) : paths.add(destination));
         legs.add(leg);
         return leg;
     }

@@ -14,6 +14,9 @@ final class OriginCircuit {
 
     final long createdAtMillis;
     final long readyAtMillis;
+    /** False for a hidden service's: a destination for which a circuit stands ready would answer sooner than others. */
+    boolean reusable = true;
+
     CircuitState state;
     RoutingInput.CircuitUse use;
     /** How much of its use has become evidence. */

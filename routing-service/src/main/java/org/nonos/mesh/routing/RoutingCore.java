@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Ask;
@@ -195,9 +196,11 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.Tick ignored -> tick(clocks, out);
             case RoutingInput.OnionKeysReady ready -> {
                 responder.keys(ready.keys(), nowMillis);
+                nodes.ownOnionKey(ready.keys().publicKey());
                 rollSide.onionKeys(ready.keys().publicKey());
             }
             case RoutingInput.Reached reached -> {
+                nodes.ownRelaying(reached.relays());
                 if (rollSide.reached(reached, clocks.steadyMillis())) {
                     timer.changed();
                 }
@@ -206,7 +209,10 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.RollLineSigned line -> rollSide.signed(line.line(), nowMillis, out);
             case RoutingInput.RollLineUnpublished ignored -> rollSide.publishAgain(out);
             case RoutingInput.FrameIn frame -> rollSide.frame(frame, clocks, out);
-            case RoutingInput.OwnAnchor own -> responder.anchor(own.anchor());
+            case RoutingInput.OwnAnchor own -> {
+                responder.anchor(own.anchor());
+                nodes.ownAnchor(own.anchor());
+            }
             case RoutingInput.CircuitLineUp ignored -> circuits.lineUp(clocks, out);
             case RoutingInput.CircuitLineDown ignored -> circuits.lineDown();
             case RoutingInput.LinksUnknown ignored -> {
@@ -257,6 +263,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.Acquire acquire ->
                 circuits.acquire(
                         PathRequest.single(acquire.destination(), acquire.avoid()),
+                        CircuitPurpose.GENERAL,
                         FareOrder.USUAL,
                         new Borrower.Caller(acquire.ask()),
                         clocks,
@@ -285,7 +292,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         neighbours.tick(storers.told(), clocks.steadyMillis(), out);
         dialler.tick(clocks.steadyMillis(), out);
         circuits.tick(clocks, out);
-        out.add(new RoutingEffect.Facts(report.facts(responder.ready(), clocks.wallMillis())));
+        out.add(new RoutingEffect.Facts(report.facts(responder.ready(), clocks)));
         long dueAtMillis = Math.min(reachDueAtMillis, dueAtMillis(clocks.steadyMillis()));
         timer.restUntil(drawing ? Long.MIN_VALUE : dueAtMillis, clocks);
     }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
@@ -165,8 +166,20 @@ public sealed interface RoutingInput {
      * Wants {@code legs} circuits with as few relays in common as can be; leg i ends at destination i modulo their
      * number. Refused as {@link Acquire} is, and only where no leg could be had.
      */
-    record AcquireSet(Ask<Decoded<LentSet>> ask, List<NodeId> destinations, int legs, Set<NodeId> avoid, FareOrder fare)
+    record AcquireSet(
+            Ask<Decoded<LentSet>> ask,
+            List<NodeId> destinations,
+            int legs,
+            Set<NodeId> avoid,
+            FareOrder fare,
+            CircuitPurpose purpose)
             implements RoutingInput {
+
+        /** Of general circuits. */
+        public AcquireSet(
+                Ask<Decoded<LentSet>> ask, List<NodeId> destinations, int legs, Set<NodeId> avoid, FareOrder fare) {
+            this(ask, destinations, legs, avoid, fare, CircuitPurpose.GENERAL);
+        }
 
         /** Of ordinary circuits. */
         public AcquireSet(Ask<Decoded<LentSet>> ask, List<NodeId> destinations, int legs, Set<NodeId> avoid) {

@@ -49,9 +49,11 @@ final class RoutingReport {
     }
 
     /** @param onionKeyReady whether this node can be a hop */
-    RoutingFacts facts(boolean onionKeyReady, long nowMillis) {
+    RoutingFacts facts(boolean onionKeyReady, Clocks clocks) {
+        long nowMillis = clocks.wallMillis();
         int nodesKnown = nodes.hops() + 1;
         Optional<Path> weakest = pool.circuits().map(circuit -> circuit.path).max(Path.BY_ANONYMITY);
+        boolean bypassed = nodesKnown > PathChooser.FEW_NODES && requests.wasBypassed(clocks.steadyMillis());
         return new RoutingFacts(
                 requests.isLineUp(),
                 onionKeyReady,
@@ -62,8 +64,10 @@ final class RoutingReport {
                 builder.size(),
                 (int) pool.circuits().filter(circuit -> !circuit.isIdle()).count(),
                 requests.waiting(),
-                weakest.filter(Path::reduced).isPresent(),
-                weakest.map(Path::anonymity).orElseGet(() -> prospect(nodesKnown)),
+                bypassed || weakest.filter(Path::reduced).isPresent(),
+                bypassed
+                        ? "reduced anonymity: no circuit leads back to this node"
+                        : weakest.map(Path::anonymity).orElseGet(() -> prospect(nodesKnown)),
                 builder.history().builds(),
                 builder.history().failures(),
                 new RoutingFacts.GuardFacts(guards.size(), guards.usable(nowMillis), guards.worstCompletionPercent()));

@@ -1,12 +1,15 @@
 package org.nonos.mesh.gateway.service;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,6 +43,10 @@ final class FakeRouting extends RoutingGrpc.RoutingImplBase implements StreamObs
     final BlockingQueue<ReleaseRequest> released = new LinkedBlockingQueue<>();
     /** From when to when a circuit lives; 0 is for ever. */
     volatile long drainMillis;
+
+    final Queue<AcquireSetRequest> setsAsked = new ConcurrentLinkedQueue<>();
+    /** Destinations of sets that are refused, each with routing's description. */
+    final Map<NodeId, String> refused = new ConcurrentHashMap<>();
 
     final AtomicLong acquired = new AtomicLong();
     final BlockingQueue<CircuitDown> closed = new LinkedBlockingQueue<>();
@@ -106,13 +113,18 @@ final class FakeRouting extends RoutingGrpc.RoutingImplBase implements StreamObs
                     .build());
             response.onCompleted();
         } catch (InterruptedException | RuntimeException e) {
-            response.onError(
-                    io.grpc.Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException());
+            response.onError(Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException());
         }
     }
 
     @Override
     public void acquireCircuits(AcquireSetRequest request, StreamObserver<AcquireSetResponse> response) {
+        setsAsked.add(request);
+        String refusal = refused.get(NodeId.of(request.getDestinations(0).toByteArray()));
+        if (refusal != null) {
+            response.onError(Status.UNAVAILABLE.withDescription(refusal).asRuntimeException());
+            return;
+        }
         AcquireRequest one = AcquireRequest.newBuilder()
                 .setDestination(request.getDestinations(0))
                 .build();

@@ -88,17 +88,14 @@ class OnionServicesTest {
         Random random = new Random(11);
         for (int a = 0; a < NODES; a++) {
             for (int b = 0; b < NODES; b++) {
-                if (a != b) {
-                    List<NodeId> path = new ArrayList<>();
-                    for (int i = 0; i < NODES; i++) {
-                        if (i != a && i != b) {
-                            path.add(node[i].id);
-                        }
+                List<NodeId> path = new ArrayList<>();
+                for (int i = 0; i < NODES; i++) {
+                    if (i != a && i != b) {
+                        path.add(node[i].id);
                     }
-                    java.util.Collections.shuffle(path, random);
-                    routing[a].paths.put(
-                            node[b].id.onionAddress().text(), List.of(path.get(0), path.get(1), node[b].id));
                 }
+                java.util.Collections.shuffle(path, random);
+                routing[a].paths.put(node[b].id.onionAddress().text(), List.of(path.get(0), path.get(1), node[b].id));
             }
         }
     }
@@ -239,6 +236,32 @@ class OnionServicesTest {
         });
         try (Socket socket = socks(2)) {
             assertThat(connect(socket, first.address(), 80)).as("another node").isEqualTo(4);
+        }
+    }
+
+    @Test
+    void aNodeIsItsOwnDirectoryWithoutACircuitOnlyWhereRoutingHasNoPath() {
+        routing[0].refused.put(node[0].id, "build-failed: a relay has refused");
+        try {
+            String id = services(0)
+                    .add(false, 80, echo.getLocalPort(), List.of())
+                    .asOptional()
+                    .orElseThrow()
+                    .service()
+                    .id();
+            TestGateway.await(
+                    "a first upload", () -> services(0).all().getFirst().directories() > 0);
+            assertThat(services(0).all().getFirst().directories()).isLessThan(NODES);
+            assertThat(routing[0].setsAsked)
+                    .anyMatch(asked -> asked.getPurpose().equals("directory")
+                            && asked.getDestinations(0).equals(TestGateway.bytes(node[0].id)));
+
+            routing[0].refused.put(node[0].id, "destination-self: too few links");
+            TestGateway.await(
+                    "its own directory", () -> services(0).all().getFirst().directories() == NODES);
+            assertThat(services(0).remove(id)).isTrue();
+        } finally {
+            routing[0].refused.clear();
         }
     }
 

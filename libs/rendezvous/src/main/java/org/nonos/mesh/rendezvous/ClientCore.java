@@ -1,6 +1,5 @@
 package org.nonos.mesh.rendezvous;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -74,9 +73,9 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
 
     /** Not one that introduces, while there are others. */
     private NodeId rendezvousPoint(List<IntroductionPoint> points) {
-        List<NodeId> free = new ArrayList<>(nodes.others());
+        List<NodeId> free = nodes.all();
         free.removeAll(points.stream().map(IntroductionPoint::node).toList());
-        List<NodeId> from = free.isEmpty() ? nodes.others() : free;
+        List<NodeId> from = free.isEmpty() ? nodes.all() : free;
         return from.get(random.nextInt(from.size()));
     }
 
@@ -119,8 +118,6 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
             List<IntroductionPoint> points = content.points();
             if (content.handshake() != Envelope.HYBRID || points.isEmpty()) {
                 search.ledNowhere(RequestFailure.of("the service speaks no handshake that this node knows"), now, out);
-            } else if (nodes.others().isEmpty()) {
-                search.ledNowhere(RequestFailure.of("no other node is known to be the rendezvous point"), now, out);
             } else {
                 Approach fresh = new Approach(points, rendezvousPoint(points), now.steadyMicros() + REMEMBERED_MICROS);
                 attempt(fresh, search::ledNowhere, now, out);

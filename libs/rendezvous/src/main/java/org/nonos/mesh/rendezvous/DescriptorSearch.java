@@ -16,8 +16,8 @@ import org.nonos.mesh.protocol.onionservice.ServicePeriod;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * Finds a service's descriptor: in this node's own directory, or else in the others, in random order, two at first and one more
- * whenever one fails or takes long.
+ * Finds a service's descriptor: asks its directories in random order, two at first and one more whenever one fails or takes
+ * long. This node's own has no priority, or a service could recognise a client by giving each directory another descriptor.
  */
 final class DescriptorSearch {
 
@@ -71,12 +71,10 @@ final class DescriptorSearch {
             return;
         }
         for (NodeId directory : nodes.directories(blindedKey, period)) {
-            if (!directory.equals(nodes.self())) {
-                unasked.add(new Lookup(directory, blindedKey));
-            }
+            unasked.add(new Lookup(directory, blindedKey));
         }
         Collections.shuffle(unasked, random);
-        fetch(new Lookup(nodes.self(), blindedKey), now, out);
+        askOthers(now, out);
     }
 
     /** The directory that answered first may have held back a newer descriptor, so they are asked for one. */

@@ -31,20 +31,19 @@ final class DirectoryView {
         }
     }
 
-    NodeId self() {
-        return self;
+    /** A new list, with this node in it: a choice that always left it out would point at it. */
+    List<NodeId> all() {
+        List<NodeId> all = new ArrayList<>(others);
+        all.add(self);
+        return all;
     }
 
-    List<NodeId> others() {
-        return others;
+    int size() {
+        return others.size() + 1;
     }
 
     /** This node may be one. Remembered by the key, which serves one period, as finding them hashes every node. */
     List<NodeId> directories(NodeId blindedKey, ServicePeriod period) {
-        return placed.computeIfAbsent(blindedKey, key -> {
-            List<NodeId> all = new ArrayList<>(others);
-            all.add(self);
-            return new DescriptorRing(realmTag, period).directories(key, all);
-        });
+        return placed.computeIfAbsent(blindedKey, key -> new DescriptorRing(realmTag, period).directories(key, all()));
     }
 }

@@ -20,6 +20,7 @@ final class HostedPoint {
     private static final long RENEW_MICROS = 4 * 60_000_000L;
 
     private final NodeId node;
+    private final int drawnAmong;
     private final RequestTable<HostEffect> requests;
     private final IntroductionHandler introductions;
     private final BiConsumer<Clocks, Effects<HostEffect>> settled;
@@ -32,11 +33,13 @@ final class HostedPoint {
     /** @param settled told once for each {@link #establish}, whatever came of it */
     HostedPoint(
             NodeId node,
+            int drawnAmong,
             RequestTable<HostEffect> requests,
             IntroductionHandler introductions,
             BiConsumer<Clocks, Effects<HostEffect>> settled,
             RandomGenerator random) {
         this.node = node;
+        this.drawnAmong = drawnAmong;
         this.requests = requests;
         this.introductions = introductions;
         this.settled = settled;
@@ -120,6 +123,11 @@ final class HostedPoint {
 
     NodeId node() {
         return node;
+    }
+
+    /** How many nodes were known when it was drawn. */
+    int drawnAmong() {
+        return drawnAmong;
     }
 
     IntroductionPoint published() {

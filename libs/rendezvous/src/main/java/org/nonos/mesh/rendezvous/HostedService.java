@@ -68,7 +68,18 @@ final class HostedService {
     void beginRound(Clocks now, Effects<HostEffect> out) {
         if (!publisher.isUploading() && points.stream().noneMatch(HostedPoint::isEstablishing)) {
             asked.clear();
+            retireEarlyPoint(now, out);
             proceed(now, out);
+        }
+    }
+
+    /** Points drawn while few nodes were known are this node and its first peers. One a round is closed, so the others serve. */
+    private void retireEarlyPoint(Clocks now, Effects<HostEffect> out) {
+        if (points.stream().filter(HostedPoint::stands).count() == POINTS) {
+            points.stream()
+                    .filter(point -> point.isOld(now) && 2 * point.drawnAmong() <= nodes.size())
+                    .findFirst()
+                    .ifPresent(point -> point.close(out));
         }
     }
 
@@ -91,14 +102,14 @@ final class HostedService {
         if (points.size() >= POINTS) {
             return Optional.empty();
         }
-        List<NodeId> candidates = new ArrayList<>(nodes.others());
+        List<NodeId> candidates = nodes.all();
         candidates.removeAll(asked);
         points.forEach(point -> candidates.remove(point.node()));
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
         NodeId node = candidates.get(random.nextInt(candidates.size()));
-        points.add(new HostedPoint(node, requests, introductions, this::proceed, random));
+        points.add(new HostedPoint(node, nodes.size(), requests, introductions, this::proceed, random));
         return Optional.of(points.getLast());
     }
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.rendezvous.ServiceRequest.Answer;
@@ -113,10 +114,20 @@ final class RequestTable<E> {
         requests.put(request.stream, request);
         request.until(untilMicros);
         long patienceMillis = Math.max(0, Math.ceilDiv(untilMicros - now.steadyMicros(), 1_000));
-        out.add(asEffect.apply(new RequestEffect.Open(request.stream, route, patienceMillis)));
+        out.add(asEffect.apply(new RequestEffect.Open(request.stream, route, patienceMillis, purpose(message))));
         request.sendFrame(message.encode(), out);
         request.expectOk(accepted, out);
         return request;
+    }
+
+    private static CircuitPurpose purpose(ServiceRequest message) {
+        return switch (message) {
+            case ServiceRequest.Publish _, ServiceRequest.Fetch _ -> CircuitPurpose.DIRECTORY;
+            case ServiceRequest.Establish _ -> CircuitPurpose.SERVICE_INTRODUCTION;
+            case ServiceRequest.Introduce _ -> CircuitPurpose.CLIENT_INTRODUCTION;
+            case ServiceRequest.Await _ -> CircuitPurpose.CLIENT_RENDEZVOUS;
+            case ServiceRequest.Join _ -> CircuitPurpose.SERVICE_RENDEZVOUS;
+        };
     }
 
     void take(StreamEvent event, Clocks now, Effects<E> out) {

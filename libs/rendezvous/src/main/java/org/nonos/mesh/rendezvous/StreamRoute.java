@@ -6,7 +6,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 /**
  * Where a stream goes, and over which circuits it may.
  *
- * @param node the circuit's last hop; may be this node, which needs no circuit
+ * @param node the circuit's last hop; may be this node
  * @param isolation streams with different ones never share a circuit
  * @param avoid relays that a new circuit shares only where there is no other way
  */

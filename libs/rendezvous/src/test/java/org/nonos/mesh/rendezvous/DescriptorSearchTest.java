@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.core.Clocks;
@@ -86,9 +87,7 @@ class DescriptorSearchTest {
                     && ServiceRequest.decode(frame).asOptional().orElseThrow()
                             instanceof ServiceRequest.Fetch(NodeId blinded)) {
                 NodeId node = opened.get(stream);
-                if (!self.equals(node)) {
-                    asked.add(node);
-                }
+                asked.add(node);
                 answers.addAll(directories.getOrDefault(node, empty()).answer(blinded, stream));
             }
         };
@@ -147,12 +146,10 @@ class DescriptorSearchTest {
                 random);
     }
 
-    /** The six of a period, without the searching node. */
+    /** The six of a period. */
     private List<NodeId> directoriesOf(ServicePeriod period) {
         NodeId blinded = BlindedKey.publicKey(serviceKey, period).asOptional().orElseThrow();
-        List<NodeId> all = new ArrayList<>(new DescriptorRing(REALM, period).directories(blinded, nodes));
-        all.remove(self);
-        return all;
+        return new DescriptorRing(REALM, period).directories(blinded, nodes);
     }
 
     private static Directory honest(ServiceDescriptor descriptor) {
@@ -198,10 +195,13 @@ class DescriptorSearchTest {
     }
 
     @Test
-    void nobodyIsAskedForWhatThisNodeHasItself() {
-        directories.put(self, honest(descriptor(ServicePeriod.at(NOW), 7, NOW + 1_000)));
-        assertThat(find(30_000)).isEqualTo(7);
-        assertThat(asked).isEmpty();
+    void thisNodesOwnDirectoryIsUsedAsOftenAsAnyOther() {
+        nodes.subList(DescriptorRing.DIRECTORIES, nodes.size()).clear();
+        nodes.forEach(node -> directories.put(
+                node, honest(descriptor(ServicePeriod.at(NOW), node.equals(self) ? 7 : 6, NOW + 1_000))));
+
+        assertThat(IntStream.range(0, 60).filter(_ -> find(30_000) == 7).count())
+                .isBetween(2L, 19L);
     }
 
     @Test

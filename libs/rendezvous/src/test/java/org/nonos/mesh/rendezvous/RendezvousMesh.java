@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -45,7 +46,7 @@ final class RendezvousMesh {
 
     private final Random random;
 
-    record Sent(long atMillis, StreamRoute route, ServiceRequest request, WiredStream stream) {}
+    record Sent(long atMillis, StreamRoute route, CircuitPurpose purpose, ServiceRequest request, WiredStream stream) {}
 
     RendezvousMesh(long seed, int size) {
         random = new Random(seed);
@@ -76,7 +77,7 @@ final class RendezvousMesh {
         final SimulatedLoop<I, E> loop;
         private final Function<StreamEvent, I> asInput;
         private final Map<Long, WiredStream> streams = new HashMap<>();
-        private final Map<Long, StreamRoute> opening = new HashMap<>();
+        private final Map<Long, RequestEffect.Open> opening = new HashMap<>();
 
         Role(
                 LayerCore<I, E> core,
@@ -87,7 +88,7 @@ final class RendezvousMesh {
             this.asInput = asInput;
             this.loop = new SimulatedLoop<>(core, new SimulatedDisk(0), process, effect -> {
                 switch (effect) {
-                    case RequestEffect.Open it -> opening.put(it.stream(), it.route());
+                    case RequestEffect.Open it -> opening.put(it.stream(), it);
                     case StreamEffect.SendFrame it when opening.containsKey(it.stream()) -> dial(it);
                     case StreamEffect it -> stream(it.stream()).carryOut(it);
                     default -> others.accept(effect);
@@ -98,9 +99,11 @@ final class RendezvousMesh {
 
         private void dial(StreamEffect.SendFrame first) {
             SimulatedWire wire = wire();
+            RequestEffect.Open open = opening.remove(first.stream());
             Sent request = new Sent(
                     time.nowMillis(),
-                    opening.remove(first.stream()),
+                    open.route(),
+                    open.purpose(),
                     ServiceRequest.decode(first.bytes()).asOptional().orElseThrow(),
                     add(first.stream(), wire));
             sent.add(request);

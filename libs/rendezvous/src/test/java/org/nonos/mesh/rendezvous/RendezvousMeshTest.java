@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
@@ -97,13 +98,62 @@ class RendezvousMeshTest {
     void clientAndServiceAgreeOnAKeyForEachDirection() {
         expose();
         assertThat(server.reachability.getLast()).isEqualTo(new Reachability(ID, 3, DescriptorRing.DIRECTORIES));
-        assertThat(asked(Establish.class)).hasSize(3).doesNotHaveDuplicates().doesNotContain(server.id);
+        assertThat(asked(Establish.class)).hasSize(3).doesNotHaveDuplicates();
         assertThat(connect()).isInstanceOfSatisfying(Connected.class, client -> {
             RecordKeys service = server.served.getLast().keys();
             assertThat(opens(client.keys().sending(), service.receiving())).isTrue();
             assertThat(opens(service.sending(), client.keys().receiving())).isTrue();
             assertThat(opens(service.sending(), service.receiving())).isFalse();
         });
+    }
+
+    @Test
+    void everyNodeBecomesAnIntroductionPointTheHostToo() {
+        for (int i = 0; i < 25; i++) {
+            expose();
+        }
+
+        assertThat(Set.copyOf(asked(Establish.class))).hasSameSizeAs(mesh.nodes);
+    }
+
+    @Test
+    void everyOtherNodeBecomesARendezvousPointTheClientToo() {
+        for (int i = 0; i < 60; i++) {
+            if (i % 10 == 0) {
+                expose();
+            }
+            assertThat(connect(80, "program" + i, Set.of())).isInstanceOf(Connected.class);
+        }
+
+        assertThat(asked(Join.class)).contains(caller.id, server.id);
+    }
+
+    @Test
+    void pointsDrawnAmongFewNodesAreReplacedOneAtATime() {
+        expose();
+        mesh.grow(10);
+        server.reachability.clear();
+
+        mesh.time.passMillis(30 * MINUTE);
+
+        assertThat(mesh.sent(Establish.class).stream().map(Sent::request).distinct())
+                .hasSize(6);
+        assertThat(server.reachability).allMatch(told -> told.introductionPoints() >= 2);
+        assertConnects();
+    }
+
+    @Test
+    void eachRequestTellsRoutingItsPurpose() {
+        expose();
+        assertConnects();
+
+        assertThat(mesh.sent.stream().map(Sent::purpose).distinct())
+                .containsExactly(
+                        CircuitPurpose.SERVICE_INTRODUCTION,
+                        CircuitPurpose.DIRECTORY,
+                        CircuitPurpose.CLIENT_RENDEZVOUS,
+                        CircuitPurpose.CLIENT_INTRODUCTION,
+                        CircuitPurpose.SERVICE_RENDEZVOUS);
     }
 
     @Test

@@ -2,11 +2,13 @@ package org.nonos.mesh.routing.path;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /**
  * The hops of a circuit, first hop first; the last is the destination. A full path has three; four, where the guard has
  * no neighbour in common with the destination, or where that is behind a door; five, where neither it nor a neighbour of it is on the roll.
+ * Only in {@link ServicePaths} may a node occur twice, or the origin be a hop.
  *
  * @param reduced whether it hides less than a full path over a kept guard in distinct networks does
  * @param anonymity for people: "3 hops", or "reduced anonymity: ..." with the reason
@@ -22,9 +24,15 @@ public record Path(List<NodeId> hops, boolean reduced, String anonymity) {
 
     public Path {
         hops = List.copyOf(hops);
-        if (hops.isEmpty() || hops.size() > MAX_HOPS || hops.stream().distinct().count() != hops.size()) {
-            throw new IllegalArgumentException("a path has 1 to 5 different hops, not " + hops.size());
+        if (hops.isEmpty() || hops.size() > MAX_HOPS || turnsBack(hops)) {
+            throw new IllegalArgumentException("a path has 1 to 5 hops and never turns back; this has " + hops.size());
         }
+    }
+
+    /** A relay extends neither to itself nor to the hop before it. */
+    private static boolean turnsBack(List<NodeId> hops) {
+        return IntStream.range(1, hops.size())
+                .anyMatch(i -> hops.subList(Math.max(0, i - 2), i).contains(hops.get(i)));
     }
 
     public NodeId destination() {

@@ -1,5 +1,7 @@
 package org.nonos.mesh.routing.path;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -71,18 +73,21 @@ public final class PathChooser {
 
     /** A path to a destination that is known and not distrusted. */
     public Optional<Path> choose(NodeId destination, PathConstraints constraints, long nowMillis) {
-        Optional<Relay> last = nodes.hop(destination).filter(PathChooser::canServe);
-        if (last.isEmpty()) {
-            return Optional.empty();
-        }
+        return nodes.hop(destination)
+                .filter(PathChooser::canServe)
+                .flatMap(last -> pathTo(last, constraints, nowMillis));
+    }
+
+    /** Whether or not the last hop is distrusted. To this node itself a path is full, or there is none. */
+    Optional<Path> pathTo(Relay last, PathConstraints constraints, long nowMillis) {
         weights.refresh(nowMillis);
-        PathDraw paths = new PathDraw(this, last.get(), constraints, nowMillis);
+        PathDraw paths = new PathDraw(this, last, constraints, nowMillis);
         List<Relay> linked = nodes.linked().stream().filter(paths::isFirst).toList();
         List<NodeId> kept = guards.inOrder(nowMillis);
         Optional<Path> full = kept.isEmpty()
                 ? byDiversity(apart -> paths.full(linked, apart), "")
                 : byDiversity(apart -> first(guards(kept, linked), guard -> paths.full(List.of(guard), apart)), "");
-        if (full.isPresent() || nodesKnown() >= policy.smallMeshNodes()) {
+        if (full.isPresent() || !isSmallMesh()) {
             return full;
         }
         return byDiversity(apart -> paths.full(linked, apart), "the first hop is no kept guard")
@@ -135,8 +140,12 @@ public final class PathChooser {
     }
 
     /** Those that can be hops, ourselves included. */
-    private int nodesKnown() {
+    int nodesKnown() {
         return nodes.hops() + 1;
+    }
+
+    boolean isSmallMesh() {
+        return nodesKnown() < policy.smallMeshNodes();
     }
 
     static boolean canServe(Relay node) {
@@ -226,6 +235,13 @@ public final class PathChooser {
     private Relay pickMiddle(List<Relay> candidates, ToDoubleFunction<Relay> weight) {
         boolean unbiased = random.nextDouble() < policy.unbiasedMiddleShare();
         return candidates.get(draw.pick(candidates, unbiased ? node -> 1.0 : weight, weights.branches()));
+    }
+
+    /** A new list, in an order that no weight has a part in. */
+    List<Relay> shuffled(List<Relay> candidates) {
+        List<Relay> order = new ArrayList<>(candidates);
+        Collections.shuffle(order, random);
+        return order;
     }
 
     Relay pick(List<Relay> candidates) {

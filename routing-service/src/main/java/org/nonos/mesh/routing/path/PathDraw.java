@@ -137,6 +137,10 @@ final class PathDraw {
     }
 
     Optional<List<NodeId>> twoHops(List<Relay> firsts) {
+        if (last.id().equals(chooser.nodes().own().id())) {
+            // The relay would have to turn back.
+            return Optional.empty();
+        }
         List<Relay> entries = firsts.stream()
                 .filter(entry -> last.hasOnionKey() && chooser.topology().counts(entry.id(), last.id(), nowMillis))
                 .toList();

@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.Relay;
 import org.nonos.mesh.routing.topology.TopologyTable;
 
 /**
@@ -47,26 +50,38 @@ public final class PathSelection {
      * @param present the paths of all circuits that there are
      */
     public Optional<Path> choose(
-            PathRequest request, int fare, Set<NodeId> failed, Collection<Path> present, Clocks clocks) {
+            PathRequest request,
+            CircuitPurpose purpose,
+            int fare,
+            Set<NodeId> failed,
+            Collection<Path> present,
+            Clocks clocks) {
         Set<NodeId> suspected = suspects.at(clocks.steadyMillis());
         Set<NodeId> busy = busyMiddles(present);
-        return request.choose(guards.inOrder(clocks.wallMillis()), wanted -> {
+        long nowMillis = clocks.wallMillis();
+        BiFunction<Relay, PathConstraints, Optional<Path>> find = (last, wanted) -> {
             PathConstraints constraints = wanted.paying(fare);
             PathConstraints most = constraints.avoidingToo(failed);
             PathConstraints careful = most.avoidingToo(suspected);
-            long nowMillis = clocks.wallMillis();
-            Optional<Path> untried =
-                    best(Optional.empty(), request.destination(), List.of(careful.sparing(busy), careful), nowMillis);
+            Optional<Path> untried = best(Optional.empty(), last, List.of(careful.sparing(busy), careful), nowMillis);
             return untried.filter(PathChooser::lacksBranchesAtMost)
-                    .or(() -> best(untried, request.destination(), List.of(most, constraints), nowMillis));
-        });
+                    .or(() -> best(untried, last, List.of(most, constraints), nowMillis));
+        };
+        List<NodeId> kept = guards.inOrder(nowMillis);
+        Predicate<NodeId> hasFailed = node -> failed.contains(node) || suspected.contains(node);
+        BiFunction<Relay, PathConstraints, Optional<Path>> forPurpose = purpose == CircuitPurpose.GENERAL
+                ? find
+                : new ServicePaths(chooser, purpose, kept, hasFailed, find, nowMillis)::choose;
+        Optional<Relay> destination = nodes.hop(request.destination())
+                .filter(last -> purpose.acceptsDistrusted() || PathChooser.canServe(last));
+        return request.choose(kept, wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted)));
     }
 
     /** The first full path, or else the longest of all. */
-    private Optional<Path> best(Optional<Path> soFar, NodeId destination, List<PathConstraints> each, long nowMillis) {
+    private Optional<Path> best(Optional<Path> soFar, Relay last, List<PathConstraints> each, long nowMillis) {
         Optional<Path> best = soFar;
         for (PathConstraints constraints : each) {
-            Optional<Path> found = chooser.choose(destination, constraints, nowMillis);
+            Optional<Path> found = chooser.pathTo(last, constraints, nowMillis);
             if (found.isPresent() && !found.get().reduced()) {
                 return found;
             }
@@ -92,10 +107,18 @@ public final class PathSelection {
         return uses.keySet();
     }
 
-    /** The path is short, there are nodes enough for a full one, and the map is not complete yet. */
+    /** The path is short, and a full one may soon be known. */
     public boolean isWorthWaiting(Path path, long nowMillis) {
-        return path.hops().size() < Path.FULL_HOPS
-                && nodes.hops() >= Path.FULL_HOPS
+        return path.hops().size() < Path.FULL_HOPS && awaitsLinkStates(nowMillis);
+    }
+
+    public boolean isSelfInSmallMesh(NodeId destination) {
+        return destination.equals(nodes.own().id()) && chooser.isSmallMesh();
+    }
+
+    /** There are nodes enough for a full path, and the map is not complete yet. */
+    public boolean awaitsLinkStates(long nowMillis) {
+        return nodes.hops() >= Path.FULL_HOPS
                 && nodes.all().stream()
                         .anyMatch(node -> node.hasOnionKey() && !topology.hasFresh(node.id(), nowMillis));
     }

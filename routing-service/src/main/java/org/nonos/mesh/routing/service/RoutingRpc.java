@@ -27,6 +27,7 @@ import org.nonos.mesh.local.routing.TopologyResponse;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -72,10 +73,15 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
         Optional<List<NodeId>> destinations =
                 nodes(request.getDestinationsList(), MAX_DESTINATIONS).filter(list -> !list.isEmpty());
         Optional<Set<NodeId>> avoid = nodes(request.getAvoidList(), MAX_AVOID).map(HashSet::new);
-        if (destinations.isEmpty() || avoid.isEmpty() || request.getLegs() < 1 || request.getLegs() > MAX_LEGS) {
+        Optional<CircuitPurpose> purpose = CircuitPurpose.ofCode(request.getPurpose());
+        if (destinations.isEmpty()
+                || purpose.isEmpty()
+                || avoid.isEmpty()
+                || request.getLegs() < 1
+                || request.getLegs() > MAX_LEGS) {
             observer.onError(Status.INVALID_ARGUMENT
                     .withDescription("bad-request: node ids have 32 bytes; 1 to 16 destinations, 1 to 4 legs, at most"
-                            + " 64 nodes to avoid")
+                            + " 64 nodes to avoid, and a known purpose")
                     .asRuntimeException());
             return;
         }
@@ -84,6 +90,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                         request.getLegs(),
                         avoid.get(),
                         FeeViews.order(request.getFare()),
+                        purpose.get(),
                         new Caller(observer))
                 .thenAccept(answer -> reply(observer, answer, RoutingRpc::response));
     }

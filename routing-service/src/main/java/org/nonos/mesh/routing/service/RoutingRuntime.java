@@ -29,6 +29,7 @@ import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.trust.TrustScore;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.HopRenewal;
 import org.nonos.mesh.onion.relay.RelayCryptography;
@@ -128,8 +129,13 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
     }
 
     CompletableFuture<Decoded<LentSet>> acquireSet(
-            List<NodeId> destinations, int legs, Set<NodeId> avoid, FareOrder fare, Caller caller) {
-        return lend(caller, ask -> new RoutingInput.AcquireSet(ask, destinations, legs, avoid, fare));
+            List<NodeId> destinations,
+            int legs,
+            Set<NodeId> avoid,
+            FareOrder fare,
+            CircuitPurpose purpose,
+            Caller caller) {
+        return lend(caller, ask -> new RoutingInput.AcquireSet(ask, destinations, legs, avoid, fare, purpose));
     }
 
     /** What comes for a caller that has gone is not delivered, and so free again. */

@@ -29,6 +29,7 @@ public final class Nodes {
     private static final int MAX_ENDPOINTS = 8;
 
     private final NodeId self;
+    private final Relay own;
     private final int limit;
     private final Map<NodeId, Relay> byId = new HashMap<>();
     private final TreeMap<NodeId, Relay> ascending = new TreeMap<>();
@@ -51,6 +52,9 @@ public final class Nodes {
 
     public Nodes(NodeId self, int limit) {
         this.self = self;
+        this.own = blank(self);
+        own.dials = true;
+        own.undated = true;
         this.limit = limit;
         this.doors = new DoorTable(limit, id -> id.equals(self) || byId.containsKey(id));
     }
@@ -59,8 +63,11 @@ public final class Nodes {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** A node to which circuits can lead: its record, its line or its doors are known. */
+    /** A node to which circuits can lead: its record, its line or its doors are known. May be {@link #own}. */
     public Optional<Relay> hop(NodeId id) {
+        if (id.equals(self)) {
+            return Optional.of(own).filter(Relay::hasOnionKey);
+        }
         return find(id).filter(Relay::isHop).or(() -> doors.find(id).map(_ -> find(id).orElseGet(() -> blank(id))));
     }
 
@@ -82,6 +89,25 @@ public final class Nodes {
     /** Most links are with addresses of one network, as on a machine or at home: the mesh is no wider than that. */
     boolean isLocalMesh() {
         return 2 * localLinks > linked.size();
+    }
+
+    // This node
+
+    /** This node as others see it, for the circuits of hidden services. It is in no list and no count. */
+    public Relay own() {
+        return own;
+    }
+
+    public void ownOnionKey(byte[] onionKey) {
+        own.onionKey = onionKey.clone();
+    }
+
+    public void ownAnchor(CycleAnchor anchor) {
+        own.anchor = anchor;
+    }
+
+    public void ownRelaying(boolean relays) {
+        own.relays = relays;
     }
 
     // The roll
@@ -125,7 +151,7 @@ public final class Nodes {
     }
 
     void listed(RollLine line) {
-        Relay node = place(line.node(), true);
+        Relay node = line.node().equals(self) ? own : place(line.node(), true);
         if (node != null) {
             version += node.isListed() ? 0 : 1;
             count(node, -1);
@@ -139,7 +165,7 @@ public final class Nodes {
     }
 
     void unlisted(NodeId id) {
-        Relay node = byId.get(id);
+        Relay node = id.equals(self) ? own : byId.get(id);
         if (node != null) {
             version++;
             count(node, -1);
@@ -318,6 +344,9 @@ public final class Nodes {
 
     /** Takes a node out of the counts before it changes, and puts it back afterwards. */
     private void count(Relay node, int by) {
+        if (node.id().equals(self)) {
+            return;
+        }
         hops += node.isHop() ? by : 0;
         listed += node.isListed() ? by : 0;
         listedRelays += node.isListedRelay() ? by : 0;

@@ -9,7 +9,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 
-/** All that routing knows of one other node. Belongs to {@link Nodes}, which alone changes it. */
+/** All that routing knows of one node. Belongs to {@link Nodes}, which alone changes it. */
 public final class Relay {
 
     private final NodeId id;

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
@@ -323,7 +324,13 @@ class PathChooserTest {
         Set<NodeId> failed = Set.of(id(3), id(4), id(5), id(6), id(7), id(8));
 
         Path path = selection
-                .choose(PathRequest.single(id(DESTINATION), Set.of()), 0, failed, List.of(), Clocks.at(NOW))
+                .choose(
+                        PathRequest.single(id(DESTINATION), Set.of()),
+                        CircuitPurpose.GENERAL,
+                        0,
+                        failed,
+                        List.of(),
+                        Clocks.at(NOW))
                 .orElseThrow();
 
         assertThat(path.hops()).containsExactly(id(1), id(2), id(DESTINATION));

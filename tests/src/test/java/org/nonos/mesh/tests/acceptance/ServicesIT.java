@@ -101,7 +101,14 @@ class ServicesIT {
                         .anyMatch(
                                 service -> service.path("address").asString("").equals(address)
                                         && service.path("introductionPoints").asInt(0) == 3
-                                        && service.path("keepers").asInt(0) >= 4));
+                                        && service.path("keepers").asInt(0) == SharedMesh.NODES));
+        // Each of the five is a directory, so the host has just uploaded to itself.
+        String host = TestMesh.address(mesh.node(3));
+        assertThat(mesh.node(3).client().get("circuits?limit=200").path("items"))
+                .anySatisfy(
+                        circuit -> assertThat(circuit.path("path").valueStream().map(JsonNode::asString))
+                                .hasSizeGreaterThanOrEqualTo(3)
+                                .endsWith(host));
         assertThat(Arrays.mismatch(get(mesh.node(5), address), PAGE)).isEqualTo(-1);
         assumeCurl();
         assertThat(Arrays.mismatch(curl(mesh.node(4), "http://" + address + "/"), PAGE))

@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.stream.BondedStreams;
 import org.nonos.mesh.gateway.service.stream.LegSource;
 import org.nonos.mesh.gateway.service.stream.StreamEnd;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.OnionAddress;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
@@ -64,7 +65,12 @@ public final class MeshReach implements SocksServer.Reach {
         @Override
         public ByteStream further(int legIndex, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
             return circuits.open(
-                    node, ServiceGreeting.nodeServiceLeg(port), isolation(isolation, legIndex), avoid, deadlineNanos);
+                    node,
+                    CircuitPurpose.GENERAL,
+                    ServiceGreeting.nodeServiceLeg(port),
+                    isolation(isolation, legIndex),
+                    avoid,
+                    deadlineNanos);
         }
     }
 

@@ -54,7 +54,7 @@ public final class OnionServices implements AutoCloseable {
                                 limits.maxDescriptors(), limits.maxIntroductions(), limits.maxRendezvous()),
                         random),
                 runner);
-        StreamDialer dialer = new StreamDialer(identity.nodeId(), circuits, relay::accept);
+        StreamDialer dialer = new StreamDialer(circuits, relay::accept);
         this.targets = new LocalTarget(limits.maxServiceConnections(), streams, loop);
         this.host = new HostService(new HostCore(identity.nodeId(), realmTag, random), runner, dialer, targets);
         this.client = new ClientService(new ClientCore(identity.nodeId(), realmTag, random), runner, dialer);

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,6 +23,7 @@ import org.nonos.mesh.local.routing.AcquireSetRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 
@@ -43,7 +45,7 @@ public final class SharedCircuits {
     private final Map<Key, Share> current = new HashMap<>();
     private final Set<Share> all = new HashSet<>();
 
-    private record Key(NodeId destination, String isolation) {}
+    private record Key(NodeId destination, CircuitPurpose purpose, String isolation) {}
 
     private static final class Share {
         final CompletableFuture<Circuit> circuit = new CompletableFuture<>();
@@ -81,7 +83,7 @@ public final class SharedCircuits {
 
     public MeshStream open(NodeId destination, String service, String isolation, long deadlineNanos)
             throws StreamFailure {
-        return open(destination, service, isolation, Set.of(), deadlineNanos);
+        return open(destination, CircuitPurpose.GENERAL, service, isolation, Set.of(), deadlineNanos);
     }
 
     /**
@@ -89,13 +91,19 @@ public final class SharedCircuits {
      *
      * @param avoid relays that a new circuit shares only where there is no other way
      */
-    public MeshStream open(NodeId destination, String service, String isolation, Set<NodeId> avoid, long deadlineNanos)
+    public MeshStream open(
+            NodeId destination,
+            CircuitPurpose purpose,
+            String service,
+            String isolation,
+            Set<NodeId> avoid,
+            long deadlineNanos)
             throws StreamFailure {
-        Key key = new Key(destination, isolation);
+        Key key = new Key(destination, purpose, isolation);
         for (int attempt = 0; ; attempt++) {
             Share share = take(key);
             try {
-                Circuit circuit = circuit(share, destination, avoid, deadlineNanos);
+                Circuit circuit = circuit(share, key, avoid, deadlineNanos);
                 MeshStream stream = MeshStream.open(
                         loop, circuit.handle(), service, circuit.carrier(), reason -> giveBack(share, reason));
                 try {
@@ -143,7 +151,7 @@ public final class SharedCircuits {
         }
     }
 
-    private Circuit circuit(Share share, NodeId destination, Set<NodeId> avoid, long deadlineNanos) throws NoCircuit {
+    private Circuit circuit(Share share, Key key, Set<NodeId> avoid, long deadlineNanos) throws NoCircuit {
         boolean first;
         synchronized (this) {
             first = !share.asked;
@@ -151,7 +159,7 @@ public final class SharedCircuits {
         }
         try {
             if (first) {
-                acquire(share, destination, avoid, deadlineNanos);
+                acquire(share, key, avoid, deadlineNanos);
             }
             return share.circuit.get(Math.max(1, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
@@ -168,17 +176,18 @@ public final class SharedCircuits {
         return new StreamFailure(EndReason.FAILED, "the circuit is gone");
     }
 
-    private void acquire(Share share, NodeId destination, Set<NodeId> avoid, long deadlineNanos) {
+    private void acquire(Share share, Key key, Set<NodeId> avoid, long deadlineNanos) {
         RoutingGrpc.RoutingBlockingStub routing = RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
                 .withDeadlineAfter(Math.max(1, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
-        ByteString to = ByteString.copyFrom(destination.toArray());
+        ByteString to = ByteString.copyFrom(key.destination().toArray());
         try {
-            AcquireResponse given = avoid.isEmpty()
+            AcquireResponse given = avoid.isEmpty() && key.purpose() == CircuitPurpose.GENERAL
                     ? routing.acquireCircuit(
                             AcquireRequest.newBuilder().setDestination(to).build())
                     : routing.acquireCircuits(AcquireSetRequest.newBuilder()
                                     .addDestinations(to)
                                     .setLegs(1)
+                                    .setPurpose(key.purpose().code())
                                     .addAllAvoid(avoid.stream()
                                             .limit(MAX_AVOIDED)
                                             .map(node -> ByteString.copyFrom(node.toArray()))
@@ -187,14 +196,16 @@ public final class SharedCircuits {
                             .getLegs(0);
             share.circuit.complete(new Circuit(given.getHandle(), carrier(given)));
         } catch (StatusRuntimeException e) {
-            Status status = e.getStatus();
-            EndReason reason = status.getCode() == Status.Code.DEADLINE_EXCEEDED ? EndReason.TIMEOUT : EndReason.FAILED;
-            String why = status.getDescription();
-            share.circuit.completeExceptionally(new StreamFailure(
-                    reason,
-                    "no circuit to the destination: "
-                            + (why == null ? status.getCode().name() : why)));
+            share.circuit.completeExceptionally(failure(e.getStatus()));
         }
+    }
+
+    private static StreamFailure failure(Status status) {
+        EndReason reason = status.getCode() == Status.Code.DEADLINE_EXCEEDED ? EndReason.TIMEOUT : EndReason.FAILED;
+        String why = Objects.requireNonNullElse(
+                status.getDescription(), status.getCode().name());
+        String sentence = "no circuit to the destination: " + why;
+        return why.startsWith("destination-self:") ? new NoPathToSelf(sentence) : new StreamFailure(reason, sentence);
     }
 
     private Carrier carrier(AcquireResponse circuit) {

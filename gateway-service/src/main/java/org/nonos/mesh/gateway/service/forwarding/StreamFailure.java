@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.nonos.mesh.onion.cell.EndReason;
 
 /** A stream broke off, or could not be had. The message is a sentence for the operator. */
-public final class StreamFailure extends IOException {
+public sealed class StreamFailure extends IOException permits NoPathToSelf {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,0 +1,191 @@
+package org.nonos.mesh.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.nonos.mesh.routing.MiniMesh.id;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.TrustLevel;
+import org.nonos.mesh.routing.path.Path;
+
+/** The circuits of hidden services. Node 0 builds them. */
+class ServiceCircuitsTest {
+
+    private static final long SEED = 34;
+    private static final int NODES = 6;
+
+    private MiniMesh mesh = new MiniMesh(NODES, SEED);
+    private long requests;
+
+    private void ask(int point, CircuitPurpose purpose) {
+        mesh.forgetSeen();
+        mesh.give(
+                0,
+                new RoutingInput.AcquireSet(
+                        MiniMesh.asker(++requests), List.of(id(point)), 1, Set.of(), FareOrder.USUAL, purpose));
+        mesh.pass(500);
+    }
+
+    private LentCircuit use(int point, CircuitPurpose purpose) {
+        ask(point, purpose);
+        assertThat(mesh.refusals(0)).isEmpty();
+        LentCircuit circuit = mesh.lentSets(0).getLast().legs().getFirst();
+        mesh.assertKeysAgree(circuit.handle());
+        mesh.give(0, new RoutingInput.Release(circuit.handle(), CircuitOutcome.WORKED));
+        return circuit;
+    }
+
+    private List<NodeId> join(int point) {
+        return use(point, CircuitPurpose.SERVICE_RENDEZVOUS).path().hops();
+    }
+
+    private int guard() {
+        NodeId first = use(0, CircuitPurpose.CLIENT_RENDEZVOUS).path().hops().getFirst();
+        return IntStream.range(0, NODES)
+                .filter(node -> id(node).equals(first))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void unlink(BiPredicate<Integer, Integer> which) {
+        for (int a = 0; a < NODES; a++) {
+            for (int b = 0; b < NODES; b++) {
+                if (which.test(a, b) || which.test(b, a)) {
+                    mesh.give(a, new RoutingInput.LinkDown(id(b)));
+                }
+            }
+        }
+        mesh.pass(10_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "GENERAL")
+    void everyNodeIsReachedOverAsManyHopsThisOneToo(CircuitPurpose purpose) {
+        for (int point = 0; point < NODES; point++) {
+            Path path = use(point, purpose).path();
+            assertThat(path.hops())
+                    .hasSize(purpose == CircuitPurpose.CLIENT_RENDEZVOUS ? 3 : 4)
+                    .endsWith(id(point));
+            assertThat(path.reduced()).isFalse();
+        }
+    }
+
+    @Test
+    void aPointSeesTheHostAndItsGuardAsOftenAsAnyNode() {
+        int point = guard() == 1 ? 2 : 1;
+        List<NodeId> seen = Stream.generate(() -> join(point).get(2)).limit(150).toList();
+
+        // 30 each, within three standard deviations.
+        assertThat(IntStream.range(0, NODES).filter(node -> node != point))
+                .allSatisfy(node ->
+                        assertThat(Collections.frequency(seen, id(node))).isBetween(15, 45));
+    }
+
+    @Test
+    void aHostThatRelaysForNobodyIsNoRelayOfItsOwn() {
+        mesh.give(0, new RoutingInput.Reached(List.of(), false));
+
+        assertThat(Stream.generate(() -> join(1)).limit(30)).noneMatch(hops -> hops.contains(id(0)));
+    }
+
+    @Test
+    void theGuardStaysFirstWhenAVisitorNamesItButNotAsADirectory() {
+        int guard = guard();
+
+        for (int i = 0; i < 10; i++) {
+            assertThat(join(guard)).startsWith(id(guard));
+            assertThat(use(guard, CircuitPurpose.DIRECTORY).path().relays()).doesNotContain(id(guard));
+        }
+    }
+
+    @Test
+    void aPointThatLinksWithOneNodeOnlyCannotTellWhetherThatIsTheHost() {
+        for (int candidate = 0; candidate < 5; candidate++) {
+            int only = candidate;
+            mesh = new MiniMesh(NODES, SEED);
+            unlink((a, b) -> a == 5 && b != only);
+
+            assertThat(join(5)).hasSize(4).endsWith(id(only), id(5));
+        }
+    }
+
+    @Test
+    void whomTheHostDistrustsDoesNotShowInTheOutcome() {
+        unlink((a, b) -> a == 5 && b != 4);
+        mesh.give(0, new RoutingInput.TrustChanged(id(4), TrustLevel.DISTRUSTED, 0));
+
+        assertThat(join(4)).hasSize(4);
+        assertThat(join(5)).hasSize(4);
+        assertThat(Stream.generate(() -> join(1)).limit(20)).noneMatch(hops -> hops.contains(id(4)));
+        ask(4, CircuitPurpose.SERVICE_INTRODUCTION);
+        assertThat(mesh.refusals(0)).containsExactly("destination-distrusted");
+    }
+
+    @Test
+    void noCircuitIsTakenFromThePoolLeftInItOrBuiltAhead() {
+        long pooled = use(1, CircuitPurpose.GENERAL).handle();
+
+        assertThat(use(1, CircuitPurpose.SERVICE_RENDEZVOUS).handle()).isNotEqualTo(pooled);
+        join(2);
+        mesh.pass(5_000);
+        mesh.give(0, new RoutingInput.Describe(MiniMesh.asker(0)));
+        assertThat(mesh.described(0).circuits())
+                .isNotEmpty()
+                .allSatisfy(
+                        circuit -> assertThat(circuit.path().hops()).hasSize(3).endsWith(id(1)));
+    }
+
+    @Test
+    void aHostWithOneLinkReachesItselfAroundItsPeer() {
+        unlink((a, b) -> a == 0 && b != 1);
+
+        assertThat(join(0)).hasSize(5).startsWith(id(1)).endsWith(id(1), id(0));
+    }
+
+    @Test
+    void relaysThatFailDoNotBringBackTheShortcut() {
+        mesh.refusing.addAll(List.of(1, 2, 3, 4, 5));
+
+        ask(0, CircuitPurpose.SERVICE_RENDEZVOUS);
+
+        assertThat(mesh.refusals(0)).containsExactly("build-failed");
+    }
+
+    @Test
+    void aStarHasNoCircuitBackAndSaysSo() {
+        unlink((a, b) -> a != 1 && b != 1);
+
+        ask(0, CircuitPurpose.SERVICE_RENDEZVOUS);
+
+        assertThat(mesh.refusals(0)).containsExactly("destination-self");
+        assertThat(mesh.facts(0).reduced()).isTrue();
+        assertThat(mesh.facts(0).anonymity()).isEqualTo("reduced anonymity: no circuit leads back to this node");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0, 0", "2, 0, 1", "3, 3, 2", "4, 4, 4"})
+    void theSmallestMeshesGetWhatTheyHaveAndSaySo(int size, int hopsToSelf, int hopsToOthers) {
+        mesh = new MiniMesh(size, SEED);
+
+        if (hopsToSelf == 0) {
+            ask(0, CircuitPurpose.SERVICE_RENDEZVOUS);
+            assertThat(mesh.refusals(0)).containsExactly("destination-self");
+        } else {
+            assertThat(join(0)).hasSize(hopsToSelf);
+        }
+        IntStream.range(1, size).forEach(point -> assertThat(join(point)).hasSize(hopsToOthers));
+        assertThat(mesh.facts(0).anonymity()).startsWith("reduced anonymity: " + size + " node");
+    }
+}
