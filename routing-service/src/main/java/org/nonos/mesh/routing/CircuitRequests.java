@@ -116,7 +116,8 @@ final class CircuitRequests {
                 paths.choose(request.path, request.purpose, fare.order().fare(), request.failedAt, present(), clocks);
         boolean patient = clocks.steadyMillis() < request.patientUntilMillis;
         if (path.isEmpty()
-                && paths.isSelfInSmallMesh(request.path.destination())
+                && paths.isSelf(request.path.destination())
+                && paths.isSmallMesh()
                 && !(patient && paths.awaitsLinkStates(clocks.wallMillis()))) {
             refuseSelf(request, clocks, out);
             return;
@@ -142,7 +143,7 @@ final class CircuitRequests {
         request.borrower.answer(CircuitRefusals.noPathToSelf(), out);
     }
 
-    /** Whether a stream of a hidden service had to do without a circuit, within a circuit's lifetime. */
+    /** Whether the latest stream to this node itself had to do without a circuit, within a circuit's lifetime. */
     boolean wasBypassed(long steadyMillis) {
         return steadyMillis < bypassedUntilMillis;
     }
@@ -182,6 +183,9 @@ final class CircuitRequests {
                 pool.add(
                         built.circuit(),
                         outcome.request().map(asked -> asked.purpose).orElse(CircuitPurpose.GENERAL));
+                if (paths.isSelf(built.circuit().path.destination())) {
+                    bypassedUntilMillis = Long.MIN_VALUE;
+                }
                 if (request.isEmpty()) {
                     pool.unwanted(built.circuit(), out);
                 }

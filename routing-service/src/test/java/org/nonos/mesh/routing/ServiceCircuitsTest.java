@@ -164,7 +164,7 @@ class ServiceCircuitsTest {
     }
 
     @Test
-    void aStarHasNoCircuitBackAndSaysSo() {
+    void aStarHasNoCircuitBackAndSaysSoUntilItHasOne() {
         unlink((a, b) -> a != 1 && b != 1);
 
         ask(0, CircuitPurpose.SERVICE_RENDEZVOUS);
@@ -172,6 +172,13 @@ class ServiceCircuitsTest {
         assertThat(mesh.refusals(0)).containsExactly("destination-self");
         assertThat(mesh.facts(0).reduced()).isTrue();
         assertThat(mesh.facts(0).anonymity()).isEqualTo("reduced anonymity: no circuit leads back to this node");
+
+        mesh.give(0, new RoutingInput.LinkUp(id(2), "127.0.0.1:2"));
+        mesh.give(2, new RoutingInput.LinkUp(id(0), "127.0.0.1:0"));
+        mesh.pass(10_000);
+        assertThat(join(0)).hasSize(3);
+        mesh.pass(500);
+        assertThat(mesh.facts(0).reduced()).isFalse();
     }
 
     @ParameterizedTest

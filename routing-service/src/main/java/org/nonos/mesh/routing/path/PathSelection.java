@@ -112,8 +112,12 @@ public final class PathSelection {
         return path.hops().size() < Path.FULL_HOPS && awaitsLinkStates(nowMillis);
     }
 
-    public boolean isSelfInSmallMesh(NodeId destination) {
-        return destination.equals(nodes.own().id()) && chooser.isSmallMesh();
+    public boolean isSelf(NodeId destination) {
+        return destination.equals(nodes.own().id());
+    }
+
+    public boolean isSmallMesh() {
+        return chooser.isSmallMesh();
     }
 
     /** There are nodes enough for a full path, and the map is not complete yet. */
