@@ -36,6 +36,7 @@ final class LinkStatePublisher {
     private final ProofCycles cycles;
     private final Nodes nodes;
     private final TopologyTable topology;
+    private final LinkHistory history = new LinkHistory();
     private Set<NodeId> listed = Set.of();
     private long lastSequence;
     private long nextMillis = Long.MIN_VALUE;
@@ -51,6 +52,10 @@ final class LinkStatePublisher {
         this.cycles = cycles;
         this.nodes = nodes;
         this.topology = topology;
+    }
+
+    void measured(RoutingInput.LinkQuality quality, long wallMillis) {
+        history.measured(quality, wallMillis);
     }
 
     void linksChanged(long steadyMillis) {
@@ -107,7 +112,8 @@ final class LinkStatePublisher {
         expiresAtMillis = nowMillis + limits.linkStateLifeMillis();
         lastSequence = Math.max(nowMillis, lastSequence + 1);
         listed = nodes.linked().stream().map(Relay::id).collect(Collectors.toUnmodifiableSet());
-        out.add(new RoutingEffect.SignLinkState(lastSequence, cycles.cycleAt(nowMillis), expiresAtMillis, edges()));
+        out.add(new RoutingEffect.SignLinkState(
+                lastSequence, cycles.cycleAt(nowMillis), expiresAtMillis, edges(nowMillis)));
     }
 
     private boolean matters(long nowMillis) {
@@ -130,12 +136,11 @@ final class LinkStatePublisher {
     }
 
     /** The fastest links first, where there are more than a list may name. */
-    private List<LinkState.Edge> edges() {
+    private List<LinkState.Edge> edges(long nowMillis) {
         return nodes.linked().stream()
-                .sorted(Comparator.comparingLong(Relay::bytesPerSecond).reversed())
+                .map(node -> history.edge(node.id(), nowMillis))
+                .sorted(Comparator.comparingLong(LinkState.Edge::bytesPerSecond).reversed())
                 .limit(LinkState.MAX_EDGES)
-                .map(node -> new LinkState.Edge(
-                        node.id(), Math.clamp(node.rttMicros(), 0, 0xffff_ffffL), Math.max(0, node.bytesPerSecond())))
                 .toList();
     }
 }

@@ -11,8 +11,8 @@ import org.nonos.mesh.routing.path.Suspects;
 import org.nonos.mesh.routing.topology.Nodes;
 
 /**
- * What circuits tell of their relays: for trust, for the guards and for the next path. The conduct of a destination in use
- * is for its user to report; a relay's is known here only.
+ * What circuits tell of their relays: for trust's private tally, for the guards and for the next path. The conduct of a
+ * destination in use is for its user to report; a relay's is known here only.
  */
 final class RelayEvidence {
 
@@ -83,7 +83,7 @@ final class RelayEvidence {
         }
     }
 
-    /** Which of the two it was nobody knows, and evidence is public: they are only avoided. */
+    /** Which of the two it was nobody knows: they are only avoided. */
     void withheld(Path path, int hop, Clocks clocks) {
         path.hops().stream()
                 .limit(Math.max(0, hop + 1))

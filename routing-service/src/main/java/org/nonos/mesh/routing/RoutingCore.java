@@ -170,6 +170,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.AnchorSeen _,
                     RoutingInput.Introduced _,
                     RoutingInput.TrustChanged _,
+                    RoutingInput.TallyChanged _,
                     RoutingInput.Tick _,
                     RoutingInput.OwnAnchor _,
                     RoutingInput.OwnRecord _,
@@ -237,13 +238,16 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 rollSide.linkDown(down.peer());
                 publisher.linksChanged(clocks.steadyMillis());
             }
-            case RoutingInput.LinkQuality quality ->
+            case RoutingInput.LinkQuality quality -> {
                 nodes.quality(quality.peer(), quality.rttMicros(), quality.bytesPerSecond());
+                publisher.measured(quality, clocks.wallMillis());
+            }
             case RoutingInput.RecordSeen record -> record(record, nowMillis);
             case RoutingInput.Introduced introduced -> nodes.introduced(introduced.node(), introduced.introducer());
             case RoutingInput.AnchorSeen anchored -> nodes.anchor(anchored.node(), anchored.anchor());
             case RoutingInput.RecordGone gone -> nodes.recordGone(gone.node());
             case RoutingInput.TrustChanged trust -> nodes.trust(trust.node(), trust.verdict(), trust.score());
+            case RoutingInput.TallyChanged(var score) -> nodes.tally(score.node(), score.earned(), score.doubted());
             case RoutingInput.LinkStateIn in -> linkState(in.encoded(), clocks, out);
             case RoutingInput.LinkStateSigned signed -> signed(signed.state(), clocks, out);
             case RoutingInput.LinkStateUnpublished ignored -> publisher.again(clocks.steadyMillis());

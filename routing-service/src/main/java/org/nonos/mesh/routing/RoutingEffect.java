@@ -124,7 +124,7 @@ public sealed interface RoutingEffect {
     /** A frame of this layer to a linked peer that understands it. */
     record Send(NodeId peer, RollMessage message) implements RoutingEffect {}
 
-    /** Evidence of class RELAY: MiB passed on, or circuits that failed at this node. */
+    /** For trust's private tally, in class RELAY: MiB passed on, or circuits that failed at this node. */
     record Observe(NodeId subject, int positive, int negative, String reason) implements RoutingEffect {}
 
     /** Who keeps records now. */

@@ -18,6 +18,7 @@ import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollEntry;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.FareOffer;
@@ -106,6 +107,9 @@ public sealed interface RoutingInput {
     record RecordGone(NodeId node) implements RoutingInput {}
 
     record TrustChanged(NodeId node, TrustLevel verdict, double score) implements RoutingInput {}
+
+    /** What trust's private tally says of a node: for this node's own paths alone. */
+    record TallyChanged(PrivateScore score) implements RoutingInput {}
 
     /** A link-state from gossip, as bytes of unknown origin. */
     record LinkStateIn(byte[] encoded) implements RoutingInput, FromAfar {}

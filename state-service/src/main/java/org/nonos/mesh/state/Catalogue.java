@@ -2,6 +2,7 @@ package org.nonos.mesh.state;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -28,7 +30,8 @@ import org.nonos.mesh.state.tree.PrefixTree;
  * three trees over it. Only verified records come in; each change names what must be written for it.
  *
  * <p>A manifest ends {@value #MANIFEST_DAYS} days after the last cycle in which its capsule was offered. What this node has
- * published, holds or fetches it keeps beyond that, and however many manifests there are.
+ * published or serves it keeps beyond that, and however many manifests there are. What it only reads has no effect on these
+ * tables, which other nodes can query: those records lie in {@link PrivateRecords}.
  */
 final class Catalogue {
 
@@ -40,6 +43,7 @@ final class Catalogue {
     private final ReceiptTable receipts;
     private final HolderTable holders;
     private final RunningTable running;
+    private final PrivateRecords privateRecords;
     private final TreeMap<Bytes32, Long> held = new TreeMap<>();
     private final CapsuleMarks marks = new CapsuleMarks();
     private final OfferReviews reviews = new OfferReviews();
@@ -69,6 +73,7 @@ final class Catalogue {
         this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps, rows, checker);
         this.holders = new HolderTable(limits, cyclesPerDay);
         this.running = new RunningTable(limits.maxRunning());
+        this.privateRecords = new PrivateRecords(limits, cyclesPerDay);
     }
 
     /** At the start its last offer is not known yet: {@code currentCycle} is 0 then, and the next {@link #expire} decides. */
@@ -90,6 +95,7 @@ final class Catalogue {
         if (!manifests.contains(id)) {
             return Outcome.GIVES_WAY;
         }
+        privateRecords.removeManifest(id, writes);
         receipts.learned(manifest);
         holders.manifestKnown(id, true);
         return Outcome.NEW;
@@ -122,9 +128,16 @@ final class Catalogue {
         return Math.max(manifest.description().publishedCycle(), holders.offeredUntil(manifest.capsuleId()));
     }
 
+    boolean isOwn(Manifest manifest) {
+        return manifest.description().publisher().equals(self);
+    }
+
     private boolean isNeededHere(Manifest manifest) {
-        Bytes32 id = manifest.capsuleId();
-        return manifest.description().publisher().equals(self) || held.containsKey(id) || inUse.containsKey(id);
+        return isOwn(manifest) || serves(manifest.capsuleId());
+    }
+
+    private boolean isNeededPrivately(Bytes32 capsuleId) {
+        return holds(capsuleId) || isInUse(capsuleId);
     }
 
     private void end(Manifest manifest, List<Write> writes) {
@@ -149,11 +162,23 @@ final class Catalogue {
     }
 
     private void forget(Manifest manifest, List<Write> writes) {
+        Bytes32 id = manifest.capsuleId();
+        StoredManifest stored = manifests.get(id);
+        if (stored != null && isNeededPrivately(id)) {
+            privateRecords.add(stored, writes);
+            receipts.settling(id).forEach(proof -> privateRecords.add(proof, writes));
+        } else if (privateRecords.manifest(id) == null) {
+            forgetPrivate(id, writes);
+        }
         manifests.remove(manifest);
         writes.add(Tables.noManifest(manifest.capsuleId()));
-        writes.addAll(marks.clear(manifest.capsuleId()));
         receipts.forgotten(manifest);
         holders.manifestKnown(manifest.capsuleId(), false);
+    }
+
+    private void forgetPrivate(Bytes32 capsuleId, List<Write> writes) {
+        privateRecords.remove(capsuleId, writes);
+        writes.addAll(marks.clear(capsuleId));
     }
 
     /** Ends what is over in this cycle. */
@@ -171,6 +196,10 @@ final class Catalogue {
         }
         receipts.expire(currentCycle);
         holders.expire(currentCycle, writes);
+        privateRecords.holders().expire(currentCycle, new ArrayList<>());
+        privateRecords
+                .evictable(this::isNeededPrivately, currentCycle - manifestCycles)
+                .forEach(id -> forgetPrivate(id, writes));
     }
 
     private void endManifests(long currentCycle, List<Write> writes) {
@@ -203,6 +232,40 @@ final class Catalogue {
 
     ReceiptTable receipts() {
         return receipts;
+    }
+
+    PrivateRecords privateRecords() {
+        return privateRecords;
+    }
+
+    /** The kinds of proof that the manifest requires and that no receipt here settles, public or private. */
+    List<Integer> missingProofs(Manifest manifest) {
+        return receipts.missing(manifest).stream()
+                .filter(kind -> !privateRecords.hasProof(manifest.capsuleId(), kind))
+                .toList();
+    }
+
+    /** Whether the capsule may be used: nothing is missing but what its publisher's signature says as well. */
+    boolean isProven(Manifest manifest) {
+        return missingProofs(manifest).stream().allMatch(RequiredProofs::isSignedFor);
+    }
+
+    /** Who offers the capsule, by public and private records: never for an answer to another node. */
+    List<NodeId> offering(Bytes32 capsuleId, long cycle) {
+        return Stream.of(holders, privateRecords.holders())
+                .flatMap(table -> table.offering(capsuleId, cycle).stream())
+                .distinct()
+                .filter(holder -> !hasWithdrawn(capsuleId, holder))
+                .toList();
+    }
+
+    /** By the holder's last record, public or private. */
+    boolean hasWithdrawn(Bytes32 capsuleId, NodeId holder) {
+        return Stream.of(holders, privateRecords.holders())
+                .flatMap(table -> table.latest(capsuleId, holder).stream())
+                .max(Comparator.comparingLong(Holder::untilCycle))
+                .filter(Holder::isWithdrawal)
+                .isPresent();
     }
 
     RunningTable running() {
@@ -238,9 +301,8 @@ final class Catalogue {
 
     /** Whether others may know that it is here, and are served. */
     boolean serves(Bytes32 capsuleId) {
-        StoredManifest known = manifests.get(capsuleId);
-        boolean own =
-                known != null && known.manifest().description().publisher().equals(self);
+        StoredManifest known = manifest(capsuleId);
+        boolean own = known != null && isOwn(known.manifest());
         return holds(capsuleId) && !marks.isUnlisted(capsuleId) && (own || !marks.isUnlisted(CapsuleMarks.OF_OTHERS));
     }
 
@@ -314,9 +376,21 @@ final class Catalogue {
         return ending;
     }
 
+    /** Public or private: answers to other nodes come from {@link #manifests}. */
     @Nullable
     StoredManifest manifest(Bytes32 capsuleId) {
-        return manifests.get(capsuleId);
+        StoredManifest known = manifests.get(capsuleId);
+        return known != null ? known : privateRecords.manifest(capsuleId);
+    }
+
+    /** Public and private ones. */
+    int manifestCount() {
+        return manifests.size() + privateRecords.manifestCount();
+    }
+
+    /** Grows with each manifest that becomes known, public or private. */
+    long manifestsLearned() {
+        return manifests.learned() + privateRecords.learned();
     }
 
     PrefixTree tree(Tree tree) {
@@ -357,17 +431,15 @@ final class Catalogue {
 
     /** A page in the order of capsule ids. */
     List<CapsuleInfo> capsulesAfter(Optional<Bytes32> after, int limit, long cycle) {
-        List<CapsuleInfo> page = new ArrayList<>();
-        for (StoredManifest stored : manifests.after(after)) {
-            if (page.size() == limit) {
-                break;
-            }
-            page.add(info(stored, cycle));
-        }
-        return page;
+        return Stream.of(manifests.after(after), privateRecords.manifestsAfter(after))
+                .flatMap(table -> table.stream().limit(limit))
+                .sorted(Comparator.comparing(stored -> stored.manifest().capsuleId()))
+                .limit(limit)
+                .map(stored -> info(stored, cycle))
+                .toList();
     }
 
-    /** The same of those whose name begins so. */
+    /** The same of the public ones whose name begins so. */
     List<Manifest> manifestsNamed(String prefix, Optional<Bytes32> after, int limit) {
         return manifests.after(after).stream()
                 .map(StoredManifest::manifest)
@@ -387,9 +459,7 @@ final class Catalogue {
         if (serves(id)) {
             offers.add(self);
         }
-        holders.offering(id, cycle).stream()
-                .filter(holder -> !holder.equals(self))
-                .forEach(offers::add);
+        offering(id, cycle).stream().filter(holder -> !holder.equals(self)).forEach(offers::add);
         return new CapsuleInfo(
                 stored.manifest(),
                 holds(id),

@@ -69,6 +69,7 @@ final class FoundContent {
                         catalogue.use(id);
                     }
                     intake.manifest(manifest.encode(), out);
+                    intake.privately().manifest(manifest, out);
                 });
             }
         }
@@ -77,7 +78,7 @@ final class FoundContent {
 
     private void keepManifest(Bytes32 id, Optional<Manifest> beside, Effects<StateEffect> out) {
         StoredManifest known = catalogue.manifest(id);
-        if (known != null && beside.isEmpty()) {
+        if (known != null && beside.isEmpty() && !catalogue.marks().isUnlisted(id)) {
             out.add(new KeepManifest(known.manifest()));
         }
     }
@@ -93,9 +94,7 @@ final class FoundContent {
     }
 
     boolean isIdle() {
-        return checking != null
-                || waiting.isEmpty()
-                || fruitlessManifests == catalogue.manifests().learned();
+        return checking != null || waiting.isEmpty() || fruitlessManifests == catalogue.manifestsLearned();
     }
 
     /** Has the next capsule checked, if none is being checked. */
@@ -113,7 +112,7 @@ final class FoundContent {
                     .orElse(null);
         }
         if (next == null) {
-            fruitlessManifests = catalogue.manifests().learned();
+            fruitlessManifests = catalogue.manifestsLearned();
             return;
         }
         checking = next.manifest().capsuleId();
@@ -146,8 +145,15 @@ final class FoundContent {
         boolean damaged = wasHeld;
         if (stored != null && stored.manifest().describes(generations)) {
             damaged = false;
+            if (!wasHeld
+                    && !catalogue.holds(capsuleId)
+                    && !catalogue.isInUse(capsuleId)
+                    && !catalogue.isOwn(stored.manifest())) {
+                // Unlisted copies have no manifest beside them, and their marks were lost with the records.
+                out.add(new Persist(catalogue.marks().unlist(capsuleId, true)));
+            }
             hold(stored.manifest(), generations, out);
-            if (!wasHeld) {
+            if (!wasHeld && !catalogue.marks().isUnlisted(capsuleId)) {
                 out.add(new KeepManifest(stored.manifest()));
             }
         }

@@ -25,15 +25,18 @@ record Imports(Catalogue catalogue, RecordIntake intake, Transfers transfers, St
 
     private Reply<CapsuleInfo> learn(Manifest manifest, List<byte[]> receipts, Effects<StateEffect> out) {
         Bytes32 id = manifest.capsuleId();
-        // In use, it is kept however old it is.
-        catalogue.use(id);
         intake.manifest(manifest, out);
+        // What is too old for the public tables is kept privately until the content is held.
+        intake.privately().manifest(manifest, out);
         receipts.forEach(receipt -> intake.receipt(receipt, true, out));
-        Reply<CapsuleInfo> reply = catalogue.receipts().isProven(manifest)
+        for (byte[] receipt : receipts) {
+            if (!catalogue.missingProofs(manifest).isEmpty()) {
+                intake.privately().proof(manifest, receipt, out);
+            }
+        }
+        return catalogue.isProven(manifest)
                 ? questions.capsule(id)
                 : Reply.refused(Reply.Why.BAD_REQUEST, "Its manifest requires proofs that did not come with it.");
-        catalogue.release(id);
-        return reply;
     }
 
     void take(StateInput.Import imported, long nowMillis, Effects<StateEffect> out) {
@@ -48,6 +51,7 @@ record Imports(Catalogue catalogue, RecordIntake intake, Transfers transfers, St
             }
             catalogue.hold(id, 0, writes);
             intake.manifest(manifest, out);
+            intake.privately().manifest(manifest, out);
             out.add(new StateEffect.Persist(writes));
             out.add(new StateEffect.KeepManifest(manifest));
             out.add(new StateEffect.Notify("capsule-received", RecordIntake.about(manifest)));

@@ -3,6 +3,7 @@ package org.nonos.mesh.state;
 import java.util.ArrayList;
 import java.util.List;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.state.message.StreamMessage;
 
@@ -34,6 +35,13 @@ final class Inquiry implements Sessions.SessionUser {
 
     void start(NodeId node, Effects<StateEffect> out) {
         session = sessions.open(node, this, out);
+    }
+
+    /** Over a circuit of the kind that fetches use, which carries nothing that names this node. */
+    void startAnonymously(NodeId node, Effects<StateEffect> out) {
+        session = sessions.register(this);
+        out.add(new StateEffect.OpenLegs(
+                List.of(new StateEffect.LegOpening(session, node)), List.of(), FareOrder.USUAL));
     }
 
     /** The listener is not told. */

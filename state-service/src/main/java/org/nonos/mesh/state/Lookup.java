@@ -39,7 +39,7 @@ final class Lookup {
     private final Bytes32 capsuleId;
     private final Deque<NodeId> unasked;
     private final Sessions sessions;
-    private final RecordIntake intake;
+    private final PrivateIntake intake;
     private final long deadlineMillis;
     private final Map<NodeId, Inquiry> open = new LinkedHashMap<>();
 
@@ -48,7 +48,7 @@ final class Lookup {
     private int lists;
     private int denials;
 
-    Lookup(Bytes32 capsuleId, List<NodeId> nodes, Sessions sessions, RecordIntake intake, long nowMillis) {
+    Lookup(Bytes32 capsuleId, List<NodeId> nodes, Sessions sessions, PrivateIntake intake, long nowMillis) {
         this.capsuleId = capsuleId;
         this.unasked = new ArrayDeque<>(nodes);
         this.sessions = sessions;
@@ -85,7 +85,7 @@ final class Lookup {
             }
         });
         open.put(node, inquiry);
-        inquiry.start(node, out);
+        inquiry.startAnonymously(node, out);
     }
 
     private void take(StreamMessage first, StreamMessage second, Effects<StateEffect> out) {
@@ -93,11 +93,14 @@ final class Lookup {
         if (manifests.isEmpty()) {
             denials++;
         } else if (Manifest.decode(manifests.getFirst()) instanceof Decoded.Ok<Manifest>(Manifest manifest)
-                && manifest.capsuleId().equals(capsuleId)
-                && intake.manifest(manifest, out) != Result.FALSE
-                && records(second, Records.HOLDERS).stream()
-                        .allMatch(offer -> intake.holder(offer, out) != Result.FALSE)) {
-            lists++;
+                && manifest.capsuleId().equals(capsuleId)) {
+            intake.manifest(manifest, out);
+            if (records(second, Records.HOLDERS).stream()
+                    .allMatch(offer -> intake.holder(capsuleId, offer, out) != Result.FALSE)) {
+                lists++;
+            } else {
+                out.add(new StateEffect.Refused("false-reply"));
+            }
         } else {
             out.add(new StateEffect.Refused("false-reply"));
         }

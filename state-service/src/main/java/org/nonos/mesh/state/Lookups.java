@@ -84,7 +84,7 @@ final class Lookups {
     private boolean start(Bytes32 capsuleId, List<NodeId> nodes, long nowMillis) {
         if (running.size() < MOST && !running.containsKey(capsuleId)) {
             catalogue.use(capsuleId);
-            running.put(capsuleId, new Lookup(capsuleId, nodes, sessions, intake, nowMillis));
+            running.put(capsuleId, new Lookup(capsuleId, nodes, sessions, intake.privately(), nowMillis));
         }
         return running.containsKey(capsuleId);
     }

@@ -47,10 +47,6 @@ final class Neighbourhood {
         return everLinked && linked.isEmpty();
     }
 
-    boolean isLinked(NodeId peer) {
-        return linked.contains(peer);
-    }
-
     void changed(Storers storers, long currentCycle, long nowMillis, Effects<StateEffect> out) {
         List<Write> writes = new ArrayList<>();
         catalogue.storers(storers, currentCycle, writes);

@@ -16,8 +16,8 @@ import org.nonos.mesh.state.RecordIntake.Result;
 final class ProofRequests {
 
     private final Manifest manifest;
-    private final ReceiptTable receipts;
-    private final RecordIntake intake;
+    private final Catalogue catalogue;
+    private final PrivateIntake intake;
     private final Set<NodeId> proofless = new HashSet<>();
     private boolean waits;
 
@@ -30,19 +30,19 @@ final class ProofRequests {
         FALSE
     }
 
-    ProofRequests(Manifest manifest, ReceiptTable receipts, RecordIntake intake) {
+    ProofRequests(Manifest manifest, Catalogue catalogue, PrivateIntake intake) {
         this.manifest = manifest;
-        this.receipts = receipts;
+        this.catalogue = catalogue;
         this.intake = intake;
     }
 
     /** The leg to ask now. */
     Optional<Leg> next(List<Leg> open) {
-        if (waits || receipts.proofsComplete(manifest)) {
+        if (waits || catalogue.missingProofs(manifest).isEmpty()) {
             return Optional.empty();
         }
         return open.stream()
-                .filter(leg -> !proofless.contains(leg.holder()) || !receipts.isProven(manifest))
+                .filter(leg -> !proofless.contains(leg.holder()) || !catalogue.isProven(manifest))
                 .findFirst();
     }
 
@@ -57,17 +57,17 @@ final class ProofRequests {
 
     Worth take(NodeId holder, List<byte[]> encoded, Effects<StateEffect> out) {
         for (byte[] receipt : encoded) {
-            if (receipts.proofsComplete(manifest)) {
+            if (catalogue.missingProofs(manifest).isEmpty()) {
                 return Worth.ENOUGH;
             }
-            if (intake.receipt(receipt, true, out) == Result.FALSE) {
+            if (intake.proof(manifest, receipt, out) == Result.FALSE) {
                 return Worth.FALSE;
             }
         }
-        if (!receipts.isProven(manifest)) {
+        if (!catalogue.isProven(manifest)) {
             return Worth.TOO_LITTLE;
         }
-        if (!receipts.proofsComplete(manifest)) {
+        if (!catalogue.missingProofs(manifest).isEmpty()) {
             proofless.add(holder);
         }
         return Worth.ENOUGH;

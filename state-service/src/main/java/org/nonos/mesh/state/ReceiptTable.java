@@ -290,14 +290,14 @@ final class ReceiptTable {
                 .toList();
     }
 
-    /** Whether all proofs that the manifest requires are here; those that are not are asked for. */
-    boolean proofsComplete(Manifest manifest) {
-        return required.missing(manifest).isEmpty();
+    /** The kinds of proof that the manifest requires and that nothing here settles. */
+    List<Integer> missing(Manifest manifest) {
+        return required.missing(manifest);
     }
 
-    /** Whether the capsule may be used: nothing is missing but what its publisher's signature says as well. */
-    boolean isProven(Manifest manifest) {
-        return required.missing(manifest).stream().allMatch(RequiredProofs::isSignedFor);
+    /** The receipts that settle a capsule's proofs. */
+    List<ReceiptFacts> settling(Bytes32 capsuleId) {
+        return pinned.of(capsuleId).stream().filter(required::isSettledBy).toList();
     }
 
     /** Capsules that this node has published and should attest under its name, without these, at most {@code count}. */

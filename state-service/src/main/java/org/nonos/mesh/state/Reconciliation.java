@@ -10,7 +10,6 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.state.StateEffect.Behaviour;
 import org.nonos.mesh.state.StateEffect.Observe;
-import org.nonos.mesh.state.StateEffect.Penalise;
 import org.nonos.mesh.state.StateEffect.Refused;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.message.StreamMessage.GetSketch;
@@ -207,7 +206,6 @@ final class Reconciliation implements Sessions.SessionUser {
     private void lie(String reason, long nowMillis, Effects<StateEffect> out) {
         out.add(new Refused(reason));
         out.add(new Observe(peer, Behaviour.FALSE_CONTENT, "state-" + reason));
-        out.add(new Penalise(peer, "state-" + reason, 10));
         fail(reason, nowMillis, out);
     }
 

@@ -19,7 +19,7 @@ import org.nonos.mesh.state.Tables.StoredManifest;
 import org.nonos.mesh.state.message.StreamMessage.Records;
 
 /**
- * The one door by which records of others come in: each is verified, then stored, then the tree moves. It does not
+ * Where records of others enter the public tables: each is verified, then stored, then the tree moves. It does not
  * matter which peer brought them. What this node's gossip layer has verified is not verified again.
  */
 final class RecordIntake {
@@ -29,12 +29,19 @@ final class RecordIntake {
     private final ReceiptChecker checker;
     private final TimeOfDay time;
     private final DeclinedRecords declined = new DeclinedRecords(DeclinedRecords.MOST);
+    private final PrivateIntake privately;
 
     RecordIntake(Catalogue catalogue, AnchorChain cycles, ReceiptChecker checker, TimeOfDay time) {
         this.catalogue = catalogue;
         this.cycles = cycles;
         this.checker = checker;
         this.time = time;
+        this.privately = new PrivateIntake(catalogue, this, cycles, checker, time);
+    }
+
+    /** For records that this node has only because it reads. */
+    PrivateIntake privately() {
+        return privately;
     }
 
     /** What became of the bytes. */
@@ -74,6 +81,10 @@ final class RecordIntake {
             out.add(new Persist(writes));
             out.add(new Notify("capsule-learned", about(manifest)));
         } else if (outcome == Outcome.GIVES_WAY) {
+            if (catalogue.manifest(manifest.capsuleId()) != null) {
+                // Evicted at once, into the private table.
+                out.add(new Persist(writes));
+            }
             declined.add(manifest.capsuleId(), time.steadyMillis());
         }
         return outcome == Outcome.OVER ? Result.UNOFFERED : result(outcome, "manifest", out);
@@ -212,7 +223,8 @@ final class RecordIntake {
                 if (holder.untilCycle() < cycles.current()) {
                     yield refuse("holder-expired", false, out);
                 }
-                if (!catalogue.keeps(holder.capsuleId()) && catalogue.manifest(holder.capsuleId()) == null) {
+                if (!catalogue.keeps(holder.capsuleId())
+                        && !catalogue.manifests().contains(holder.capsuleId())) {
                     yield refuse("kept-elsewhere", false, out);
                 }
                 List<Write> writes = new ArrayList<>();
@@ -244,13 +256,13 @@ final class RecordIntake {
         };
     }
 
-    private static Result refuse(String code, boolean isFalse, Effects<StateEffect> out) {
+    static Result refuse(String code, boolean isFalse, Effects<StateEffect> out) {
         out.add(new Refused(code));
         return isFalse ? Result.FALSE : Result.LEFT;
     }
 
     /** A newer version of a format may come from an honest node; anything else that does not decode may not. */
-    private static boolean isFalse(String code) {
+    static boolean isFalse(String code) {
         return !code.equals("unknown-version");
     }
 }

@@ -32,15 +32,20 @@ final class RequiredProofs {
     }
 
     /**
-     * Whether the receipt would be the first to settle a proof. A publication's is the publisher's own under its name: that
+     * Whether the receipt can settle a proof of its kind for this manifest. A publication's is the publisher's own under its name: that
      * one verifies everywhere and at any time, whatever rings and keys a node knows.
      */
+    static boolean counts(ReceiptFacts receipt, Manifest manifest) {
+        return receipt.capsuleId().equals(manifest.capsuleId())
+                && (!isSignedFor(receipt.kindNumber())
+                        || receipt.prover()
+                                .filter(manifest.description().publisher()::equals)
+                                .isPresent());
+    }
+
+    /** Whether the receipt would be the first to settle a proof. */
     boolean isMissing(ReceiptFacts receipt, Manifest manifest) {
-        boolean counts = !isSignedFor(receipt.kindNumber())
-                || receipt.prover()
-                        .filter(manifest.description().publisher()::equals)
-                        .isPresent();
-        return counts && missing(manifest).contains(receipt.kindNumber());
+        return counts(receipt, manifest) && missing(manifest).contains(receipt.kindNumber());
     }
 
     /** The kinds that nothing settles yet. */

@@ -155,7 +155,7 @@ final class Responder {
         return switch (records) {
             case MANIFESTS ->
                 ids.stream()
-                        .map(catalogue::manifest)
+                        .map(catalogue.manifests()::get)
                         .filter(Objects::nonNull)
                         .map(stored -> stored.manifest().encode())
                         .toList();

@@ -37,11 +37,14 @@ final class Restorer {
     String restore(String table, byte[] key, byte[] value) {
         List<Write> writes = new ArrayList<>();
         String reason = restore(table, key, value, writes);
-        writes.stream().filter(write -> write.value() == null).forEach(deletions::add);
+        // A manifest that is evicted now may move to the private table.
+        writes.stream()
+                .filter(write -> write.value() == null || !write.table().equals(table))
+                .forEach(deletions::add);
         return reason;
     }
 
-    /** What the store need not hold any more; empties it. */
+    /** The writes that evictions during the restore need; empties the list. */
     List<Write> takeDeletions() {
         List<Write> taken = List.copyOf(deletions);
         deletions.clear();
@@ -53,6 +56,16 @@ final class Restorer {
             case Tables.MANIFEST -> taken(Tables.readManifest(value), stored -> catalogue.add(stored, 0, writes));
             case Tables.RECEIPT ->
                 taken(checker.reread(value), receipt -> catalogue.receipts().restore(receipt, cycles.current()));
+            case Tables.PRIVATE_MANIFEST ->
+                taken(Tables.readManifest(value), stored -> {
+                    catalogue.privateRecords().add(stored, writes);
+                    return Outcome.NEW;
+                });
+            case Tables.PRIVATE_RECEIPT ->
+                taken(checker.reread(value), receipt -> {
+                    catalogue.privateRecords().add(receipt, writes);
+                    return Outcome.NEW;
+                });
             case Tables.PENDING_IDS -> catalogue.receipts().restoreIds(value) ? "" : "bad-ids";
             case Tables.HOLDER ->
                 taken(Holder.decode(value), holder -> catalogue.offer(holder, cycles.current(), writes));

@@ -56,9 +56,9 @@ final class Retention {
     }
 
     /** Before the fetch begins. Whatever the operator has asked for in the ordinary way is offered. */
-    void fetching(StateInput.Fetch fetch, Effects<StateEffect> out) {
+    void fetching(StateInput.Fetch fetch, boolean isRunning, Effects<StateEffect> out) {
         Bytes32 id = fetch.capsuleId();
-        if (catalogue.manifest(id) != null && !(fetch.unlisted() && (catalogue.holds(id) || catalogue.isInUse(id)))) {
+        if (catalogue.manifest(id) != null && !(fetch.unlisted() && (catalogue.holds(id) || isRunning))) {
             out.add(new Persist(marks.unlist(id, fetch.unlisted())));
         }
     }

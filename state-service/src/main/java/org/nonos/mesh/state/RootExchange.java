@@ -224,7 +224,7 @@ final class RootExchange implements Reconciliation.Listener {
         compared.values().forEach(peer -> settle(peer, ours, nowMillis));
         unexplained.values().removeIf(peer -> !mayHaveMore(peer));
         dueMillis = announcer.tick(ours, peer -> Objects.requireNonNull(peers.get(peer)).agreed, nowMillis, out);
-        for (NodeId id : compared.size() > 1 ? ranking.order(compared.keySet()) : compared.keySet()) {
+        for (NodeId id : compared.size() > 1 ? ranking.orderPeers(compared.keySet()) : compared.keySet()) {
             Peer peer = Objects.requireNonNull(compared.get(id));
             long atMillis = reconcileAtMillis(peer);
             if (atMillis <= nowMillis) {

@@ -19,11 +19,9 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.RecordIntake.Result;
 import org.nonos.mesh.state.StateEffect.Advertise;
 import org.nonos.mesh.state.StateEffect.Answer;
-import org.nonos.mesh.state.StateEffect.Behaviour;
 import org.nonos.mesh.state.StateEffect.Condition;
 import org.nonos.mesh.state.StateEffect.Counted;
 import org.nonos.mesh.state.StateEffect.Happening;
-import org.nonos.mesh.state.StateEffect.Observe;
 import org.nonos.mesh.state.StateEffect.Penalise;
 import org.nonos.mesh.state.StateEffect.Persist;
 import org.nonos.mesh.state.StateEffect.Trouble;
@@ -164,6 +162,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.StorersChanged(Storers storers) ->
                 neighbourhood.changed(storers, cycles.current(), nowMillis, out);
             case StateInput.TrustChanged score -> ranking.scored(score);
+            case StateInput.TallyChanged(var score) -> ranking.tallied(score);
             case StateInput.FrameIn(NodeId peer, int message, byte[] payload) ->
                 exchange.frame(peer, message, payload, nowMillis, out);
             case StateInput.Gossiped gossiped -> gossiped(gossiped, out);
@@ -221,6 +220,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 responder.request(stream, message, nowMillis, out);
         }
         transfers.settle(out);
+        intake.privately().publishServed(out);
     }
 
     @Override
@@ -295,7 +295,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     }
 
     private void fetch(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
-        retention.fetching(fetch, out);
+        retention.fetching(fetch, transfers.isFetching(fetch.capsuleId()), out);
         out.add(new Answer<>(fetch.ask(), transfers.fetch(fetch.capsuleId(), fetch.options(), nowMillis, out)));
         // Somebody waits for it: it begins now, if it is its turn.
         transfers.tick(nowMillis, out);
@@ -313,7 +313,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         };
         if (result == Result.FALSE) {
             item.source().ifPresent(source -> {
-                out.add(new Observe(source, Behaviour.FALSE_CONTENT, "gossiped-forgery"));
+                out.add(new StateEffect.Accuse(source, "gossiped-forgery"));
                 out.add(new Penalise(source, "state-gossiped-forgery", FORGERY_WEIGHT));
             });
         }

@@ -102,8 +102,11 @@ public sealed interface StateEffect {
     /** Makes a receipt, under this node's name, that it published the capsule. */
     record IssuePublished(Bytes32 capsuleId, long cycle, Bytes32 anchor) implements StateEffect {}
 
-    /** What trust should know. */
+    /** What a node did at the far end of one of this node's circuits: for trust's private tally, never for evidence. */
     record Observe(NodeId peer, Behaviour behaviour, String reason) implements StateEffect {}
+
+    /** A linked peer sent a forged record over its link: for trust's signed evidence. */
+    record Accuse(NodeId peer, String reason) implements StateEffect {}
 
     /** Kinds of behaviour that this layer can vouch for. */
     enum Behaviour {

@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.topology.Storers;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -33,6 +34,9 @@ public sealed interface StateInput {
 
     /** What trust thinks of a node; the score is from 0 to 1. */
     record TrustChanged(NodeId node, boolean distrusted, double score) implements StateInput {}
+
+    /** What trust's private tally says of a node: for the choice of holders alone. */
+    record TallyChanged(PrivateScore score) implements StateInput {}
 
     /** Who keeps records for others, as routing knows from the roll. */
     record StorersChanged(Storers storers) implements StateInput {}

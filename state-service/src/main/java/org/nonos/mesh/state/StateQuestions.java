@@ -1,6 +1,7 @@
 package org.nonos.mesh.state;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.Reply.Why;
@@ -32,7 +33,7 @@ final class StateQuestions {
                         RecordPage.of(
                                 capsules,
                                 limit,
-                                catalogue.manifests().size(),
+                                catalogue.manifestCount(),
                                 info -> info.manifest().capsuleId()));
             }
             case StateInput.AskManifestsNamed(String prefix, var after, int limit, var ask) -> {
@@ -49,7 +50,13 @@ final class StateQuestions {
             }
             case StateInput.AskReceipt(Bytes32 id, var ask) -> new Answer<>(ask, receipt(id));
             case StateInput.AskRequiredReceipts(Bytes32 id, var ask) ->
-                new Answer<>(ask, catalogue.receipts().requiredOf(id));
+                new Answer<>(
+                        ask,
+                        Stream.concat(
+                                        catalogue.privateRecords().proofs(id).stream(),
+                                        catalogue.receipts().requiredOf(id).stream())
+                                .distinct()
+                                .toList());
             case StateInput.AskTransfers(var ask) -> new Answer<>(ask, transfers.list());
             case StateInput.AskTransfer(String id, var ask) -> new Answer<>(ask, transfers.one(id));
             case StateInput.AskRunning(var ask) ->
@@ -82,7 +89,7 @@ final class StateQuestions {
         return new RootsInfo(
                 exchange.ours(),
                 catalogue.running().all().size(),
-                catalogue.manifests().size(),
+                catalogue.manifestCount(),
                 catalogue.receipts().tree().size(),
                 cycles.last().cycle(),
                 cycles.last().anchor(),

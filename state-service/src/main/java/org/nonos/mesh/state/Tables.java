@@ -21,6 +21,12 @@ public final class Tables {
     /** Receipt id → receipt, of those that are read at the start. */
     public static final String RECEIPT = "receipt";
 
+    /** As {@link #MANIFEST}, for {@link PrivateRecords}. */
+    static final String PRIVATE_MANIFEST = "private_manifest";
+
+    /** As {@link #RECEIPT}, for {@link PrivateRecords}. */
+    static final String PRIVATE_RECEIPT = "private_receipt";
+
     /** Receipt id → receipt, of those that are read when needed. */
     public static final String PENDING = "pending";
 
@@ -78,8 +84,19 @@ public final class Tables {
      * manifests that came after the pending ids would each look through the pending receipts. {@link
      * #GENERATION} and {@link #SLOT} are read when needed.
      */
-    public static final List<String> RESTORED =
-            List.of(CYCLE, HELD, TRANSFER, MANIFEST, PENDING_IDS, RECEIPT, HOLDER, RUNNING, LOST, MARK);
+    public static final List<String> RESTORED = List.of(
+            CYCLE,
+            HELD,
+            TRANSFER,
+            PRIVATE_MANIFEST,
+            PRIVATE_RECEIPT,
+            MANIFEST,
+            PENDING_IDS,
+            RECEIPT,
+            HOLDER,
+            RUNNING,
+            LOST,
+            MARK);
 
     private static final byte[] ANCHOR_KEY = "anchor".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] RECORDS_KEY = "records".getBytes(StandardCharsets.US_ASCII);
@@ -93,8 +110,12 @@ public final class Tables {
     record ClosedCycle(long cycle, Bytes32 anchor) {}
 
     static Write manifest(StoredManifest stored) {
+        return manifest(MANIFEST, stored);
+    }
+
+    static Write manifest(String table, StoredManifest stored) {
         return Write.put(
-                MANIFEST,
+                table,
                 stored.manifest().capsuleId().toArray(),
                 new ByteWriter()
                         .i64(stored.storedAtMillis())

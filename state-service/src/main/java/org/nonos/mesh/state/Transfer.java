@@ -19,7 +19,6 @@ import org.nonos.mesh.state.Leg.Want;
 import org.nonos.mesh.state.StateEffect.Behaviour;
 import org.nonos.mesh.state.StateEffect.FindGenerations;
 import org.nonos.mesh.state.StateEffect.Observe;
-import org.nonos.mesh.state.StateEffect.Penalise;
 import org.nonos.mesh.state.StateEffect.Refused;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.message.StreamMessage.GetAbout;
@@ -32,12 +31,10 @@ import org.nonos.mesh.state.message.StreamMessage.RecordsReply;
  * One fetch over several legs. In this order: what is on the disk already, the proofs that the manifest requires, then
  * the shards, each checked against the manifest's root before anything is computed from it. A proof that says no more than
  * the manifest's signature is asked for beside the shards, and not waited for. A holder that sends
- * anything false is blamed and not asked again in this fetch; a leg that is slow, silent or gone is worked around by the
+ * anything false is tallied privately and not asked again in this fetch; a leg that is slow, silent or gone is worked around by the
  * others.
  */
 final class Transfer implements Leg.User {
-
-    private static final int FORGERY_WEIGHT = 20;
 
     private final String id;
     private final Manifest manifest;
@@ -89,7 +86,8 @@ final class Transfer implements Leg.User {
         boolean ahead = options.profile() == Profile.FAST;
         this.window = new GenerationWindow(layout, parts.limits().maxGenerations(), ahead, parts.random());
         this.content = new ArrivingContent(id, manifest, window);
-        this.proofs = new ProofRequests(manifest, parts.catalogue().receipts(), parts.intake());
+        this.proofs =
+                new ProofRequests(manifest, parts.catalogue(), parts.intake().privately());
         this.legs = new TransferLegs(
                 manifest,
                 options.legs(),
@@ -122,14 +120,14 @@ final class Transfer implements Leg.User {
 
     private void goOn(long nowMillis, Effects<StateEffect> out) {
         if (state == TransferState.RUNNING
-                && !(window.allArrived() && parts.catalogue().receipts().isProven(manifest))) {
+                && !(window.allArrived() && parts.catalogue().isProven(manifest))) {
             keepConnected(nowMillis, out);
         }
         if (!searched || state == TransferState.FAILED || state == TransferState.RUNNING && !turn.mayAsk()) {
             return;
         }
         proofs.next(legs.open()).ifPresent(leg -> ask(leg, new Want.Proofs(), nowMillis, out));
-        if (parts.catalogue().receipts().isProven(manifest)) {
+        if (parts.catalogue().isProven(manifest)) {
             load.fill(legs.open(), leg -> next(leg, nowMillis), (leg, want) -> ask(leg, want, nowMillis, out));
         }
         legs.live().stream()
@@ -253,7 +251,7 @@ final class Transfer implements Leg.User {
         if (state != TransferState.RUNNING
                 || !searched
                 || !window.allStored()
-                || !parts.catalogue().receipts().isProven(manifest)) {
+                || !parts.catalogue().isProven(manifest)) {
             return false;
         }
         state = TransferState.DONE;
@@ -273,9 +271,6 @@ final class Transfer implements Leg.User {
         NodeId holder = leg.holder();
         out.add(new Refused(reason));
         out.add(new Observe(holder, Behaviour.FALSE_CONTENT, reason));
-        if (parts.links().isLinked(holder)) {
-            out.add(new Penalise(holder, "state-" + reason, FORGERY_WEIGHT));
-        }
         out.add(new StateEffect.Notify(
                 "holder-refused",
                 Map.of("transferId", id, "holder", holder.onionAddress().text(), "reason", reason)));

@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -133,16 +132,11 @@ final class TransferLegs {
     private Set<NodeId> holders() {
         Set<NodeId> all = new LinkedHashSet<>();
         NodeId publisher = manifest.description().publisher();
-        if (parts.catalogue()
-                .holders()
-                .latest(manifest.capsuleId(), publisher)
-                .filter(Holder::isWithdrawal)
-                .isEmpty()) {
+        if (!parts.catalogue().hasWithdrawn(manifest.capsuleId(), publisher)) {
             all.add(publisher);
         }
-        all.addAll(parts.catalogue()
-                .holders()
-                .offering(manifest.capsuleId(), parts.cycles().current()));
+        all.addAll(
+                parts.catalogue().offering(manifest.capsuleId(), parts.cycles().current()));
         all.remove(parts.self());
         all.removeAll(liars);
         all.removeIf(holder -> denials.getOrDefault(holder, 0) >= MAX_DENIALS);

@@ -216,7 +216,9 @@ final class Transfers {
         parts.catalogue().hold(transfer.manifest().capsuleId(), 0, writes);
         writes.add(Tables.transfer(transfer.info()));
         out.add(new Persist(writes));
-        out.add(new StateEffect.KeepManifest(transfer.manifest()));
+        if (!parts.catalogue().marks().isUnlisted(transfer.manifest().capsuleId())) {
+            out.add(new StateEffect.KeepManifest(transfer.manifest()));
+        }
         out.add(new Counted(Happening.CAPSULE_FETCHED, 1));
         out.add(new Notify("transfer-done", about(transfer.info())));
         retire(transfer.info(), out);
@@ -246,6 +248,10 @@ final class Transfers {
         live.remove(info.transferId());
         parts.catalogue().release(info.capsuleId());
         history.ended(info).forEach(oldest -> out.add(new Persist(List.of(Tables.noTransfer(oldest)))));
+    }
+
+    boolean isFetching(Bytes32 capsuleId) {
+        return ofCapsule(capsuleId).isPresent();
     }
 
     private Optional<Transfer> ofCapsule(Bytes32 capsuleId) {

@@ -130,10 +130,7 @@ class FetchTest {
         assertThat(info.state()).as("seed %d", seed).isEqualTo(TransferState.DONE);
         assertThat(info.holders()).as("seed %d", seed).containsExactly(honest.id());
         assertThat(info.progress().refusedShards()).as("seed %d", seed).isEqualTo((int) caught);
-        assertThat(asking.seen.stream()
-                        .filter(e ->
-                                e instanceof StateEffect.Penalise p && p.peer().equals(liar.id())))
-                .hasSize((int) caught);
+        assertThat(asking.complaints()).isEmpty();
         return caught;
     }
 

@@ -128,10 +128,7 @@ class LegAttackTest {
                         && seen.behaviour() == StateEffect.Behaviour.FALSE_CONTENT)
                 .count();
         assertThat(blamed).isEqualTo(1);
-        assertThat(asking.seen)
-                .filteredOn(StateEffect.Penalise.class::isInstance)
-                .allMatch(effect -> ((StateEffect.Penalise) effect).peer().equals(holder.id()))
-                .hasSize(1);
+        assertThat(asking.complaints()).isEmpty();
         assertThat(info.legs().stream().filter(leg -> leg.state() == LegState.LIED))
                 .singleElement()
                 .satisfies(leg -> assertThat(leg.holder()).isEqualTo(holder.id()));

@@ -234,6 +234,7 @@ final class SimulatedMesh {
 
         private void carryOut(StateEffect effect) {
             if (effect instanceof StateEffect.Observe
+                    || effect instanceof StateEffect.Accuse
                     || effect instanceof StateEffect.DoubleSignalled
                     || effect instanceof StateEffect.Gossip
                     || effect instanceof StateEffect.Penalise
@@ -524,6 +525,13 @@ final class SimulatedMesh {
                             : FakeReceipts.published(id(), manifest.capsuleId(), cycle, cycle + lifetimeCycles),
                     Holder.sign(manifest.capsuleId(), cycle, cycle + 1_440, key),
                     reply -> true);
+        }
+
+        /** What it has held against others in ways that they can see. */
+        List<StateEffect> complaints() {
+            return seen.stream()
+                    .filter(e -> e instanceof StateEffect.Accuse || e instanceof StateEffect.Penalise)
+                    .toList();
         }
 
         long observed(String reason) {

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.SimulatedMesh.Node;
 
@@ -35,7 +38,20 @@ class SourceRankingTest {
     }
 
     @Test
-    void noLegEndsAtADistrustedHolderWhileAnotherServes() {
+    void whatFetchesShowedDoesNotOrderPeers() {
+        SourceRanking reader = new SourceRanking(new Random(1));
+        SourceRanking other = new SourceRanking(new Random(1));
+        reader.tallied(new PrivateScore(known, 0, false, true));
+        IntStream.range(0, SourceRanking.MOST_SHARDS).forEach(_ -> reader.served(stranger));
+
+        List<NodeId> peers = List.of(known, stranger);
+        IntStream.range(0, 100)
+                .forEach(_ -> assertThat(reader.orderPeers(peers)).isEqualTo(other.orderPeers(peers)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noLegEndsAtADistrustedHolderWhileAnotherServes(boolean privately) {
         Node reader = mesh.nodes.get(2);
         mesh.linkAll();
         Bytes32 capsule = mesh.node(known).publish("wanted", new byte[400_000]);
@@ -43,7 +59,10 @@ class SourceRankingTest {
         mesh.node(stranger).step(SimulatedMesh.fetch(capsule));
         mesh.run(5_000);
 
-        reader.step(new StateInput.TrustChanged(known, true, 0));
+        reader.step(
+                privately
+                        ? new StateInput.TallyChanged(new PrivateScore(known, 0, false, true))
+                        : new StateInput.TrustChanged(known, true, 0));
         reader.step(SimulatedMesh.fetch(capsule));
         mesh.run(5_000);
 

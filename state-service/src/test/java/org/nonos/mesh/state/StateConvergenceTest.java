@@ -111,7 +111,9 @@ class StateConvergenceTest {
                 false));
         assertThat(honest.roots().roots().root()).as("seed %d", seed).isEqualTo(before);
         // All but those that may be of a newer version.
-        assertThat(honest.observed("gossiped-forgery")).isEqualTo(5);
+        assertThat(honest.seen)
+                .filteredOn(new StateEffect.Accuse(liar.id(), "gossiped-forgery")::equals)
+                .hasSize(5);
         assertThat(honest.seen)
                 .anyMatch(e -> e instanceof StateEffect.Penalise p && p.peer().equals(liar.id()));
     }
@@ -143,6 +145,7 @@ class StateConvergenceTest {
                 .filter(e -> e instanceof StateEffect.Observe o && o.peer().equals(liar.id()))
                 .count();
         assertThat(blamed).as("seed %d", seed).isPositive();
+        assertThat(asking.complaints()).isEmpty();
         mesh.link(source, asking);
         mesh.run(60_000);
         assertThat(asking.roots().manifests()).isEqualTo(30);

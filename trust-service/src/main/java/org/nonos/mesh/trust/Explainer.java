@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 
 /** Puts a score into sentences. */
 final class Explainer {
@@ -44,6 +46,21 @@ final class Explainer {
                     + " observed it too; as far as trusted nodes lead to them, that adds " + number(added, 3) + ".");
         }
         return new Explanation(score.plus(added), List.copyOf(parts), List.copyOf(reasons), issuers);
+    }
+
+    static String tally(PrivateScore score, Map<EvidenceClass, Aggregate> seen) {
+        String counts = seen.entrySet().stream()
+                .map(entry -> entry.getKey() + " " + counts(entry.getValue()))
+                .collect(Collectors.joining("; "));
+        return "Private tally of this node's circuits, told to nobody and not part of the score: " + counts
+                + ". As a relay it "
+                + (score.doubted() ? "counts as a stranger." : "gains " + number(score.earned(), 3) + ".")
+                + (score.lied() ? " As a holder it is asked last." : "");
+    }
+
+    private static String counts(Aggregate seen) {
+        return seen.tally().positives() + " good, " + seen.tally().negatives() + " bad"
+                + (seen.offence().isEmpty() ? "" : " (last: " + seen.offence() + ")");
     }
 
     private static String verdict(TrustScore score, boolean nothingSeen) {

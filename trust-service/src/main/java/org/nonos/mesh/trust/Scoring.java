@@ -71,11 +71,12 @@ public final class Scoring {
         return work == 0 || policy.share() == 0 ? 0 : policy.share() * reputation.lowerBound() * work;
     }
 
+    /** Relaying is tallied privately, so scores end at 0.5. Uptime alone, 0.3 at most, reaches neither of the best two tiers. */
     private static int trustedTier(double score) {
-        if (score >= 0.75) {
+        if (score >= 0.45) {
             return 0;
         }
-        if (score >= 0.5) {
+        if (score >= 0.35) {
             return 1;
         }
         return score >= 0.25 ? 2 : 3;

@@ -2,11 +2,13 @@ package org.nonos.mesh.trust;
 
 import java.util.List;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.ring.RingProtocol;
 
 /** Puts what the disk held back into the parts. */
-record StoredRows(OwnObservations observations, EvidenceSet evidence, RingProtocol rings, Slashing slashing) {
+record StoredRows(
+        OwnObservations observations, PrivateTally tally, EvidenceSet evidence, RingProtocol rings, Slashing slashing) {
 
     /** How many could not be read; they are left out. */
     int restore(List<Write> rows, Step out) {
@@ -19,7 +21,8 @@ record StoredRows(OwnObservations observations, EvidenceSet evidence, RingProtoc
             return true;
         }
         return switch (row.table()) {
-            case TrustTables.OBSERVED -> observed(row.key(), value).isOk();
+            case TrustTables.OBSERVED, TrustTables.TALLY ->
+                observed(row, value, out).isOk();
             case TrustTables.EVIDENCE -> evidence(value, out).isOk();
             case RingProtocol.TABLE -> rings.restore(value);
             case TrustTables.SLASHED -> slashing.restore(row, value);
@@ -27,10 +30,19 @@ record StoredRows(OwnObservations observations, EvidenceSet evidence, RingProtoc
         };
     }
 
-    private Decoded<Boolean> observed(byte[] key, byte[] value) {
-        return TrustTables.ObservedKey.decode(key)
+    private Decoded<Boolean> observed(Write row, byte[] value, Step out) {
+        return TrustTables.ObservedKey.decode(row.key())
                 .then(place -> Aggregate.decode(value).then(aggregate -> {
-                    observations.put(place.subject(), place.evidenceClass(), aggregate);
+                    if (row.table().equals(TrustTables.TALLY)) {
+                        tally.restore(place.subject(), place.evidenceClass(), aggregate);
+                    } else if (place.evidenceClass() == EvidenceClass.RELAY) {
+                        // Release 0.1.0 kept what circuits showed among the observations that it stated.
+                        tally.restore(place.subject(), place.evidenceClass(), aggregate);
+                        out.write(TrustTables.tallied(place.subject(), place.evidenceClass(), aggregate));
+                        out.write(TrustTables.forgotten(place.subject(), place.evidenceClass()));
+                    } else {
+                        observations.put(place.subject(), place.evidenceClass(), aggregate);
+                    }
                     return Decoded.ok(true);
                 }));
     }

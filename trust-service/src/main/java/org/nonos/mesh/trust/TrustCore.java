@@ -30,13 +30,18 @@ import org.nonos.mesh.trust.ring.RingSettings;
  *
  * <p>This class only hands each input to the part that it is for: {@link Witness} what this node has seen,
  * {@link EvidenceIntake} what is stated, {@link Scores} what follows, {@link PeerFrames} what peers send,
- * {@link RingProtocol} proof keys and rings, {@link FeeCore} the accounts.
+ * {@link RingProtocol} proof keys and rings, {@link FeeCore} the accounts, {@link PrivateTally} what circuits showed.
  */
 public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
 
     /** Those whose rows the core is given at its start. */
     public static final List<String> TABLES = Stream.concat(
-                    Stream.of(TrustTables.OBSERVED, TrustTables.EVIDENCE, RingProtocol.TABLE, TrustTables.SLASHED),
+                    Stream.of(
+                            TrustTables.OBSERVED,
+                            TrustTables.TALLY,
+                            TrustTables.EVIDENCE,
+                            RingProtocol.TABLE,
+                            TrustTables.SLASHED),
                     FeeCore.TABLES.stream())
             .toList();
 
@@ -48,6 +53,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     private final Scores scores;
     private final VouchedScores vouched;
     private final Witness witness;
+    private final PrivateTally tally;
     private final EvidenceIntake intake;
     private final EvidencePublisher publisher;
     private final UptimeProbes probes;
@@ -80,6 +86,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         this.calendar = new Calendar(settings.cycles(), limits.futureCycles());
         this.observations = new OwnObservations(limits.maxObserved(), settings.halfLifeMillis());
         this.evidence = new EvidenceSet(limits);
+        this.tally = new PrivateTally(settings, limits.maxObserved());
         Pace pace = new Pace(this::meshSize, settings.reconcileMillis());
         this.reconciler = new Reconciler(evidence, limits, pace, random);
         Vouches vouches = new Vouches(evidence, calendar, settings.halfLifeMillis());
@@ -114,9 +121,10 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 random,
                 stored.stream().filter(ofFees).toList());
         this.unreadable = fees.unreadable()
-                + new StoredRows(observations, evidence, rings, slashing)
+                + new StoredRows(observations, tally, evidence, rings, slashing)
                         .restore(stored.stream().filter(ofFees.negate()).toList(), start);
         scores.begin(wallMillis);
+        tally.begin(wallMillis, start);
         while (observations.size() > limits.maxObserved() && witness.evictOne(start)) {
             // A lower limit than at the last run: the least recently seen go.
         }
@@ -156,7 +164,9 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 Math.min(reconciler.nextMillis(), Math.min(ringExchange.nextMillis(), keyExchange.nextMillis())));
         long idleMillis = Math.min(
                 Math.min(rings.idleMillis(now), fees.idleMillis(now)),
-                Math.min(publisher.idleMillis(now), scores.idleMillis(now.wallMillis())));
+                Math.min(
+                        publisher.idleMillis(now),
+                        Math.min(scores.idleMillis(now.wallMillis()), tally.idleMillis(now.wallMillis()))));
         return Math.clamp(nextMillis, now.steadyMillis(), now.steadyMillis() + Math.max(0, idleMillis))
                 - now.steadyMillis();
     }
@@ -174,6 +184,12 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             }
             case TrustInput.Observed(List<Observation> seen, Ask<Integer> ask) -> {
                 witness.observe(seen, now.wallMillis(), out);
+                out.add(new TrustEffect.Reply<>(ask, seen.size()));
+            }
+            case TrustInput.ObservedPrivately(List<Observation> seen, Ask<Integer> ask) -> {
+                seen.stream()
+                        .filter(one -> !self.is(one.subject()))
+                        .forEach(one -> tally.observe(one, now.wallMillis(), out));
                 out.add(new TrustEffect.Reply<>(ask, seen.size()));
             }
             case TrustInput.LinkUp(NodeId peer) -> linkUp(peer, now.steadyMillis(), out);
@@ -207,6 +223,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             case TrustInput.RingNotSigned() -> rings.notSigned();
             case TrustInput.Slashed(Bytes32 slot, byte[] key) -> slashing.slash(slot, key, now.wallMillis(), out);
             case TrustInput.AskRings(var ask) -> out.add(new TrustEffect.Reply<>(ask, rings.rings()));
+            case TrustInput.AskTally(var ask) -> out.add(new TrustEffect.Reply<>(ask, tally.all()));
             case TrustInput.AskScores(var ask) ->
                 out.add(new TrustEffect.Reply<>(ask, scores.all(reconciler.linked())));
             case TrustInput.AskExplanation(NodeId subject, var ask) ->
@@ -217,7 +234,8 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     }
 
     private Explanation explain(NodeId subject, long wallMillis) {
-        Explanation seen = scores.explain(subject, wallMillis);
+        Explanation scored = scores.explain(subject, wallMillis);
+        Explanation seen = tally.explain(subject, wallMillis).map(scored::and).orElse(scored);
         return vouched.check(subject, issuer -> scores.level(issuer) == TrustLevel.TRUSTED, wallMillis)
                 .map(seen::and)
                 .orElse(seen);
@@ -244,6 +262,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             scores.weighOthers(me, now, out);
         }
         scores.refreshSome(now.wallMillis(), out);
+        tally.tick(now.wallMillis(), out);
         rings.tick(now, out::ring);
         root.tick(now, out);
     }

@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.trust.fee.Bill;
@@ -87,6 +88,12 @@ public sealed interface TrustEffect {
     record RingsChanged(List<RingView> rings) implements TrustEffect {}
 
     record ScoreChanged(TrustScore score) implements TrustEffect {}
+
+    /** For routing's choice of paths and state's choice of holders, and nothing else. */
+    record TallyChanged(PrivateScore score) implements TrustEffect {}
+
+    /** An observation went into the private tally; to be counted. */
+    record Tallied(Observation observation) implements TrustEffect {}
 
     /** The root over all evidence held, for the next beacon. */
     record AdvertiseRoot(Bytes32 root, VouchedScore score) implements TrustEffect {}

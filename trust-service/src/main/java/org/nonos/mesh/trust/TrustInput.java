@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.trust.fee.FeeInput;
@@ -22,6 +23,9 @@ public sealed interface TrustInput {
 
     /** Layers of this node report. Answered with their number, once they are durable. */
     record Observed(List<Observation> observations, Ask<Integer> ask) implements TrustInput {}
+
+    /** The same for what this node learned as the origin of a circuit: it goes into the private tally alone. */
+    record ObservedPrivately(List<Observation> observations, Ask<Integer> ask) implements TrustInput {}
 
     record LinkUp(NodeId peer) implements TrustInput {}
 
@@ -74,6 +78,8 @@ public sealed interface TrustInput {
     record AskRings(Ask<List<RingView>> ask) implements TrustInput, Question {}
 
     record AskScores(Ask<List<TrustScore>> ask) implements TrustInput, Question {}
+
+    record AskTally(Ask<List<PrivateScore>> ask) implements TrustInput, Question {}
 
     record AskExplanation(NodeId subject, Ask<Explanation> ask) implements TrustInput, Question {}
 

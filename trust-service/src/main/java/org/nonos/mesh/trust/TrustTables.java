@@ -15,6 +15,9 @@ public final class TrustTables {
     /** Subject and class to what this node has seen. */
     public static final String OBSERVED = "observed";
 
+    /** The same for the private tally. */
+    public static final String TALLY = "private_tally";
+
     /** Evidence key to slot. */
     public static final String EVIDENCE = "evidence";
 
@@ -45,6 +48,14 @@ public final class TrustTables {
 
     static Write observed(NodeId subject, EvidenceClass evidenceClass, Aggregate aggregate) {
         return Write.put(OBSERVED, new ObservedKey(subject, evidenceClass).encode(), aggregate.encode());
+    }
+
+    static Write tallied(NodeId subject, EvidenceClass evidenceClass, Aggregate aggregate) {
+        return Write.put(TALLY, new ObservedKey(subject, evidenceClass).encode(), aggregate.encode());
+    }
+
+    static Write untallied(NodeId subject, EvidenceClass evidenceClass) {
+        return Write.delete(TALLY, new ObservedKey(subject, evidenceClass).encode());
     }
 
     static Write slashed(Bytes32 slot, long atMillis) {

@@ -183,7 +183,7 @@ class ReconciliationTest {
     }
 
     private static void observeAtRandom(SimulatedMesh mesh, Random random, int count) {
-        List<EvidenceClass> classes = List.of(EvidenceClass.values());
+        List<EvidenceClass> classes = List.of(EvidenceClass.PROOF, EvidenceClass.UPTIME, EvidenceClass.GOSSIP);
         for (int i = 0; i < count; i++) {
             int issuer = random.nextInt(mesh.nodes().size());
             int subject = random.nextInt(mesh.nodes().size());

@@ -272,7 +272,7 @@ class RestoredFolderTest {
 
     /** All nodes see each other at work for so long. */
     private void work(long millis) {
-        List<EvidenceClass> classes = List.of(EvidenceClass.values());
+        List<EvidenceClass> classes = List.of(EvidenceClass.PROOF, EvidenceClass.UPTIME, EvidenceClass.GOSSIP);
         long end = mesh.nowMillis() + millis;
         while (mesh.nowMillis() < end) {
             int issuer = random.nextInt(2) == 0 ? 0 : random.nextInt(4);

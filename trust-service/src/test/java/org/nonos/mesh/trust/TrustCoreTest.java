@@ -279,7 +279,7 @@ class TrustCoreTest {
         TrustCore first = core(TrustLimits.defaults(), List.of());
         List<Write> disk = new ArrayList<>();
         keep(disk, observe(first, PEER, EvidenceClass.PROOF, 40, 1, START));
-        keep(disk, observe(first, PEER, EvidenceClass.RELAY, 9, 0, START));
+        keep(disk, observe(first, PEER, EvidenceClass.UPTIME, 9, 0, START));
         for (EvidenceStatement statement : signs(first.step(new TrustInput.Tick(), START + 1_000))) {
             keep(disk, first.step(signed(statement), START + 1_100));
         }

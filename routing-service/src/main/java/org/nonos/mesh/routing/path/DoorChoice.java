@@ -9,7 +9,7 @@ import org.nonos.mesh.routing.topology.AddressScope;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
 
-/** Draws a door among the relays on the roll, by the capped weight that guards are drawn by. */
+/** Draws a door among the relays on the roll, by capped weight. Doors are published, so the private tally has no say. */
 public final class DoorChoice {
 
     private final Nodes nodes;
@@ -46,6 +46,6 @@ public final class DoorChoice {
                         .allMatch(door -> PathChooser.networksDiffer(node, door)));
         weights.refresh(nowMillis);
         return Optional.of(
-                open.get(draw.pick(open, weights::of, weights.branches())).id());
+                open.get(draw.pick(open, weights::ofPublic, weights.branches())).id());
     }
 }

@@ -53,15 +53,19 @@ final class GuardCandidates {
                 ? proven
                 : atLeast(
                         hops,
-                        median(hops, Relay::score),
+                        median(hops, GuardCandidates::score),
                         (long) median(hops, node -> (double) ageHours(node, nowMillis)),
                         nowMillis);
     }
 
     private List<Relay> atLeast(List<Relay> hops, double trust, long ageHours, long nowMillis) {
         return hops.stream()
-                .filter(node -> node.score() >= trust && ageHours(node, nowMillis) >= ageHours)
+                .filter(node -> score(node) >= trust && ageHours(node, nowMillis) >= ageHours)
                 .toList();
+    }
+
+    private static double score(Relay node) {
+        return node.score() + node.earned();
     }
 
     /** Whole hours: nodes that were heard of within moments of each other are equally old. */

@@ -76,8 +76,17 @@ public final class Weights {
     }
 
     double of(Relay node) {
+        return bandwidth(node) * trust(node);
+    }
+
+    /** For a choice that is published: without what this node's own circuits have shown. */
+    double ofPublic(Relay node) {
+        return bandwidth(node) * trust(node, publicScore(node));
+    }
+
+    private double bandwidth(Relay node) {
         long rate = observed.getOrDefault(node.id(), policy.floorBytesPerSecond());
-        return Math.pow(Math.min((double) rate, cap), policy.bandwidthExponent()) * trust(node);
+        return Math.pow(Math.min((double) rate, cap), policy.bandwidthExponent());
     }
 
     /** 0 where nobody has measured more than the floor. */
@@ -91,11 +100,18 @@ public final class Weights {
     }
 
     double trust(Relay node) {
+        double held = SCORE_OF_CIRCUITS * Math.min(MOST_CIRCUITS, node.circuitsHeld()) / MOST_CIRCUITS;
+        return trust(node, (node.doubted() ? 0 : publicScore(node) + node.earned()) + held);
+    }
+
+    private static double publicScore(Relay node) {
+        return node.verdict() == TrustLevel.TRUSTED ? node.score() : 0;
+    }
+
+    private double trust(Relay node, double score) {
         if (node.verdict() == TrustLevel.DISTRUSTED) {
             return 0;
         }
-        double score = (node.verdict() == TrustLevel.TRUSTED ? node.score() : 0)
-                + SCORE_OF_CIRCUITS * Math.min(MOST_CIRCUITS, node.circuitsHeld()) / MOST_CIRCUITS;
         return policy.unscoredTrust() + (1 - policy.unscoredTrust()) * Math.min(1, score);
     }
 }

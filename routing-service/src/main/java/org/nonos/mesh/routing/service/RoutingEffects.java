@@ -134,7 +134,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
     }
 
     private void observe(RoutingEffect.Observe observe) {
-        trust.observe(
+        trust.observePrivately(
                 observe.subject(),
                 EvidenceClass.RELAY,
                 observe.positive(),

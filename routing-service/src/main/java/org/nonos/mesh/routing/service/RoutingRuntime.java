@@ -104,7 +104,12 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
         this.gateway = new GatewayAttachment(Layer.ROUTING, channels, this);
         this.line = new PlaneClient(channels, this::fromGateway, clock);
         this.key = new OnionKeyService(signer, channels, clock, keys -> give(new RoutingInput.OnionKeysReady(keys)));
-        this.watches = List.of(records(), ownRecord(), scores(), gossiped());
+        this.watches = List.of(
+                records(),
+                ownRecord(),
+                scores(),
+                trust.privateScores(score -> give(new RoutingInput.TallyChanged(score))),
+                gossiped());
         RoutingFindings.update(findings, RoutingFacts.NONE);
     }
 

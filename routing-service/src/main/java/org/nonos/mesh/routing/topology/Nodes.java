@@ -319,6 +319,16 @@ public final class Nodes {
         }
     }
 
+    /** What it has earned by relaying this node's circuits, and whether it has failed more than it carried. */
+    public void tally(NodeId id, double earned, boolean doubted) {
+        Relay node = place(id, false);
+        if (node != null) {
+            node.earned = earned;
+            node.doubted = doubted;
+            forgetIfIdle(node);
+        }
+    }
+
     /** It has relayed a circuit that its user found to work. */
     public void heldCircuit(NodeId id) {
         find(id).ifPresent(node -> node.circuitsHeld++);

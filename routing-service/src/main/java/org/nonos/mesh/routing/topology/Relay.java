@@ -47,6 +47,8 @@ public final class Relay {
     TrustLevel verdict = TrustLevel.UNSCORED;
     double score;
     boolean scored;
+    double earned;
+    boolean doubted;
     long circuitsHeld;
     long rttMicros;
     long bytesPerSecond;
@@ -155,6 +157,16 @@ public final class Relay {
         return score;
     }
 
+    /** What the private tally adds to the score, for this node's own paths alone. */
+    public double earned() {
+        return earned;
+    }
+
+    /** Whether, by the private tally, it has failed more than it carried. */
+    public boolean doubted() {
+        return doubted;
+    }
+
     /** Of this node's own circuits, since the start. Counted here alone: evidence is public, and would show paths. */
     public long circuitsHeld() {
         return circuitsHeld;
@@ -171,6 +183,6 @@ public final class Relay {
     }
 
     boolean isForgettable() {
-        return onionKey == null && line == null && !linked && !scored;
+        return onionKey == null && line == null && !linked && !scored && earned == 0 && !doubted;
     }
 }

@@ -370,7 +370,7 @@ final class StandInMesh {
     BindableService trust() {
         return new TrustGrpc.TrustImplBase() {
             @Override
-            public void observe(ObserveRequest request, StreamObserver<Empty> observer) {
+            public void observePrivately(ObserveRequest request, StreamObserver<Empty> observer) {
                 answer(observer, Empty.getDefaultInstance());
             }
 

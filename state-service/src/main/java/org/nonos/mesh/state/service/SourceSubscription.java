@@ -35,7 +35,8 @@ final class SourceSubscription implements AutoCloseable {
                         observer -> DiscoveryGrpc.newStub(channels.to(Layer.DISCOVERY))
                                 .watchSelf(Empty.getDefaultInstance(), observer),
                         change -> seeding(change).ifPresent(core)),
-                new TrustClient(channels).scores(score -> core.accept(score(score)), () -> {}));
+                new TrustClient(channels).scores(score -> core.accept(score(score)), () -> {}),
+                new TrustClient(channels).privateScores(score -> core.accept(new StateInput.TallyChanged(score))));
     }
 
     private static Optional<StateInput> seeding(RecordChange own) {

@@ -94,6 +94,8 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.IssuePublished(Bytes32 capsuleId, long cycle, Bytes32 anchor) ->
                 prover.issue(ReceiptKind.PUBLISHED, capsuleId, cycle, anchor);
             case StateEffect.Observe seen -> observe(seen);
+            case StateEffect.Accuse(var peer, String reason) ->
+                trust.observe(peer, EvidenceClass.PROOF, 0, 1, reason, () -> refusals.count("trust-unavailable"));
             // For everyone: gossip brings it to this node's trust too, which holds it against the key's owner once.
             case StateEffect.DoubleSignalled seen -> publish(GossipKind.SLASHING, seen.record());
             case StateEffect.Penalise penalty -> gateway.penalise(penalty.peer(), penalty.reason(), penalty.weight());
@@ -127,6 +129,6 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case FALSE_CONTENT -> EvidenceClass.PROOF;
             case SILENT -> EvidenceClass.RELAY;
         };
-        trust.observe(seen.peer(), evidence, 0, 1, seen.reason(), () -> refusals.count("trust-unavailable"));
+        trust.observePrivately(seen.peer(), evidence, 0, 1, seen.reason(), () -> refusals.count("trust-unavailable"));
     }
 }

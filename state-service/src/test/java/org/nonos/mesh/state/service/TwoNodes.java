@@ -378,7 +378,7 @@ final class TwoNodes implements AutoCloseable {
         }
 
         @Override
-        public void observe(ObserveRequest request, StreamObserver<Empty> answer) {
+        public void observePrivately(ObserveRequest request, StreamObserver<Empty> answer) {
             node.observed.addAll(request.getObservationsList());
             answer.onNext(Empty.getDefaultInstance());
             answer.onCompleted();

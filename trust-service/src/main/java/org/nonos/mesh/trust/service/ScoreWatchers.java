@@ -7,21 +7,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.trust.TrustScore;
 
 /**
  * Those who follow the scores. For each, the newest score of every node waits until it reads; so a slow reader misses
  * steps in between, never the last one, and holds no more than one score per node.
  */
-final class ScoreWatchers {
+final class ScoreWatchers<S, V> {
 
     static final int MAX_WATCHERS = 64;
 
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
+    private final Function<S, NodeId> subject;
+    private final Function<S, V> view;
+
+    ScoreWatchers(Function<S, NodeId> subject, Function<S, V> view) {
+        this.subject = subject;
+        this.view = view;
+    }
 
     /** To be called on the thread that also calls {@link #changed}, so that no change falls between. */
-    void add(ServerCallStreamObserver<org.nonos.mesh.local.trust.TrustScore> observer, List<TrustScore> all) {
+    void add(ServerCallStreamObserver<V> observer, List<S> all) {
         if (watchers.size() >= MAX_WATCHERS) {
             observer.onError(Status.RESOURCE_EXHAUSTED
                     .withDescription("at most " + MAX_WATCHERS + " watchers of scores")
@@ -34,7 +41,7 @@ final class ScoreWatchers {
         watcher.drain();
     }
 
-    void changed(TrustScore score) {
+    void changed(S score) {
         watchers.removeIf(watcher -> watcher.observer.isCancelled());
         watchers.forEach(watcher -> {
             watcher.offer(score);
@@ -43,7 +50,7 @@ final class ScoreWatchers {
     }
 
     /** The observer has room again. */
-    void ready(ServerCallStreamObserver<org.nonos.mesh.local.trust.TrustScore> observer) {
+    void ready(ServerCallStreamObserver<V> observer) {
         watchers.stream().filter(watcher -> watcher.observer.equals(observer)).forEach(Watcher::drain);
     }
 
@@ -57,22 +64,22 @@ final class ScoreWatchers {
     }
 
     /** One follower and what waits for it. */
-    private static final class Watcher {
-        private final ServerCallStreamObserver<org.nonos.mesh.local.trust.TrustScore> observer;
-        private final Map<NodeId, TrustScore> waiting = new LinkedHashMap<>();
+    private final class Watcher {
+        private final ServerCallStreamObserver<V> observer;
+        private final Map<NodeId, S> waiting = new LinkedHashMap<>();
 
-        Watcher(ServerCallStreamObserver<org.nonos.mesh.local.trust.TrustScore> observer) {
+        Watcher(ServerCallStreamObserver<V> observer) {
             this.observer = observer;
         }
 
-        synchronized void offer(TrustScore score) {
-            waiting.put(score.node(), score);
+        synchronized void offer(S score) {
+            waiting.put(subject.apply(score), score);
         }
 
         synchronized void drain() {
-            Iterator<TrustScore> next = waiting.values().iterator();
+            Iterator<S> next = waiting.values().iterator();
             while (next.hasNext() && observer.isReady() && !observer.isCancelled()) {
-                observer.onNext(TrustProtos.toProto(next.next()));
+                observer.onNext(view.apply(next.next()));
                 next.remove();
             }
         }

@@ -3,12 +3,14 @@ package org.nonos.mesh.trust.service;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import org.nonos.mesh.local.trust.ClassExplanation;
+import org.nonos.mesh.local.trust.PrivateScoreView;
 import org.nonos.mesh.local.trust.RingMember;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.local.trust.TrustExplanation;
 import org.nonos.mesh.local.trust.TrustVerdict;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.Explanation;
 import org.nonos.mesh.trust.Observation;
@@ -31,6 +33,15 @@ final class TrustProtos {
                         })
                 .setScore(score.score())
                 .setTier(score.tier())
+                .build();
+    }
+
+    static PrivateScoreView toProto(PrivateScore score) {
+        return PrivateScoreView.newBuilder()
+                .setNodeId(ByteString.copyFrom(score.node().toArray()))
+                .setEarned(score.earned())
+                .setDoubted(score.doubted())
+                .setLied(score.lied())
                 .build();
     }
 

@@ -5,6 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.nonos.mesh.kit.loop.LayerLoop.BusyException;
@@ -13,6 +14,7 @@ import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.trust.BroughtRequest;
 import org.nonos.mesh.local.trust.ExplainRequest;
 import org.nonos.mesh.local.trust.ObserveRequest;
+import org.nonos.mesh.local.trust.PrivateScoreView;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.local.trust.ScoresResponse;
 import org.nonos.mesh.local.trust.TrustExplanation;
@@ -39,6 +41,18 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
     /** Answers once the observations are on the disk. */
     @Override
     public void observe(ObserveRequest request, StreamObserver<Empty> answer) {
+        take(request, TrustInput.Observed::new, answer);
+    }
+
+    @Override
+    public void observePrivately(ObserveRequest request, StreamObserver<Empty> answer) {
+        take(request, TrustInput.ObservedPrivately::new, answer);
+    }
+
+    private void take(
+            ObserveRequest request,
+            BiFunction<List<Observation>, Ask<Integer>, TrustInput> input,
+            StreamObserver<Empty> answer) {
         if (request.getObservationsCount() > maxObservations) {
             invalid(answer, "at most " + maxObservations + " observations in one call");
             return;
@@ -53,10 +67,7 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
                 }
             }
         }
-        this.<Integer>ask(
-                answer,
-                ask -> new TrustInput.Observed(seen, ask),
-                kept -> complete(answer, Empty.getDefaultInstance()));
+        this.<Integer>ask(answer, ask -> input.apply(seen, ask), kept -> complete(answer, Empty.getDefaultInstance()));
     }
 
     @Override
@@ -79,12 +90,22 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
 
     @Override
     public void watchScores(Empty request, StreamObserver<org.nonos.mesh.local.trust.TrustScore> answer) {
-        var observer = (ServerCallStreamObserver<org.nonos.mesh.local.trust.TrustScore>) answer;
-        observer.setOnReadyHandler(() -> runtime.watchers().ready(observer));
+        watch(TrustInput.AskScores::new, runtime.watchers(), answer);
+    }
+
+    @Override
+    public void watchPrivateScores(Empty request, StreamObserver<PrivateScoreView> answer) {
+        watch(TrustInput.AskTally::new, runtime.tallyWatchers(), answer);
+    }
+
+    private <S, V> void watch(
+            Function<Ask<List<S>>, TrustInput> question, ScoreWatchers<S, V> watchers, StreamObserver<V> answer) {
+        var observer = (ServerCallStreamObserver<V>) answer;
+        observer.setOnReadyHandler(() -> watchers.ready(observer));
         observer.setOnCancelHandler(() -> {
             // Cleared away with the next change; the handler keeps a cancelled stream from throwing.
         });
-        follow(answer, TrustInput.AskScores::new, scores -> runtime.watchers().add(observer, scores));
+        follow(answer, question, scores -> watchers.add(observer, scores));
     }
 
     @Override

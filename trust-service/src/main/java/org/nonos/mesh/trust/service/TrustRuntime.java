@@ -25,6 +25,7 @@ import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.shared.LayerStatus;
+import org.nonos.mesh.local.trust.PrivateScoreView;
 import org.nonos.mesh.local.trust.RingsView;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Write;
@@ -34,6 +35,7 @@ import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.TrustCore;
@@ -64,7 +66,10 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
     private final GatewayAttachment gateway;
     private final GossipClient gossip;
     private final Watch<GossipItem> gossiped;
-    private final ScoreWatchers watchers = new ScoreWatchers();
+    private final ScoreWatchers<TrustScore, org.nonos.mesh.local.trust.TrustScore> watchers =
+            new ScoreWatchers<>(TrustScore::node, TrustProtos::toProto);
+    private final ScoreWatchers<PrivateScore, PrivateScoreView> tallyWatchers =
+            new ScoreWatchers<>(PrivateScore::node, TrustProtos::toProto);
     private final ViewWatchers<RingsView> ringWatchers = new ViewWatchers<>("rings");
     private final ProofKeySubscription proofKeys;
     private final EvidenceRootClient root;
@@ -191,6 +196,8 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
             case TrustEffect.AdvertiseRoot newest -> root.changed(newest);
             case TrustEffect.Penalise(var peer, String reason, int weight) -> gateway.penalise(peer, reason, weight);
             case TrustEffect.Noted(var observation) -> metrics.observed(observation);
+            case TrustEffect.Tallied(var observation) -> metrics.observed(observation);
+            case TrustEffect.TallyChanged(PrivateScore score) -> tallyWatchers.changed(score);
             case TrustEffect.Refused(String reason) -> refusals.count(reason);
         }
     }
@@ -281,7 +288,11 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         return proofKeys;
     }
 
-    ScoreWatchers watchers() {
+    ScoreWatchers<PrivateScore, PrivateScoreView> tallyWatchers() {
+        return tallyWatchers;
+    }
+
+    ScoreWatchers<TrustScore, org.nonos.mesh.local.trust.TrustScore> watchers() {
         return watchers;
     }
 
@@ -296,6 +307,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
     @Override
     public void close() {
         watchers.close();
+        tallyWatchers.close();
         ringWatchers.close();
         worker.shutdownNow();
         wallet.ifPresent(WalletClient::close);

@@ -16,6 +16,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +31,8 @@ import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalServer;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.LocalTransport;
+import org.nonos.mesh.kit.local.TrustClient;
+import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.ItemKind;
 import org.nonos.mesh.local.shared.Empty;
@@ -59,6 +63,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.trust.Evidence;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -121,7 +126,7 @@ class TrustServiceTest {
     void whatWasAcknowledgedIsThereAfterARestart() {
         run(() -> {
             observe(EvidenceClass.PROOF, 0, 1);
-            observe(EvidenceClass.RELAY, 7, 0);
+            observe(EvidenceClass.UPTIME, 7, 0);
         });
         fresh();
         run(() -> {
@@ -129,6 +134,26 @@ class TrustServiceTest {
             assertThat(explanation.getScore().getVerdict()).isEqualTo(TrustVerdict.DISTRUSTED);
             assertThat(explanation.getClassesList()).hasSize(2);
             assertThat(explanation.getReasonsList()).anyMatch(reason -> reason.contains("invalid-proof"));
+        });
+    }
+
+    @Test
+    void aPrivateObservationReachesTheWatchersOfTheTallyAndNoScore() {
+        run(() -> {
+            TrustClient client = new TrustClient(channels);
+            BlockingQueue<PrivateScore> heard = new LinkedBlockingQueue<>();
+            Watch<?> watch = client.privateScores(heard::add);
+            watch.start();
+            try {
+                client.observePrivately(
+                        peer, org.nonos.mesh.protocol.trust.EvidenceClass.PROOF, 0, 1, "shard-mismatch", () -> {});
+
+                assertThat(heard.take()).isEqualTo(new PrivateScore(peer, 0, false, true));
+                assertThat(trust.scores(Empty.getDefaultInstance()).getScoresList())
+                        .isEmpty();
+            } finally {
+                watch.stop();
+            }
         });
     }
 

@@ -10,11 +10,13 @@ import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.trust.BroughtRequest;
 import org.nonos.mesh.local.trust.Observation;
 import org.nonos.mesh.local.trust.ObserveRequest;
+import org.nonos.mesh.local.trust.PrivateScoreView;
 import org.nonos.mesh.local.trust.TrustGrpc;
 import org.nonos.mesh.local.trust.TrustScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 
 /** This node's trust, as its other layers use it. */
 public final class TrustClient {
@@ -30,7 +32,8 @@ public final class TrustClient {
     }
 
     /**
-     * Tells what a peer did. It is not waited for: while trust is away or too slow, observations are lost, for each is
+     * Tells what a peer did on its link, for signed evidence.
+     * It is not waited for: while trust is away or too slow, observations are lost, for each is
      * small and more come.
      *
      * @param positive units of the class, as {@link EvidenceClass} says
@@ -39,6 +42,19 @@ public final class TrustClient {
      */
     public void observe(
             NodeId subject, EvidenceClass evidenceClass, int positive, int negative, String reason, Runnable lost) {
+        ObserveRequest request = request(subject, evidenceClass, positive, negative, reason);
+        tell((trust, answer) -> trust.observe(request, answer), lost);
+    }
+
+    /** As {@link #observe}, for what this node learned as the origin of a circuit: it stays in the private tally. */
+    public void observePrivately(
+            NodeId subject, EvidenceClass evidenceClass, int positive, int negative, String reason, Runnable lost) {
+        ObserveRequest request = request(subject, evidenceClass, positive, negative, reason);
+        tell((trust, answer) -> trust.observePrivately(request, answer), lost);
+    }
+
+    private static ObserveRequest request(
+            NodeId subject, EvidenceClass evidenceClass, int positive, int negative, String reason) {
         Observation observation = Observation.newBuilder()
                 .setSubject(ByteString.copyFrom(subject.toArray()))
                 .setEvidenceClassValue(evidenceClass.wireNumber())
@@ -46,9 +62,7 @@ public final class TrustClient {
                 .setNegative(negative)
                 .setReason(reason)
                 .build();
-        ObserveRequest request =
-                ObserveRequest.newBuilder().addObservations(observation).build();
-        tell((trust, answer) -> trust.observe(request, answer), lost);
+        return ObserveRequest.newBuilder().addObservations(observation).build();
     }
 
     /** Tells that a peer was the first with a receipt that verified; not waited for either. */
@@ -109,6 +123,18 @@ public final class TrustClient {
                             .watchScores(Empty.getDefaultInstance(), toldWhenAway(observer, away));
                 },
                 listener);
+    }
+
+    /** The private tally, then its changes, as long as the watch runs. */
+    public Watch<PrivateScoreView> privateScores(Consumer<PrivateScore> listener) {
+        return new Watch<>(
+                observer -> TrustGrpc.newStub(channels.to(Layer.TRUST))
+                        .watchPrivateScores(Empty.getDefaultInstance(), observer),
+                view -> listener.accept(new PrivateScore(
+                        NodeId.of(view.getNodeId().toByteArray()),
+                        view.getEarned(),
+                        view.getDoubted(),
+                        view.getLied())));
     }
 
     private static StreamObserver<TrustScore> toldWhenAway(StreamObserver<TrustScore> observer, Runnable away) {

@@ -2,6 +2,8 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.util.List;
 import java.util.Set;
+import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.state.CapsuleInfo;
@@ -39,6 +41,10 @@ final class Inspection {
     void compareViews() {
         List<SimulatedNode> honest = population.honest(0);
         for (SimulatedNode node : honest) {
+            result.look(
+                    Invariant.DISCREET,
+                    node.stated().values().stream().noneMatch(Inspection::isFromACircuit),
+                    node::toString);
             Set<Bytes32> rings = node.program().prover().rings();
             for (SimulatedNode other : honest) {
                 if (other != node && node.reaches(other)) {
@@ -58,6 +64,12 @@ final class Inspection {
                     .forEach(other ->
                             result.trust().add(other.conduct(), node.program().scoreOf(other.id())));
         }
+    }
+
+    /** No simulated conduct sends a false proof over a link, so a complaint of one stems from a fetch. */
+    private static boolean isFromACircuit(EvidenceStatement statement) {
+        EvidenceClass about = statement.key().evidenceClass();
+        return about == EvidenceClass.RELAY || (about == EvidenceClass.PROOF && statement.negatives() > 0);
     }
 
     /** Nodes that have been running for so long know of all these capsules that one of them holds. */

@@ -9,6 +9,7 @@ enum Invariant {
     UNCHANGED("what is fetched is what was published", 1),
     HEALED("ten minutes after a partition all know of all capsules", 1),
     RING("a ring that one node accepts is accepted by another", 0.9),
+    DISCREET("no node signs what its circuits showed it", 1),
     UNBLAMED("no honest node is distrusted", 1);
 
     private final String sentence;

@@ -45,6 +45,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
+import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -214,6 +215,10 @@ final class NodeProgram {
         routing.tell(new RoutingInput.CircuitLineUp());
         renewOnionKeys();
         state.start();
+        trust.tell(new TrustInput.AskTally(all -> {
+            all.forEach(this::tallied);
+            return true;
+        }));
         discovery.tell(new DiscoveryInput.Advertise(null, null, prover.proofKey(), null, null, null));
         trust.repeat(new TrustInput.Tick(), TrustSettings.TICK_MILLIS);
         routing.repeat(new RoutingInput.Tick(), 250);
@@ -303,6 +308,19 @@ final class NodeProgram {
     void observe(NodeId subject, EvidenceClass evidenceClass, int positive, int negative, String reason) {
         trust.tell(new TrustInput.Observed(
                 List.of(new Observation(subject, evidenceClass, positive, negative, reason)), taken -> true));
+    }
+
+    void observePrivately(NodeId subject, EvidenceClass evidenceClass, int positive, int negative, String reason) {
+        if (settings.fault() == PlantedFault.PUBLIC_TALLY) {
+            observe(subject, evidenceClass, positive, negative, reason);
+        }
+        trust.tell(new TrustInput.ObservedPrivately(
+                List.of(new Observation(subject, evidenceClass, positive, negative, reason)), taken -> true));
+    }
+
+    private void tallied(PrivateScore score) {
+        state.tell(new StateInput.TallyChanged(score));
+        routing.tell(new RoutingInput.TallyChanged(score));
     }
 
     void advertise(long cycle, Bytes32 anchor) {
@@ -423,7 +441,10 @@ final class NodeProgram {
                 }
             }
             case TrustEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
-            case TrustEffect.Sign it -> sign(it, trust);
+            case TrustEffect.Sign it -> {
+                node.stated().put(it.statement().key(), it.statement());
+                sign(it, trust);
+            }
             case TrustEffect.SignRing it -> sign(it, trust);
             case TrustEffect.SignCheque it -> sign(it, trust);
             case TrustEffect.Reply<?> it -> it.deliver();
@@ -450,6 +471,7 @@ final class NodeProgram {
                 gossip.tell(new GossipInput.Tier(score.node(), score.tier()));
                 routing.tell(new RoutingInput.TrustChanged(score.node(), score.verdict(), score.score()));
             }
+            case TrustEffect.TallyChanged(PrivateScore score) -> tallied(score);
             case TrustEffect.AdvertiseRoot(Bytes32 root, VouchedScore score) -> {
                 discovery.tell(new DiscoveryInput.Scored(score));
                 discovery.tell(new DiscoveryInput.Advertise(null, null, null, null, null, root));
@@ -474,12 +496,13 @@ final class NodeProgram {
             case RoutingEffect.Send(NodeId peer, var message) ->
                 node.send(List.of(peer), Layer.ROUTING, message.number(), message.encode());
             case RoutingEffect.Observe it ->
-                observe(it.subject(), EvidenceClass.RELAY, it.positive(), it.negative(), it.reason());
+                observePrivately(it.subject(), EvidenceClass.RELAY, it.positive(), it.negative(), it.reason());
             case RoutingEffect.StorersChanged(Storers now) -> {
                 storers = now;
                 gossip.tell(new GossipInput.StorersChanged(now));
                 state.tell(new StateInput.StorersChanged(now));
             }
+            case RoutingEffect.Acquired it -> it.deliver();
             case RoutingEffect.AcquiredSet it -> it.deliver();
             case RoutingEffect.Described it -> it.deliver();
             default -> {

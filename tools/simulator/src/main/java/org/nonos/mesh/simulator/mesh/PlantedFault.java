@@ -14,7 +14,9 @@ enum PlantedFault {
     /** No node's gossip sends anything to node 1. */
     SKIPPED_PEER,
     /** No node tells others of the ring that it proposes. */
-    UNTOLD_RING;
+    UNTOLD_RING,
+    /** Every node states what it learns as the origin of circuits. */
+    PUBLIC_TALLY;
 
     /** The state core of this node, with the fault if it has it. */
     LayerCore<StateInput, StateEffect> plantedIn(LayerCore<StateInput, StateEffect> core, int node) {

@@ -14,6 +14,8 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.trust.EvidenceKey;
+import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedHost;
 import org.nonos.mesh.simulation.SimulatedProcess;
@@ -38,6 +40,7 @@ final class SimulatedNode {
     private final SimulatedContent content = new SimulatedContent();
     private final Prover.Slots slots = new Prover.Slots();
     private final Map<NodeId, SimulatedLink> links = new HashMap<>();
+    private final Map<EvidenceKey, EvidenceStatement> stated = new HashMap<>();
     private final Traffic traffic = new Traffic();
     private @Nullable NodeProgram program;
     private @Nullable SimulatedProcess process;
@@ -164,6 +167,11 @@ final class SimulatedNode {
     /** How often it has penalised peers, by reason. */
     Map<String, Integer> penalties() {
         return penalties;
+    }
+
+    /** The last evidence that it has signed under each key. */
+    Map<EvidenceKey, EvidenceStatement> stated() {
+        return stated;
     }
 
     boolean admits(SimulatedNode peer) {

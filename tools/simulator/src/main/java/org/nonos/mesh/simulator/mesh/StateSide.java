@@ -157,7 +157,7 @@ final class StateSide {
                         it.payload());
             case StateEffect.Gossip(GossipKind kind, byte[] payload) -> program.publish(kind, payload);
             case StateEffect.OpenSession(long session, NodeId peer) -> {
-                acquire(List.of(new Session(session, peer)), Set.of(), FareOrder.USUAL);
+                acquire(new Session(session, peer));
                 loop.tell(new StateInput.SessionOpened(session, Way.UNKNOWN));
             }
             case StateEffect.OpenLegs(var legs, List<NodeId> avoid, FareOrder fare) ->
@@ -189,8 +189,9 @@ final class StateSide {
                 loop.tell(new StateInput.ReceiptIssued(prover.issue(ReceiptKind.PUBLISHED, capsule, cycle, anchor)));
             case StateEffect.IssueSeeded(Bytes32 capsule, long cycle, Bytes32 anchor) ->
                 loop.tell(new StateInput.ReceiptIssued(prover.issue(ReceiptKind.SEEDED, capsule, cycle, anchor)));
+            case StateEffect.Accuse it -> program.observe(it.peer(), EvidenceClass.PROOF, 0, 1, it.reason());
             case StateEffect.Observe it ->
-                program.observe(
+                program.observePrivately(
                         it.peer(),
                         switch (it.behaviour()) {
                             case FALSE_CONTENT -> EvidenceClass.PROOF;
@@ -204,6 +205,19 @@ final class StateSide {
                 // Counted and shown by a real node; no other layer hears of it.
             }
         }
+    }
+
+    private void acquire(Session single) {
+        sessions.put(single.number, single);
+        program.routing(new RoutingInput.Acquire(
+                lent -> {
+                    acquired(
+                            new ArrayList<>(List.of(single)),
+                            lent.then(circuit -> Decoded.ok(new LentSet(List.of(circuit), ""))));
+                    return true;
+                },
+                single.peer,
+                Set.of()));
     }
 
     private void acquire(List<Session> legs, Set<NodeId> avoid, FareOrder fare) {
