@@ -14,6 +14,12 @@ const isOutage = error => error instanceof NetworkError || error instanceof Http
 /** The mint has changed its keys since the swap was prepared. */
 const isStale = error => error instanceof StaleKeysetError || error instanceof MintOperationError && error.code === 12002;
 
+/**
+ * The Cashu error codes that condemn the swap itself: notes that are false, spent, doubled, too many, unbalanced, or of a wrong
+ * unit or keyset. Any other fault may pass: Nutshell reports a locked database as status 400 with code 0.
+ */
+const FINAL_CODES = new Set([10001, 11001, 11005, 11007, 11008, 11009, 11010, 11014, 11015, 12001, 12003]);
+
 /** Its methods throw where the mint must be asked again later, and answer `{refused: why}` where that would not help. */
 export class Purse {
   #file;
@@ -47,6 +53,12 @@ export class Purse {
     });
   }
 
+  /** Like `receive`, but a token that was refused is shown to the mint again. */
+  deposit(name, token) {
+    if (this.#state.results[name]?.refused) delete this.#state.results[name];
+    return this.receive(name, token, 1);
+  }
+
   async #once(name, prepare) {
     const state = this.#state;
     if (state.results[name]) return state.results[name];
@@ -76,13 +88,14 @@ export class Purse {
       if (!(error instanceof MintOperationError || isStale(error))) throw error;
       // The mint also refuses a swap that it has made already, and whose answer was lost. The states are asked for
       // first: a swap that is under way shows there, and one that is over has its signatures by the time of restoring.
-      const { pending, unspent } = await mint.groupProofsByState(swap.inputs);
+      const { pending, spent, unspent } = await mint.groupProofsByState(swap.inputs);
       if (pending.length) throw error;
       notes = await restored(mint, swap);
       if (!notes && isStale(error)) {
         this.#end(name, sends ? unspent : [], undefined);
         throw error;
       }
+      if (!notes && !spent.length && !FINAL_CODES.has(error.code)) throw error;
       if (!notes) return this.#end(name, sends ? unspent : [], { refused: error.message });
     }
     const { mint: url, currency: unit } = this.#state.settings;

@@ -31,7 +31,10 @@ function keyFor(part) {
 const sign = output =>
   ({ id, amount: output.amount, C_: createBlindSignature(pointFromHex(output.B_), keyFor(output), id).C_.toHex(true) });
 
+const faults = [];
+
 function swap({ inputs, outputs }) {
+  if (faults.length) throw faults.shift();
   const points = inputs.map(pointOf);
   if (!inputs.every(note => verifyUnblindedSignature({ id, secret: bytes(note.secret), C: pointFromHex(note.C) }, keyFor(note)))) {
     throw new Refusal(400, 'a note is not signed by this mint', 10001);
@@ -59,6 +62,8 @@ serve(Number(port), {
     const known = outputs.filter(output => state.signed[output.B_]);
     return { outputs: known, signatures: known.map(output => state.signed[output.B_]) };
   },
+  // The next swap fails as Nutshell's do: its internal faults, too, have status 400, with code 0.
+  'POST /fault': ({ code = 0 }) => ({ queued: faults.push(new Refusal(400, 'the swap has failed', code)) }),
   // mint: the address under which the wallet knows this mint.
   'POST /faucet': ({ amount, mint = `http://127.0.0.1:${port}` }) => {
     const proofs = OutputData.createRandomData(amount, keys).map(output => output.toProof(sign(output.blindedMessage), keys));

@@ -85,7 +85,7 @@ serve(port, {
 
   'GET /balance': () => ({ balance: purse.balance, currency }),
 
-  'POST /deposit': async ({ token }) => unlessRefused(await purse.receive(`deposit ${hash(token)}`, String(token), 1)),
+  'POST /deposit': async ({ token }) => unlessRefused(await purse.deposit(`deposit ${hash(token)}`, String(token))),
 
   'POST /withdraw': async ({ name, amount }) => {
     if (typeof name !== 'string') throw new Refusal(400, 'give the withdrawal a name; under it, it can be asked for again');

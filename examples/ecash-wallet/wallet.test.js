@@ -118,6 +118,26 @@ test('while the mint is away the answer is later', () => moves(5, async () => {
   assert.equal(await check(bill, proof), 'yes');
 }));
 
+for (const code of [0, 11002, 99999]) {
+  test(`a mint's fault with code ${code} means later, unless the token is spent`, () => moves(6, async () => {
+    const bill = await billFor(6);
+    await mint.call('/fault', { code });
+    assert.equal((await payer.call('/pay', bill)).status, 503);
+    const { proof } = await payer.call('/pay', bill);
+    await mint.call('/fault', { code });
+    assert.deepEqual([await check(bill, proof), await check(bill, proof)], ['later', 'yes']);
+    await mint.call('/fault', { code });
+    assert.equal(await check(await billFor(6), proof), 'no');
+  }));
+}
+
+test('a refused deposit can be tried again, and counts once', () => moves(4, async () => {
+  const { token } = await payer.call('/withdraw', { name: 'april', amount: 4 });
+  const deposit = async () => (await payee.call('/deposit', { token })).status;
+  await mint.call('/fault', { code: 10001 });
+  assert.deepEqual([await deposit(), await deposit(), await deposit()], [402, 200, 200]);
+}));
+
 test('a request for too much, for another bill or mint, or none at all is a final no', () => moves(0, async () => {
   const bill = await billFor(8);
   const elsewhere = new PaymentRequest(undefined, bill.bill, 8, 'sat', [`http://127.0.0.1:${mint.port}`]).toEncodedRequest();
