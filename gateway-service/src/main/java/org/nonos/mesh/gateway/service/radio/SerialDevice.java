@@ -20,6 +20,7 @@ record SerialDevice(SerialPort line) implements Device {
             throw new IOException("this user may not use the device; on Debian, the group dialout may");
         }
         try {
+            SerialLibrary.load();
             SerialPort line = SerialPort.getCommPort(name);
             line.setBaudRate(speed);
             line.setComPortTimeouts(
