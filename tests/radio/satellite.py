@@ -1,6 +1,6 @@
-"""Sends a file as a Blockstream receiver hands it on, to a multicast group of the loopback interface. Every tenth datagram is lost.
+"""Sends a file as a Blockstream receiver hands it on, to a multicast group on the interface that has ADDRESS. Every tenth datagram is lost.
 
-    satellite.py FILE GROUP PORT
+    satellite.py FILE GROUP PORT ADDRESS
 """
 import socket
 import struct
@@ -10,7 +10,7 @@ import time
 with open(sys.argv[1], "rb") as file:
     pieces = list(iter(lambda: file.read(1464), b""))
 out = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-out.setsockopt(socket.IPPROTO_IP, socket.IP_MULTICAST_IF, socket.inet_aton("127.0.0.1"))
+out.setsockopt(socket.IPPROTO_IP, socket.IP_MULTICAST_IF, socket.inet_aton(sys.argv[4]))
 for number, piece in enumerate(pieces):
     if number % 10 != 0:
         head = struct.pack("!BBHI", 0x81 if number + 1 < len(pieces) else 0x01, 1, number, 7)

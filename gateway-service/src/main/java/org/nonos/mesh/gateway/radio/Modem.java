@@ -13,6 +13,11 @@ public sealed interface Modem permits RNode, KissTnc, SatelliteReceiver {
         return new byte[0];
     }
 
+    /** What to write every few seconds so that it keeps a TCP connection open; empty if it has no idle timeout. */
+    default byte[] keepAlive() {
+        return new byte[0];
+    }
+
     /** Why nothing may be sent yet; empty when it is ready. */
     default String trouble() {
         return "";

@@ -24,6 +24,9 @@ public final class RNode implements Modem, Modem.Sending {
     private static final int HOURLY_AIRTIME = 0x0c;
     private static final int RESET = 0x55;
 
+    /** In the place of a value, asks for the present one. */
+    private static final byte QUERY = (byte) 0xff;
+
     /** The firmware's preamble has so many symbols, or lasts so long, whichever is more. */
     private static final int PREAMBLE_SYMBOLS = 18;
 
@@ -80,6 +83,12 @@ public final class RNode implements Modem, Modem.Sending {
         ByteWriter out = new ByteWriter();
         settings.forEach(setting -> out.bytes(setting.frame()));
         return out.toArray();
+    }
+
+    /** After 6.5 seconds without a byte from its host, the firmware hangs up and stops its radio ({@code Remote.h}). */
+    @Override
+    public byte[] keepAlive() {
+        return Kiss.frame(RADIO_STATE, new byte[] {QUERY});
     }
 
     @Override

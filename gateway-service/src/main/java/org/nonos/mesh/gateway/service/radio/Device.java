@@ -22,6 +22,6 @@ interface Device extends Closeable {
             return SerialDevice.open(address.place(), serialSpeed);
         }
         InetSocketAddress place = new InetSocketAddress(InetAddress.getByName(address.place()), address.port());
-        return address.kind() == PortAddress.Kind.UDP ? DatagramDevice.open(place) : SocketDevice.open(place);
+        return address.kind() == PortAddress.Kind.UDP ? new DatagramDevice(place) : SocketDevice.open(place);
     }
 }

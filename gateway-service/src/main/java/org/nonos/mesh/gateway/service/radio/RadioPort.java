@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.radio.Modem;
 import org.nonos.mesh.gateway.radio.PortAddress;
 import org.nonos.mesh.gateway.radio.Transmitter;
@@ -18,6 +19,7 @@ final class RadioPort {
 
     private static final Logger LOG = LoggerFactory.getLogger(RadioPort.class);
     private static final long RETRY_MILLIS = 2_000;
+    private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     final String name;
     final PortAddress address;
@@ -55,7 +57,7 @@ final class RadioPort {
         Thread.ofPlatform().name("mesh-gateway-" + name).daemon(true).start(() -> {
             while (!stopped) {
                 try (Device device = Device.open(address, serialSpeed)) {
-                    serve(device, station);
+                    serve(device, station, System::nanoTime);
                 } catch (IOException | RuntimeException e) {
                     String why = Objects.requireNonNullElse(e.getMessage(), e.toString());
                     if (!why.equals(trouble)) {
@@ -68,9 +70,12 @@ final class RadioPort {
         });
     }
 
-    private void serve(Device device, Station station) throws IOException {
+    void serve(Device device, Station station, LongSupplier nanos) throws IOException {
         modem.opened();
-        long setupAtNanos = System.nanoTime();
+        long setupAtNanos = nanos.getAsLong();
+        long keepAliveAtNanos = setupAtNanos;
+        // A serial line has no timeout, and each query would light an RNode's display.
+        byte[] keepAlive = address.port() == 0 ? new byte[0] : modem.keepAlive();
         while (!stopped) {
             trouble = modem.trouble();
             if (trouble.isEmpty()) {
@@ -79,10 +84,14 @@ final class RadioPort {
                     device.write(bytes.get());
                     framesOut.incrementAndGet();
                 }
-            } else if (System.nanoTime() - setupAtNanos >= 0) {
+            } else if (nanos.getAsLong() - setupAtNanos >= 0) {
                 // Many boards start anew when their line is opened, and miss what comes first.
                 device.write(modem.setup());
-                setupAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
+                setupAtNanos = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
+            }
+            if (keepAlive.length > 0 && nanos.getAsLong() - keepAliveAtNanos >= 0) {
+                device.write(keepAlive);
+                keepAliveAtNanos = nanos.getAsLong() + KEEP_ALIVE_NANOS;
             }
             byte[] bytes = device.read();
             for (byte[] frame : bytes.length == 0 ? List.<byte[]>of() : modem.read(bytes)) {
