@@ -74,4 +74,13 @@ class RepositoryTest {
             assertThat(text).as(page.toString()).doesNotContain("http://", "https://", "//cdn", "innerHTML");
         }
     }
+
+    /** Older systemd makes an allow list of devices from ProtectClock, which PrivateDevices=no does not lift. */
+    @Test
+    void onlyPrivateDevicesHidesAModemFromTheUnit() {
+        assertThat(SourceTree.read(SourceTree.ROOT.resolve("packaging/sovereign-mesh.service"))
+                        .lines())
+                .contains("PrivateDevices=yes", "CapabilityBoundingSet=")
+                .noneMatch(line -> line.matches("(ProtectClock|DeviceAllow|DevicePolicy)=.*"));
+    }
 }
