@@ -97,6 +97,9 @@ move() {
 map_ports() {
   stop "router-$1"
   router "$1" kept drop
+  # The machine has a stateful firewall, which does not take a unicast for the answer to a multicast.
+  on "$1" nft 'add table inet host; add chain inet host input { type filter hook input priority 0; };
+    add rule inet host input udp sport 1900 ct state new drop'
   # The first byte of a request is its version.
   [ "$2" != NAT-PMP ] || on "router-$1" nft add rule inet filter input udp dport 5351 @th,64,8 2 drop
   printf '%s\n' ext_ifname=wan listening_ip=lan secure_mode=yes uuid=00000000-0000-4000-8000-000000000001 \

@@ -4,13 +4,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 
 /**
- * Port mapping by UPnP (WANIPConnection:1 and :2, WANPPPConnection:1). The four elements that matter are picked out of the
+ * Port mapping by UPnP (WANIPConnection:1 and :2, WANPPPConnection:1). The few elements that matter are picked out of the
  * text: no XML parser sees what a router sends, and what routers send is often no well-formed XML.
  */
-record InternetGateway(Router router, String location, String service, String controlUrl) {
+record InternetGateway(Router router, String base, String service, String controlUrl) {
 
     private static final String SEARCH =
             "M-SEARCH * HTTP/1.1\r\nHOST: 239.255.255.250:1900\r\nMAN: \"ssdp:discover\"\r\nMX: 1\r\n"
@@ -18,6 +19,7 @@ record InternetGateway(Router router, String location, String service, String co
     private static final Pattern LOCATION = Pattern.compile("(?im)^location: ?(\\S{1,256})");
     private static final Pattern CONNECTION =
             Pattern.compile("urn:schemas-upnp-org:service:WAN(IP|PPP)Connection:[12]");
+    private static final int INVALID_ARGUMENTS = 402;
     private static final int CONFLICT = 718;
     private static final int ONLY_PERMANENT = 725;
     private static final int MOST_SERVICES = 4;
@@ -28,13 +30,20 @@ record InternetGateway(Router router, String location, String service, String co
     /** The router's connections; it may list some that are not in use. */
     static List<InternetGateway> of(Router router) {
         return router.search(SEARCH).map(LOCATION::matcher).filter(Matcher::find).map(found -> found.group(1)).stream()
-                .flatMap(location -> Arrays.stream(
-                                router.get(location).orElse("").split("</service>"))
-                        .map(part -> new InternetGateway(
-                                router, location, element(part, "serviceType"), element(part, "controlURL"))))
-                .filter(gateway -> CONNECTION.matcher(gateway.service).matches())
-                .limit(MOST_SERVICES)
+                .flatMap(location -> describedAt(router, location))
                 .toList();
+    }
+
+    /** URLBase takes precedence. The location follows it, for a router whose URLBase is out of date. */
+    private static Stream<InternetGateway> describedAt(Router router, String location) {
+        String description = router.get(location).orElse("");
+        return Stream.of(element(description, "URLBase"), location)
+                .filter(base -> !base.isEmpty())
+                .flatMap(base -> Arrays.stream(description.split("</service>"))
+                        .map(part -> new InternetGateway(
+                                router, base, element(part, "serviceType"), element(part, "controlURL")))
+                        .filter(gateway -> CONNECTION.matcher(gateway.service).matches())
+                        .limit(MOST_SERVICES));
     }
 
     Mapping map(int port, long lifetimeSeconds) {
@@ -48,7 +57,8 @@ record InternetGateway(Router router, String location, String service, String co
         }
         for (int outside = port; ; outside++) {
             String answer = add(port, outside, lifetimeSeconds);
-            if (errorCode(answer) == ONLY_PERMANENT) {
+            // Some routers that have only permanent leases call any other an invalid argument.
+            if (errorCode(answer) == ONLY_PERMANENT || errorCode(answer) == INVALID_ARGUMENTS) {
                 answer = add(port, outside, 0);
             }
             if (answer.contains("AddPortMappingResponse")) {
@@ -87,7 +97,7 @@ record InternetGateway(Router router, String location, String service, String co
         String body = "<?xml version=\"1.0\"?><s:Envelope xmlns:s=\"http://schemas.xmlsoap.org/soap/envelope/\""
                 + " s:encodingStyle=\"http://schemas.xmlsoap.org/soap/encoding/\"><s:Body><u:" + action + " xmlns:u=\""
                 + service + "\">" + arguments + "</u:" + action + "></s:Body></s:Envelope>";
-        return router.call(location, controlUrl, service + "#" + action, body).orElse("");
+        return router.call(base, controlUrl, service + "#" + action, body).orElse("");
     }
 
     private static Mapping refusal(String answer) {

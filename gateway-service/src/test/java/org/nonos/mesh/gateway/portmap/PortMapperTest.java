@@ -3,11 +3,15 @@ package org.nonos.mesh.gateway.portmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 
 /** Routers that miniupnpd, with which {@code tests/networks} runs, cannot play. */
@@ -15,6 +19,8 @@ class PortMapperTest {
 
     private final List<String> calls = new ArrayList<>();
     private final PortMapper mapper = new PortMapper(40_511, new byte[PortControl.NONCE_BYTES]);
+    private String descriptionHead = "";
+    private String controlUrl = "http://192.168.1.1/c";
 
     /** Echoes datagrams, and answers calls of UPnP as it is told to. */
     private Router router(String outside, UnaryOperator<String> onAdd) {
@@ -37,11 +43,15 @@ class PortMapperTest {
             @Override
             public Optional<String> get(String url) {
                 return Optional.of(
-                        "<serviceType>\n urn:schemas-upnp-org:service:WANPPPConnection:1</serviceType><controlURL>c</controlURL>");
+                        descriptionHead
+                                + "<serviceType>\n urn:schemas-upnp-org:service:WANPPPConnection:1</serviceType><controlURL>c</controlURL>");
             }
 
             @Override
             public Optional<String> call(String base, String url, String action, String body) {
+                if (!URI.create(base).resolve(url).toString().equals(controlUrl)) {
+                    return Optional.empty();
+                }
                 calls.add(body);
                 return Optional.of(
                         action.endsWith("Address")
@@ -51,13 +61,14 @@ class PortMapperTest {
         };
     }
 
-    @Test
-    void aPortThatIsTakenAndARouterWithoutLeasesStillGiveAMappingThatIsGivenBack() {
+    @ParameterizedTest
+    @ValueSource(ints = {725, 402})
+    void aPortThatIsTakenAndARouterWithoutLeasesStillGiveAMappingThatIsGivenBack(int error) {
         Router router = router(
                 "203.0.113.1",
                 add -> add.contains("ExternalPort>40511")
                         ? "<errorCode>718</"
-                        : add.contains("Duration>0") ? "AddPortMappingResponse" : "<errorCode>725</");
+                        : add.contains("Duration>0") ? "AddPortMappingResponse" : "<errorCode>" + error + "</");
 
         assertThat(mapper.map(router))
                 .isEqualTo(new Mapping.Mapped("UPnP", new Endpoint("203.0.113.1", 40_512), 7_200));
@@ -72,5 +83,14 @@ class PortMapperTest {
         assertThat(mapper.map(router("203.0.113.1", _ -> "<errorCode>718</")))
                 .isEqualTo(new Mapping.Refused("UPnP", 718));
         assertThat(mapper.map(router("203.0.113.1", _ -> "<errorCode>x</"))).isEqualTo(new Mapping.Silent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://192.168.1.1:5001, http://192.168.1.1:5001/c", "http://192.168.0.1/, http://192.168.1.1/c"})
+    void controlUrlsAreRelativeToUrlBaseUnlessNothingAnswersThere(String base, String answering) {
+        descriptionHead = "<URLBase>" + base + "</URLBase>";
+        controlUrl = answering;
+        assertThat(mapper.map(router("203.0.113.1", _ -> "AddPortMappingResponse")))
+                .isInstanceOf(Mapping.Mapped.class);
     }
 }

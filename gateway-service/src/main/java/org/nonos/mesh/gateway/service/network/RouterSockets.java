@@ -50,19 +50,25 @@ record RouterSockets(InetAddress address, InetAddress ownAddress) implements Rou
         return exchange(request, new InetSocketAddress(address, CONTROL_PORT));
     }
 
+    /** Many routers answer only the multicast; the unicast before it opens a stateful host firewall for that answer. */
     @Override
     public Optional<String> search(String request) {
-        return exchange(request.getBytes(StandardCharsets.US_ASCII), SSDP)
+        return exchange(
+                        request.getBytes(StandardCharsets.US_ASCII),
+                        new InetSocketAddress(address, SSDP.getPort()),
+                        SSDP)
                 .map(answer -> new String(answer, StandardCharsets.ISO_8859_1));
     }
 
-    private Optional<byte[]> exchange(byte[] request, InetSocketAddress to) {
+    private Optional<byte[]> exchange(byte[] request, InetSocketAddress... targets) {
         try (DatagramSocket socket = new DatagramSocket(0, ownAddress)) {
             Optional<byte[]> answer = Optional.empty();
             for (int waitMillis = FIRST_WAIT_MILLIS;
                     answer.isEmpty() && waitMillis <= LAST_WAIT_MILLIS;
                     waitMillis *= 2) {
-                socket.send(new DatagramPacket(request, request.length, to));
+                for (InetSocketAddress to : targets) {
+                    socket.send(new DatagramPacket(request, request.length, to));
+                }
                 answer = receive(socket, waitMillis);
             }
             return answer;
