@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
 /** Authenticates at a control port (control-spec §3.5, §3.21, §3.24): by SAFECOOKIE, in which the daemon proves itself too, or by password. */
@@ -25,7 +26,13 @@ final class ControlLogin {
      * @param password no bytes where the operator has named none
      * @return whether the port lets in anybody
      */
-    static boolean run(ControlPort port, ControlWire wire, byte[] password, RandomGenerator random) throws IOException {
+    static boolean run(
+            ControlPort port,
+            ControlWire wire,
+            OverlayEndpoint.Network network,
+            byte[] password,
+            RandomGenerator random)
+            throws IOException {
         ControlPort.Reply info = port.ask("PROTOCOLINFO 1");
         List<String> methods = List.of(info.find("AUTH METHODS=(\\S+)")
                 .orElseThrow(ControlPort::noControlPort)
@@ -37,7 +44,7 @@ final class ControlLogin {
         } else if (methods.contains("HASHEDPASSWORD") && password.length > 0) {
             proof = password;
         } else if (methods.contains("SAFECOOKIE")) {
-            proof = challenge(port, cookie(info, wire), random);
+            proof = challenge(port, cookie(info, wire, network), random);
         } else {
             throw new IOException(
                     "it wants a password; name its file in mesh.gateway.overlay.password-file, or set CookieAuthentication 1 there");
@@ -48,13 +55,18 @@ final class ControlLogin {
         return open;
     }
 
-    private static byte[] cookie(ControlPort.Reply info, ControlWire wire) throws IOException {
+    private static byte[] cookie(ControlPort.Reply info, ControlWire wire, OverlayEndpoint.Network network)
+            throws IOException {
         String path = unescaped(info.find("(?m)COOKIEFILE=\"(.*)\"$").orElseThrow(ControlPort::noControlPort));
         byte[] cookie;
         try {
             cookie = wire.file(path, COOKIE_BYTES + 1);
         } catch (IOException e) {
-            throw new IOException("its cookie " + path + " cannot be read; on Debian, the group debian-tor may", e);
+            String group = switch (network) {
+                case TOR -> "debian-tor";
+                case ANYONE -> "debian-anon";
+            };
+            throw new IOException("its cookie " + path + " cannot be read; on Debian, the group " + group + " may", e);
         }
         if (cookie.length != COOKIE_BYTES) {
             throw new IOException(path + " is no cookie");

@@ -51,7 +51,7 @@ public final class DaemonSession {
             throws IOException {
         this.network = network;
         this.port = new ControlPort(wire, this::event);
-        boolean open = ControlLogin.run(port, wire, password, random);
+        boolean open = ControlLogin.run(port, wire, network, password, random);
         String version = need("GETINFO version").find("version=(\\S{1,40})").orElse("unknown");
         String socks = need("GETINFO net/listeners/socks")
                 .find("\"((?:[\\d.]{7,15}|\\[[\\p{XDigit}:]{2,39}]):\\d{1,5})\"")

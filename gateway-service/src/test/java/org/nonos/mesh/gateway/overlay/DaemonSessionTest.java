@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 
@@ -51,7 +54,10 @@ class DaemonSessionTest {
         }
 
         @Override
-        public byte[] file(String path, int mostBytes) {
+        public byte[] file(String path, int mostBytes) throws IOException {
+            if (!path.equals("/cookie")) {
+                throw new AccessDeniedException(path);
+            }
             return new byte[32];
         }
     }
@@ -149,5 +155,12 @@ class DaemonSessionTest {
                 .containsExactly(false, false, false, true);
         assertThat(check.isFailing()).isTrue();
         assertThat(check.isDue(SelfCheck.AGAIN_MILLIS)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TOR, debian-tor", "ANYONE, debian-anon"})
+    void anUnreadableCookieNamesTheDaemonsGroup(OverlayEndpoint.Network network, String group) {
+        Daemon daemon = new Daemon(List.of("250-AUTH METHODS=SAFECOOKIE COOKIEFILE=\"/unreadable\"\r\n250 OK\r\n"));
+        assertThatThrownBy(() -> session(daemon, network)).hasMessageContaining(group);
     }
 }
