@@ -47,6 +47,8 @@ final class SqliteFile implements AutoCloseable {
             opened.execute("PRAGMA busy_timeout=2000");
             opened.execute("PRAGMA journal_mode=WAL");
             opened.execute("PRAGMA synchronous=FULL");
+            // On macOS a plain fsync leaves the data in the drive's cache.
+            opened.execute("PRAGMA fullfsync=ON");
             opened.execute("PRAGMA journal_size_limit=" + LOG_BYTES);
             opened.readTables();
             return opened;
