@@ -12,6 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.MeshCtl;
 import picocli.CommandLine.Command;
 
@@ -94,5 +96,22 @@ class LauncherTest {
     @Test
     void helpNeedsNoPreparation() throws Exception {
         assertThat(run(Map.of(), "up", "--help")).noneMatch(line -> line.startsWith("preparing"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"openjdk/libexec/openjdk.jdk/Contents/Home", "openjdk@25/libexec"})
+    void homebrewsJdkIsFound(String place) throws Exception {
+        Path prefix = root.resolve("home brew");
+        Path jdk = prefix.resolve("opt").resolve(place);
+        Files.createDirectories(jdk.getParent());
+        Files.move(root.resolve("jdk"), jdk);
+        // As on macOS, the java on the PATH belongs to no JDK.
+        Path bin = Files.createDirectory(root.resolve("bin"));
+        assertThat(Files.createFile(bin.resolve("java")).toFile().setExecutable(true))
+                .isTrue();
+        assertThat(run(
+                        Map.of("JAVA_HOME", "", "HOMEBREW_PREFIX", prefix.toString(), "PATH", bin + ":/usr/bin:/bin"),
+                        "status"))
+                .endsWith("status");
     }
 }
