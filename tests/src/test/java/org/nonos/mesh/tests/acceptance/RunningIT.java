@@ -9,6 +9,9 @@ import static org.nonos.mesh.capsule.TestModules.start;
 import static org.nonos.mesh.tests.acceptance.Typed.mesh;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -257,6 +260,22 @@ class RunningIT {
                 .out();
     }
 
+    private static void webRtcIsBlocked(Browser browser) throws IOException {
+        try (DatagramChannel stun = DatagramChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+            stun.configureBlocking(false);
+            browser.evaluate("""
+                    var outcome, peer = new RTCPeerConnection({iceServers: [{urls: 'stun:127.0.0.1:%d'}]});
+                    peer.onicecandidate = event => outcome ??= event.candidate ? 'has an address' : 'blocked';
+                    peer.oniceconnectionstatechange = () => { if (peer.iceConnectionState === 'failed') outcome ??= 'blocked'; };
+                    peer.createDataChannel('');
+                    peer.setLocalDescription();
+                    """.formatted(stun.socket().getLocalPort()));
+            PageIT.shows(browser, "typeof outcome", "string");
+            assertThat(browser.evaluate("outcome")).isEqualTo("blocked");
+            assertThat(stun.receive(ByteBuffer.allocate(1))).isNull();
+        }
+    }
+
     @Test
     void sitesAndWebCapsulesOpenInABrowserAndOutliveTheirProcesses() throws Exception {
         assumeTrue(Browser.program().isPresent(), "skipped without Chromium");
@@ -277,8 +296,9 @@ class RunningIT {
             for (String url : List.of(siteUrl, "http://" + site + ".capsule.mesh/")) {
                 browser.open(url);
                 PageIT.shows(browser, "location.href + getComputedStyle(document.body).fontSize", url + "18px");
+                webRtcIsBlocked(browser);
             }
-            browser.open(webUrl + "a%20b?c=d");
+            browser.evaluate("location = '" + webUrl + "a%20b?c=d'");
             PageIT.shows(browser, "/PATH_INFO=.a b\\sQUERY_STRING=c=d/.test(document.body.innerText)", "true");
             browser.open(first.client().loginUrl());
             browser.resize(1_400, 2_400);

@@ -39,6 +39,10 @@ final class CapsuleServer {
     private static final String CONTENT_POLICY =
             "default-src 'self' http://*.mesh data: blob: 'unsafe-inline' 'unsafe-eval'";
 
+    /** WebRTC escapes both that policy and the browser's proxy. This blocks it, and leaves links and redirects as they are. */
+    private static final String CONNECTION_ALLOWLIST =
+            "(response-origin \"http://*:*/*\" \"https://*:*/*\");redirects=allow;webrtc=block";
+
     private final SandboxPool sandboxes;
     private final LongSupplier clock;
     private final Counter requests;
@@ -111,6 +115,7 @@ final class CapsuleServer {
                         return response.status(503).header("Retry-After", "1").send();
                     }
                     response.header("Content-Security-Policy", CONTENT_POLICY)
+                            .header("Connection-Allowlist", CONNECTION_ALLOWLIST)
                             .header("X-Content-Type-Options", "nosniff")
                             .header("Referrer-Policy", "same-origin");
                     return Mono.defer(() -> handler.apply(request, response))
