@@ -104,7 +104,9 @@ final class InvitationChannel implements DiscoveryChannel {
     private Decoded<Invitation> usable(Invitation invitation, long wallMillis) {
         NodeRecord record = invitation.record();
         if (record.facts().realmTag() != self.realmTag()) {
-            return Decoded.refused("wrong-realm", "it is for another realm; mesh.realm must be the inviter's");
+            return Decoded.refused(
+                    "wrong-realm",
+                    "it is for another realm; mesh.realm must be the inviter's (if its mesh status shows quotes in the name, put straight quotes around them)");
         }
         if (invitation.expiresAtMillis() <= wallMillis) {
             return Decoded.refused("expired", "its time is over; ask for a new one");

@@ -34,6 +34,7 @@ import org.nonos.mesh.gateway.service.radio.RadioConfiguration;
 import org.nonos.mesh.gateway.service.runtime.RuntimeConfiguration;
 import org.nonos.mesh.gateway.service.web.AdminServer;
 import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.kit.boot.QuotedRealm;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -91,6 +92,8 @@ public class GatewayAutoConfiguration {
             SecureRandom gatewayRandom,
             Findings gatewayFindings) {
         Hiding.check(mesh.folder(Layer.GATEWAY), overlay.only(), settings);
+        QuotedRealm.record(settings);
+        gatewayFindings.when(QuotedRealm.isKept(settings), GatewayStatus.quotedRealm(mesh.realm()));
         IdentityCustody custody =
                 IdentityCustody.open(mesh.folder(Layer.GATEWAY), properties.passphraseFile(), gatewayRandom);
         if (overlay.only()) {

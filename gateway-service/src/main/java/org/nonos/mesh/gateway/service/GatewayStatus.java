@@ -66,6 +66,16 @@ final class GatewayStatus {
                         "Let only a trusted network reach it. In a container, publish its port on 127.0.0.1 alone, as docker-compose.yml does; elsewhere set mesh.gateway.admin-address to 127.0.0.1."));
     }
 
+    static Finding quotedRealm(String realm) {
+        String quote = realm.contains("\"") ? "'" : "\"";
+        return Finding.warning(
+                "GATEWAY-REALM-QUOTES",
+                "The quotes in " + realm
+                        + " are part of this node's realm, because it has run so before. A new node reads the same setting without them.",
+                "To join the realm without quotes, remove them from mesh.realm. To stay, write mesh.realm=" + quote
+                        + realm + quote + " here and on nodes that you invite.");
+    }
+
     private void refresh() {
         sources.forEach(source -> source.refresh(findings));
         List<String> multicast = beacons == null ? List.of() : beacons.multicastInterfaces();

@@ -70,7 +70,7 @@ class OldDataIT {
         }
     }
 
-    private static void unpack(String resource, Path folder) {
+    static void unpack(String resource, Path folder) {
         try (InputStream file = Objects.requireNonNull(OldDataIT.class.getResourceAsStream(resource));
                 ZipInputStream zip = new ZipInputStream(file)) {
             Files.createDirectories(folder, PRIVATE_FOLDER);

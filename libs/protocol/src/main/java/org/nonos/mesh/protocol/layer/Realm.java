@@ -12,9 +12,10 @@ import org.nonos.mesh.protocol.wire.Hashes;
 public record Realm(String name) {
 
     public static final int TAG_BYTES = 8;
+    public static final int MAX_NAME_CHARS = 64;
 
     public Realm {
-        if (name.isBlank() || name.length() > 64) {
+        if (name.isBlank() || name.length() > MAX_NAME_CHARS) {
             throw new IllegalArgumentException("mesh.realm must have 1 to 64 characters, has " + name.length());
         }
     }

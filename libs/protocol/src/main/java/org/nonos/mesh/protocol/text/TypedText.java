@@ -38,13 +38,16 @@ public final class TypedText {
         return word.substring(from, to);
     }
 
-    /** A value that may have space inside, such as a name or a path: space around it goes, and one pair of quotes. */
+    /** A value that may have space inside, such as a name or a path: space around it goes, and one pair of {@link Quotes}. */
     public static String line(String typed) {
         String bare = strip(typed);
-        boolean quoted = bare.length() > 1
-                && (bare.charAt(0) == '"' || bare.charAt(0) == '\'')
-                && bare.indexOf(bare.charAt(0), 1) == bare.length() - 1;
-        return quoted ? bare.substring(1, bare.length() - 1) : bare;
+        int closing = Quotes.closing(bare);
+        if (closing < 0 || closing != bare.length() - 1) {
+            return bare;
+        }
+        String inside = bare.substring(1, closing);
+        // French sets space inside its marks.
+        return Quotes.isStraight(bare.charAt(0)) ? inside : strip(inside);
     }
 
     /** Without the space around it, of whatever kind. */

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.protocol.text.Quotes;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.Ordered;
@@ -32,7 +33,8 @@ public final class ConfigurationCheck implements EnvironmentPostProcessor, Order
     /** What shells, compose files and Dockerfiles write before a variable, whose name then reads as part of the value. */
     private static final Pattern BEFORE_NAME = Pattern.compile("(?i)export|set|setx|env|declare|-");
 
-    private static final Pattern NAME_AT_START = Pattern.compile("[\\s\"']*([\\w.-]+)[\"']?\\s*[=:].*", Pattern.DOTALL);
+    private static final Pattern NAME_AT_START =
+            Pattern.compile("[\\s" + Quotes.ANY + "]*([\\w.-]+)" + Quotes.ANY + "?\\s*[=:].*", Pattern.DOTALL);
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {

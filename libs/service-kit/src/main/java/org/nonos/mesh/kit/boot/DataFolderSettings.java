@@ -75,9 +75,11 @@ public final class DataFolderSettings implements ConfigDataLocationResolver<Data
 
     @Override
     public List<File> resolve(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
-        String named = context.getBinder().bind("mesh.data-dir", String.class).orElse("");
+        String named = TypedText.strip(
+                context.getBinder().bind("mesh.data-dir", String.class).orElse(""));
         try {
-            Path file = MeshProperties.home(TypedText.line(named)).resolve(NAME).toAbsolutePath();
+            String folder = SettingValue.isPathWithQuotes(named) ? named : TypedText.line(named);
+            Path file = MeshProperties.home(folder).resolve(NAME).toAbsolutePath();
             return Files.exists(file) ? List.of(new File(file)) : List.of();
         } catch (InvalidPathException e) {
             throw new OperatorError("data-folder-unusable", "mesh.data-dir is no path here: " + e.getMessage(), e);

@@ -31,8 +31,7 @@ public class KitAutoConfiguration {
         if (inProcess) {
             return LocalTransport.InProcess.create();
         }
-        Path tokenPath = local.tokenFile();
-        Path tokenFile = tokenPath == null ? mesh.home().resolve("local-token") : tokenPath;
+        Path tokenFile = local.tokenFileOf(mesh.home());
         LocalToken token = LocalToken.fromFile(tokenFile, here.contains(Layer.GATEWAY));
         int port = local.port() != 0
                 ? local.port()

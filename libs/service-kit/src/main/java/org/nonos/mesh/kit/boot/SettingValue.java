@@ -9,9 +9,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.nonos.mesh.protocol.text.Quotes;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -54,7 +56,7 @@ final class SettingValue {
     /** A number sign, as in "club #1", begins no comment. */
     private static final Pattern COMMENT = Pattern.compile("\\s#(?!\\d).*");
 
-    private static final Pattern QUOTED = Pattern.compile("([\"'])((?:(?!\\1).)*)\\1\\s*(?:#.*)?");
+    private static final Pattern AFTER_QUOTES = Pattern.compile("[\\s\\h]*(?:#.*)?");
     private static final Pattern AMOUNT = Pattern.compile(
             "([+-]?\\d+(?:[_']\\d+)*)(?:[.,]0{1,2})?\\s*(\\p{L}*)\\.?", Pattern.UNICODE_CHARACTER_CLASS);
     private static final Pattern SIZE =
@@ -94,9 +96,12 @@ final class SettingValue {
      */
     static Decoded<String> read(String key, Kind kind, String written) {
         String bare = TypedText.strip(written);
-        Matcher quoted = QUOTED.matcher(bare);
-        if (quoted.matches()) {
-            return typed(key, kind, TypedText.strip(quoted.group(2)));
+        if (kind == Kind.PATH && isPathWithQuotes(bare)) {
+            return Decoded.ok(bare);
+        }
+        int closing = Quotes.closing(bare);
+        if (closing > 0 && AFTER_QUOTES.matcher(bare.substring(closing + 1)).matches()) {
+            return typed(key, kind, TypedText.strip(bare.substring(1, closing)));
         }
         Matcher comment = COMMENT.matcher(bare);
         if (!comment.find()) {
@@ -109,6 +114,24 @@ final class SettingValue {
                         "has a # behind its value: put a comment on a line of its own, or quotes around a value that"
                                 + " holds a #")
                 : typed(key, kind, kind == Kind.PATH ? bare : TypedText.line(bare.substring(0, comment.start())));
+    }
+
+    /** The name as release 0.1.0 read it, if it stands in typographic quotes: with them. */
+    static Optional<String> nameWithQuotes(String written) {
+        String bare = TypedText.strip(written);
+        return hasTypographicQuotes(bare) && !COMMENT.matcher(bare).find()
+                ? Optional.of(Normalizer.normalize(bare, Normalizer.Form.NFC))
+                : Optional.empty();
+    }
+
+    /** Release 0.1.0 made folders with typographic quotes in their names, and a node's identity may lie in one. */
+    static boolean isPathWithQuotes(String bare) {
+        return hasTypographicQuotes(bare) && exists(bare);
+    }
+
+    private static boolean hasTypographicQuotes(String bare) {
+        int closing = Quotes.closing(bare);
+        return closing > 0 && !(Quotes.isStraight(bare.charAt(0)) && Quotes.isStraight(bare.charAt(closing)));
     }
 
     private static boolean exists(String path) {
@@ -155,7 +178,7 @@ final class SettingValue {
 
     /** As JSON and YAML write lists, too. */
     private static String list(String value) {
-        boolean bracketed = value.matches("\\[\\s*[\"'].*[\"']\\s*]");
+        boolean bracketed = value.matches("\\[\\s*" + Quotes.ANY + ".*" + Quotes.ANY + "\\s*]");
         return Arrays.stream((bracketed ? value.substring(1, value.length() - 1) : value).split("[,;]"))
                 .map(TypedText::line)
                 .filter(item -> !item.isEmpty())

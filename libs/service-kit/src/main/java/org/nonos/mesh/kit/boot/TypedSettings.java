@@ -10,6 +10,8 @@ import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.boot.origin.OriginLookup;
@@ -43,12 +45,21 @@ public final class TypedSettings implements EnvironmentPostProcessor, Ordered {
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         ConfigurationKeys keys = ConfigurationKeys.onClassPath(application.getClassLoader());
+        Optional<String> realmWithQuotes = realmAsWritten(environment).flatMap(SettingValue::nameWithQuotes);
+        realmWithQuotes.ifPresent(
+                name -> application.addInitializers(context -> QuotedRealm.resolve(context.getEnvironment(), name)));
         MutablePropertySources sources = environment.getPropertySources();
         for (PropertySource<?> source : List.copyOf(sources.stream().toList())) {
             if (source instanceof EnumerablePropertySource<?> written) {
                 read(keys, written).ifPresent(read -> sources.replace(source.getName(), read));
             }
         }
+    }
+
+    private static Optional<String> realmAsWritten(ConfigurableEnvironment environment) {
+        return Optional.ofNullable(new Binder(ConfigurationPropertySources.get(environment))
+                .bind("mesh.realm", String.class)
+                .orElse(null));
     }
 
     /** The source with its values as they are meant; empty when all are written so. */
@@ -74,7 +85,8 @@ public final class TypedSettings implements EnvironmentPostProcessor, Ordered {
     private String meant(Setting setting, PropertySource<?> source, String name, String written) {
         return switch (SettingValue.read(setting.key(), setting.kind(), written)) {
             case Decoded.Ok<String>(String meant) -> {
-                if (setting.kind() == SettingValue.Kind.NAME) {
+                if (setting.kind() == SettingValue.Kind.NAME
+                        && SettingValue.nameWithQuotes(written).isEmpty()) {
                     tellIfOtherBefore(source, name, written, meant);
                 }
                 yield meant;

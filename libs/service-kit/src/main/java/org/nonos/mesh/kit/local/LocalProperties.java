@@ -42,6 +42,11 @@ public record LocalProperties(
         }
     }
 
+    /** The token file of the node that has this data folder. */
+    public Path tokenFileOf(Path home) {
+        return tokenFile == null ? home.resolve("local-token") : tokenFile;
+    }
+
     String target(Layer layer) {
         return targets.getOrDefault(layer.id(), "127.0.0.1:" + (BASE_PORT + layer.wireNumber()));
     }

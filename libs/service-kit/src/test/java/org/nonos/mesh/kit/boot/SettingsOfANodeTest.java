@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.kit.local.LocalProperties;
+import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -62,6 +63,9 @@ class SettingsOfANodeTest {
         all.add("--mesh.data-dir=" + folder);
         CommandLineCheck.check(ConfigurationKeys.onClassPath(Settings.class.getClassLoader()), arguments);
         try (ConfigurableApplicationContext context = application.run(all.toArray(String[]::new))) {
+            if (MeshApplication.runsHere(context.getEnvironment(), Layer.GATEWAY)) {
+                QuotedRealm.record(context.getEnvironment());
+            }
             return context.getBean(MeshProperties.class);
         } catch (RuntimeException e) {
             throw new IllegalStateException(StartFailure.sentence(e, environment), e);
@@ -225,5 +229,74 @@ class SettingsOfANodeTest {
     void latin1IsStillReadAsThatFormatHasIt() throws IOException {
         byte[] file = "mesh.realm=küche".getBytes(Charset.forName("ISO-8859-1"));
         assertThat(start(home, file, Map.of()).realm()).isEqualTo("küche");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "“home”",
+                "„home“",
+                "”home”",
+                "‘home’",
+                "‚home‘",
+                "«\u202fhome\u202f»",
+                "»home«",
+                "‹home›",
+                "「home」",
+                "\"home”"
+            })
+    void typographicQuotesAreReadLikeStraightOnesFromEverySource(String written) throws IOException {
+        assertThat(start("mesh.realm = " + written).realm()).isEqualTo("home");
+        assertThat(start(home, new byte[0], Map.of("MESH_REALM", written)).realm())
+                .isEqualTo("home");
+        assertThat(start(home, new byte[0], Map.of(), "--mesh.realm=" + written).realm())
+                .isEqualTo("home");
+    }
+
+    private void makeIdentity() throws IOException {
+        try (DataFolder gateway = DataFolder.open(home.resolve("node/gateway"))) {
+            Files.createFile(gateway.path().resolve("identity.key"));
+        }
+    }
+
+    @Test
+    void aNewNodeIsNotTakenForAnOldOneAtItsSecondStart() throws IOException {
+        start("mesh.realm=“home”");
+        makeIdentity();
+        assertThat(start("mesh.realm=“home”").realm()).isEqualTo("home");
+        assertThat(start("mesh.realm=\"“home”\"").realm()).isEqualTo("“home”");
+    }
+
+    @Test
+    void anOldNodeKeepsItsQuotesUntilItsOperatorRemovesThem() throws IOException {
+        makeIdentity();
+        assertThat(start("mesh.realm=“home”").realm()).isEqualTo("“home”");
+        assertThat(start("mesh.realm=other", "--mesh.realm=“home”").realm()).isEqualTo("“home”");
+        assertThat(start("mesh.realm=“home”", "--mesh.realm=home").realm()).isEqualTo("home");
+        assertThat(start("mesh.realm=“home”").realm()).isEqualTo("home");
+    }
+
+    @Test
+    void aStartOnTheFolderOfARunningNodeDoesNotMoveIt() throws IOException {
+        makeIdentity();
+        try (DataFolder _ = DataFolder.open(home.resolve("node/gateway"))) {
+            assertThatThrownBy(() -> start("mesh.realm=other")).hasMessageContaining("in use");
+        }
+        assertThat(start("mesh.realm=“home”").realm()).isEqualTo("“home”");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, “home”", "false, home"})
+    void aLayerWithAVolumeOfItsOwnFollowsTheGateway(boolean old, String realm) throws IOException {
+        if (old) {
+            makeIdentity();
+        }
+        Map<String, Object> shared = Map.of("MESH_REALM", "“home”", "MESH_LOCAL_TOKENFILE", home + "/run/token");
+        for (String layer : List.of("gateway", "gossip")) {
+            Path volume = home.resolve(layer.equals("gateway") ? "node" : layer);
+            assertThat(start(volume, new byte[0], shared, "--mesh.layers=" + layer)
+                            .realm())
+                    .isEqualTo(realm);
+        }
     }
 }
