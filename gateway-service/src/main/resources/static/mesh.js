@@ -8,6 +8,7 @@ import { draw } from './picture.js';
 import { refreshRadio } from './radio.js';
 import { openCapsule, refreshRunning, rerunButton } from './runs.js';
 import { refreshUsage, showTransfers } from './usage.js';
+import { publish } from './publish.js';
 
 const POLL_MILLIS = 1000;
 const MAX_EVENTS = 60;
@@ -282,8 +283,7 @@ byId('publish').addEventListener('submit', async submitted => {
   const file = byId('file').files[0];
   byId('published').textContent = 'publishing';
   try {
-    const query = new URLSearchParams({ name: file.name, version: '1' });
-    await api(`capsules?${query}`, { method: 'POST', body: file, headers: { 'Content-Type': 'application/octet-stream' } });
+    await publish(file);
     byId('published').textContent = 'published';
     await refresh();
   } catch (error) {

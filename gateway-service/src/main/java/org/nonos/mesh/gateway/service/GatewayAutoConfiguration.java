@@ -1,8 +1,11 @@
 package org.nonos.mesh.gateway.service;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,16 +36,20 @@ import org.nonos.mesh.gateway.service.overlay.OverlayProperties;
 import org.nonos.mesh.gateway.service.radio.RadioConfiguration;
 import org.nonos.mesh.gateway.service.runtime.RuntimeConfiguration;
 import org.nonos.mesh.gateway.service.web.AdminServer;
+import org.nonos.mesh.gateway.service.web.AdminToken;
+import org.nonos.mesh.gateway.service.web.SecretGuard;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.QuotedRealm;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.LocalProperties;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -101,6 +108,30 @@ public class GatewayAutoConfiguration {
         }
         GatewayStatus.raiseStanding(properties, custody.passphraseBesideKey(), gatewayFindings);
         return custody;
+    }
+
+    /** After the identity: the folder is then locked and checked. */
+    @Bean
+    AdminToken gatewayAdminToken(IdentityCustody gatewayIdentity, SecureRandom gatewayRandom) {
+        return AdminToken.open(gatewayIdentity.folder().path(), gatewayRandom);
+    }
+
+    /** After the tokens, which are then on the disk. */
+    @Bean
+    SecretGuard gatewaySecretGuard(
+            AdminToken gatewayAdminToken,
+            MeshProperties mesh,
+            GatewayProperties properties,
+            LocalProperties local,
+            OverlayProperties overlay,
+            SecureRandom gatewayRandom) {
+        Map<Path, String> files = new HashMap<>();
+        KnownSecrets.DATA_FOLDER_FILES.forEach(
+                (name, kind) -> files.put(mesh.home().resolve(name), kind));
+        Optional.ofNullable(properties.passphraseFile()).ifPresent(it -> files.put(it, "this node's passphrase"));
+        Optional.ofNullable(local.tokenFile()).ifPresent(it -> files.put(it, "this node's local token"));
+        Optional.ofNullable(overlay.passwordFile()).ifPresent(it -> files.put(it, "this node's control port password"));
+        return SecretGuard.of(files, gatewayRandom);
     }
 
     @Bean

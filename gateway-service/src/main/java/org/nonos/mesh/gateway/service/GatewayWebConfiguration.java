@@ -1,7 +1,6 @@
 package org.nonos.mesh.gateway.service;
 
 import java.net.InetAddress;
-import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -51,12 +50,6 @@ class GatewayWebConfiguration {
     @Bean
     AdminServer gatewayAdminServer(GatewayProperties properties) {
         return new AdminServer(properties.adminBind(), properties.adminPort());
-    }
-
-    /** After the identity: the folder is then locked and checked. */
-    @Bean
-    AdminToken gatewayAdminToken(IdentityCustody gatewayIdentity, SecureRandom gatewayRandom) {
-        return AdminToken.open(gatewayIdentity.folder().path(), gatewayRandom);
     }
 
     @Bean

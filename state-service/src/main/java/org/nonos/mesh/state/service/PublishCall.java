@@ -26,6 +26,7 @@ final class PublishCall implements StreamObserver<PublishPart> {
     private @Nullable Publication publication;
     private String name = "";
     private String version = "";
+    private long announcedBytes;
     private boolean over;
 
     PublishCall(Publisher publisher, StateMetrics metrics, StreamObserver<PublishedCapsule> answer) {
@@ -49,11 +50,8 @@ final class PublishCall implements StreamObserver<PublishPart> {
                 }
                 name = part.getHeader().getName();
                 version = part.getHeader().getVersion();
-                running = publisher.begin(
-                        name,
-                        version,
-                        coding(part.getHeader()),
-                        Math.max(0, part.getHeader().getLength()));
+                announcedBytes = Math.max(0, part.getHeader().getLength());
+                running = publisher.begin(name, version, coding(part.getHeader()), announcedBytes);
                 publication = running;
             }
             running.add(part.getData().asReadOnlyByteBuffer()).ifPresent(problem -> {
@@ -72,6 +70,12 @@ final class PublishCall implements StreamObserver<PublishPart> {
             if (running == null) {
                 throw Status.INVALID_ARGUMENT
                         .withDescription("The publication has neither name nor content.")
+                        .asRuntimeException();
+            }
+            if (announcedBytes != 0 && running.length() != announcedBytes) {
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("The upload has " + running.length() + " bytes where " + announcedBytes
+                                + " were announced, so nothing was published. Send it again.")
                         .asRuntimeException();
             }
             Publisher.Published published = publisher.finish(name, version, running);

@@ -90,13 +90,30 @@ final class Publisher implements AutoCloseable {
         return draft(coding, length);
     }
 
-    /** Takes content, this node's own or another's. */
-    Publication draft(Coding coding, long length) throws IOException {
+    /** @throws StatusRuntimeException with one sentence when {@link #draft} would refuse this length now */
+    void makeRoom(long length) {
+        refuseTooLong(length);
+        try {
+            content.room().promise(length);
+            content.room().release(length);
+        } catch (NoRoomException e) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription(DiskTrouble.sentence(e))
+                    .asRuntimeException();
+        }
+    }
+
+    private void refuseTooLong(long length) {
         if (length > maxBytes) {
             throw Status.INVALID_ARGUMENT
                     .withDescription(Publication.tooLong(maxBytes))
                     .asRuntimeException();
         }
+    }
+
+    /** Takes content, this node's own or another's. */
+    Publication draft(Coding coding, long length) throws IOException {
+        refuseTooLong(length);
         if (!places.tryAcquire()) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("As many capsules are being published as this node may publish at once.")

@@ -34,6 +34,7 @@ import org.nonos.mesh.local.state.ReceiptRequest;
 import org.nonos.mesh.local.state.ReceiptVerdict;
 import org.nonos.mesh.local.state.ReceiptView;
 import org.nonos.mesh.local.state.ReceiptsResponse;
+import org.nonos.mesh.local.state.RoomRequest;
 import org.nonos.mesh.local.state.RootsView;
 import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.RunningResponse;
@@ -73,6 +74,14 @@ final class StateRpc extends StateGrpc.StateImplBase {
             answer.onError(e);
             return new Discard<>();
         }
+    }
+
+    @Override
+    public void makeRoom(RoomRequest request, StreamObserver<Empty> answer) {
+        reply(answer, () -> {
+            runtime.engine().publisher().makeRoom(request.getLength());
+            return Empty.getDefaultInstance();
+        });
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.identity.Passphrase;
 import org.nonos.mesh.gateway.identity.SealedSeed;
@@ -15,6 +14,7 @@ import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.secret.SecretText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +30,6 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
 
     public static final String KEY_FILE = "identity.key";
     static final String OWN_PASSPHRASE_FILE = "passphrase";
-    private static final int OWN_PASSPHRASE_RANDOM_BYTES = 24;
     private static final Logger LOG = LoggerFactory.getLogger(IdentityCustody.class);
 
     private interface Sealing {
@@ -155,7 +154,7 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
                         "the identity key needs its passphrase; let mesh.gateway.passphrase-file name a file that"
                                 + " holds it");
             }
-            String text = HexFormat.of().formatHex(bytes(random, OWN_PASSPHRASE_RANDOM_BYTES));
+            String text = SecretText.generate(random);
             DataFolder.replacePrivateFile(file, text.getBytes(StandardCharsets.US_ASCII));
         }
         DataFolder.refuseOpenPermissions(file);

@@ -12,6 +12,7 @@ import org.nonos.mesh.capsule.RunRecord;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
+import org.nonos.mesh.gateway.service.web.SecretGuard;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.ReceiptRequest;
@@ -28,15 +29,17 @@ public final class RecordService {
 
     private final CapsuleClient capsules;
     private final RunTable runs;
+    private final SecretGuard secrets;
     private final Set<Bytes32> ranHere =
             Collections.synchronizedSet(Collections.newSetFromMap(new NewestMap<>(MOST_REMEMBERED)));
 
     /** @param verdict same, differs or cannot-tell */
     public record RerunJson(String verdict, String sentence, String recordId) {}
 
-    RecordService(CapsuleClient capsules, RunTable runs) {
+    RecordService(CapsuleClient capsules, RunTable runs, SecretGuard secrets) {
         this.capsules = capsules;
         this.runs = runs;
+        this.secrets = secrets;
     }
 
     /** Publishes arguments and input, and attests. */
@@ -45,6 +48,8 @@ public final class RecordService {
             throw Problem.conflict("not-run", "This run gets no receipt: " + why + ".");
         });
         byte[] input = run.asked().input();
+        secrets.check("The run's input", input);
+        run.asked().invocation().arguments().forEach(argument -> secrets.check("An argument of the run", argument));
         boolean inline = input.length <= RunRecord.MOST_INLINE_BYTES;
         RunRecord record = new RunRecord(
                 run.program(),

@@ -9,6 +9,7 @@ import org.nonos.mesh.capsule.sandbox.RunnerPipe;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.gateway.service.web.SecretGuard;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.springframework.context.annotation.Bean;
@@ -40,8 +41,8 @@ public class RuntimeConfiguration {
     }
 
     @Bean
-    RecordService gatewayRunRecords(CapsuleClient capsules, RunTable runs) {
-        return new RecordService(capsules, runs);
+    RecordService gatewayRunRecords(CapsuleClient capsules, RunTable runs, SecretGuard secrets) {
+        return new RecordService(capsules, runs, secrets);
     }
 
     @Bean

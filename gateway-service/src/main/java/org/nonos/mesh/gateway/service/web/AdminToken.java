@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.protocol.secret.SecretText;
 
 /** The secret that admin calls show. Made at the first start, 0600, so that this machine's operator finds it by itself. */
 public final class AdminToken {
@@ -19,7 +19,6 @@ public final class AdminToken {
     /** Where the admin API listens, for whoever reads the folder. */
     static final String URL_FILE = "admin-url";
 
-    private static final int RANDOM_BYTES = 32;
     private static final int MIN_CHARS = 32;
 
     private final byte[] token;
@@ -38,9 +37,7 @@ public final class AdminToken {
     private static String read(Path file, SecureRandom random) {
         try {
             if (!Files.exists(file)) {
-                byte[] bytes = new byte[RANDOM_BYTES];
-                random.nextBytes(bytes);
-                replace(file, HexFormat.of().formatHex(bytes));
+                replace(file, SecretText.generate(random));
             }
             DataFolder.refuseOpenPermissions(file);
             String text = Files.readString(file, StandardCharsets.US_ASCII).strip();

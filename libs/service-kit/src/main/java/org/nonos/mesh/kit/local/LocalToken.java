@@ -18,10 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreTrouble;
+import org.nonos.mesh.protocol.secret.SecretText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,9 +42,7 @@ public final class LocalToken {
 
     /** For one JVM: nobody else can see it. */
     public static LocalToken random() {
-        byte[] bytes = new byte[TOKEN_BYTES];
-        new SecureRandom().nextBytes(bytes);
-        return new LocalToken(HexFormat.of().formatHex(bytes));
+        return new LocalToken(SecretText.generate(new SecureRandom()));
     }
 
     /** Reads the file; the gateway's process creates it, the others wait for it. */

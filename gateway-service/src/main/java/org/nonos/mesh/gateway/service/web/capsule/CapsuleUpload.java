@@ -6,10 +6,13 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.web.SecretGuard;
 import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.protocol.secret.FoundSecret;
+import org.nonos.mesh.protocol.secret.SecretScanner;
 import org.reactivestreams.Subscription;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
@@ -24,31 +27,38 @@ import reactor.core.scheduler.Schedulers;
  * layer takes more, so this process holds a few pieces of a capsule, whatever its size. Once the layer has refused, the
  * rest is read and dropped: most clients look for an answer only when they have sent all, and find a broken connection
  * where that was closed before.
+ *
+ * <p>The state layer publishes only when the call is completed, which happens once the whole body has passed the scanner.
  */
 final class CapsuleUpload extends BaseSubscriber<DataBuffer> {
 
     private static final int PART_BYTES = 64 * 1024;
 
+    private static final int PREFETCHED_BUFFERS = 16;
     /** How long a client may go on sending what nobody wants. */
     private static final long DROP_SECONDS = 5;
 
     private final MonoSink<PublishedCapsule> answer;
     private final Flux<DataBuffer> body;
     private final PublishHeader header;
+    private final SecretScanner scanner;
     private @Nullable ClientCallStreamObserver<PublishPart> call;
     private boolean asked;
     private boolean over;
     private @Nullable Throwable refusal;
 
-    private CapsuleUpload(MonoSink<PublishedCapsule> answer, Flux<DataBuffer> body, PublishHeader header) {
+    private CapsuleUpload(
+            MonoSink<PublishedCapsule> answer, Flux<DataBuffer> body, PublishHeader header, SecretScanner scanner) {
+        this.scanner = scanner;
         this.answer = answer;
         this.body = body;
         this.header = header;
     }
 
-    static Mono<PublishedCapsule> publish(Channel state, PublishHeader header, Flux<DataBuffer> body) {
+    static Mono<PublishedCapsule> publish(
+            Channel state, PublishHeader header, Flux<DataBuffer> body, SecretScanner scanner) {
         return Mono.create(answer -> {
-            CapsuleUpload upload = new CapsuleUpload(answer, body, header);
+            CapsuleUpload upload = new CapsuleUpload(answer, body, header, scanner);
             answer.onCancel(upload::abort);
             StateGrpc.newStub(state).publishCapsule(upload.new Answer());
             upload.begin();
@@ -61,7 +71,10 @@ final class CapsuleUpload extends BaseSubscriber<DataBuffer> {
 
     private void begin() {
         call().onNext(PublishPart.newBuilder().setHeader(header).build());
-        body.subscribe(this);
+        // The scanner inflates archives, which is no work for an event loop.
+        body.publishOn(Schedulers.boundedElastic(), PREFETCHED_BUFFERS)
+                .doOnDiscard(DataBuffer.class, DataBufferUtils::release)
+                .subscribe(this);
     }
 
     @Override
@@ -82,24 +95,44 @@ final class CapsuleUpload extends BaseSubscriber<DataBuffer> {
     @Override
     protected void hookOnNext(DataBuffer buffer) {
         try {
-            synchronized (this) {
-                asked = false;
-                while (!over && buffer.readableByteCount() > 0) {
-                    byte[] part = new byte[Math.min(PART_BYTES, buffer.readableByteCount())];
-                    buffer.read(part);
-                    call().onNext(PublishPart.newBuilder()
-                            .setData(UnsafeByteOperations.unsafeWrap(part))
-                            .build());
-                }
+            while (!isOver() && buffer.readableByteCount() > 0) {
+                byte[] part = new byte[Math.min(PART_BYTES, buffer.readableByteCount())];
+                buffer.read(part);
+                scanner.update(part, 0, part.length).ifPresentOrElse(this::refuse, () -> send(part));
             }
         } finally {
             DataBufferUtils.release(buffer);
         }
+        synchronized (this) {
+            asked = false;
+        }
         askIfReady();
+    }
+
+    private synchronized boolean isOver() {
+        return over;
+    }
+
+    private synchronized void send(byte[] part) {
+        if (!over) {
+            call().onNext(PublishPart.newBuilder()
+                    .setData(UnsafeByteOperations.unsafeWrap(part))
+                    .build());
+        }
+    }
+
+    /** The cancellation comes back as {@link Answer#onError}. */
+    private synchronized void refuse(FoundSecret found) {
+        if (!over) {
+            over = true;
+            refusal = SecretGuard.refusal("The content", found);
+            call().cancel("the upload was refused", null);
+        }
     }
 
     @Override
     protected void hookOnComplete() {
+        scanner.finish().ifPresent(this::refuse);
         synchronized (this) {
             if (!over) {
                 call().onCompleted();
@@ -152,8 +185,10 @@ final class CapsuleUpload extends BaseSubscriber<DataBuffer> {
         @Override
         public void onError(Throwable failure) {
             synchronized (CapsuleUpload.this) {
+                if (!over) {
+                    refusal = failure;
+                }
                 over = true;
-                refusal = failure;
                 requestUnbounded();
             }
             if (isDisposed()) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web.capsule;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.web.SecretGuard;
 import org.nonos.mesh.gateway.service.web.SlowUploads;
 import org.nonos.mesh.gateway.service.web.receipt.ReceiptJson;
 import org.nonos.mesh.local.state.PublishHeader;
@@ -25,9 +26,11 @@ import reactor.core.publisher.Mono;
 final class PublishCapsule {
 
     private final LayerCalls layers;
+    private final SecretGuard secrets;
 
-    PublishCapsule(LayerCalls layers) {
+    PublishCapsule(LayerCalls layers, SecretGuard secrets) {
         this.layers = layers;
+        this.secrets = secrets;
     }
 
     record PublishedJson(CapsuleJson capsule, ReceiptJson receipt) {
@@ -51,6 +54,7 @@ final class PublishCapsule {
         if (Coding.ofDataShards(dataShards).isEmpty()) {
             throw Problem.badRequest("bad-data-shards", "dataShards must be 4 or 6.");
         }
+        secrets.check("The name or version", name + " " + version);
         PublishHeader header = PublishHeader.newBuilder()
                 .setName(name)
                 .setVersion(version)
@@ -58,7 +62,7 @@ final class PublishCapsule {
                 .setLength(Math.max(0, request.getHeaders().getContentLength()))
                 .build();
         SlowUploads.allow(request);
-        return CapsuleUpload.publish(layers.channel(Layer.STATE), header, request.getBody())
+        return CapsuleUpload.publish(layers.channel(Layer.STATE), header, request.getBody(), secrets.scanner(name))
                 .map(PublishedJson::of);
     }
 

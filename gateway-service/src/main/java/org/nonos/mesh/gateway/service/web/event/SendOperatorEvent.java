@@ -5,6 +5,7 @@ import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.web.SecretGuard;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.ItemKind;
@@ -20,16 +21,19 @@ import reactor.core.publisher.Mono;
 final class SendOperatorEvent {
     private final OperatorEventService events;
     private final LayerCalls layers;
+    private final SecretGuard secrets;
 
-    SendOperatorEvent(OperatorEventService events, LayerCalls layers) {
+    SendOperatorEvent(OperatorEventService events, LayerCalls layers, SecretGuard secrets) {
         this.events = events;
         this.layers = layers;
+        this.secrets = secrets;
     }
 
     @PostMapping("/operator-events")
     @ResponseStatus(HttpStatus.CREATED)
     Mono<OperatorEventJson> send(@RequestBody NewOperatorEventJson asked) {
         OperatorEvent event = events.sign(asked.checkedType(), asked.checkedAttributes());
+        secrets.check("The event", event.encode());
         GossipItem item = GossipItem.newBuilder()
                 .setKind(ItemKind.OPERATOR_EVENT_ITEM)
                 .setPayload(ByteString.copyFrom(event.encode()))

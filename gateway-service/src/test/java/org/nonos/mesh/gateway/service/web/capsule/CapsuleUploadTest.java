@@ -16,6 +16,8 @@ import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
+import org.nonos.mesh.protocol.secret.SecretScanner;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
 import reactor.core.publisher.Flux;
@@ -36,7 +38,11 @@ class CapsuleUploadTest {
                 .<DataBuffer>map(i -> DefaultDataBufferFactory.sharedInstance.wrap(new byte[100]))
                 .doOnNext(piece -> taken.incrementAndGet());
         try {
-            assertThatThrownBy(() -> CapsuleUpload.publish(channel, PublishHeader.getDefaultInstance(), body)
+            assertThatThrownBy(() -> CapsuleUpload.publish(
+                                    channel,
+                                    PublishHeader.getDefaultInstance(),
+                                    body,
+                                    new SecretScanner(KnownSecrets.NONE, ""))
                             .block())
                     .hasMessageContaining("no room");
             assertThat(taken).hasValue(PIECES);

@@ -1,0 +1,38 @@
+package org.nonos.mesh.gateway.service.web.capsule;
+
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.LayerCalls;
+import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.local.state.RoomRequest;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "before an upload: refuses a capsule of so many bytes as publishing would, for the size limit, the quota or"
+                        + " the disk, and evicts what publishing would. Reserves nothing")
+final class MakeRoom {
+
+    private final LayerCalls layers;
+
+    MakeRoom(LayerCalls layers) {
+        this.layers = layers;
+    }
+
+    @PostMapping("/storage/room")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> makeRoom(@RequestParam long bytes) {
+        if (bytes < 0) {
+            throw Problem.badRequest("bad-request", "bytes must be 0 or more.");
+        }
+        return layers.state(
+                        StateGrpc.StateStub::makeRoom,
+                        RoomRequest.newBuilder().setLength(bytes).build(),
+                        LayerCalls.LONG)
+                .then();
+    }
+}
