@@ -55,6 +55,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <commons-statistics.version>1.1</commons-statistics.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <jgit.version>7.8.0.202609011348-r</jgit.version>
     <endive.version>1.0.0</endive.version>
     <graalvm.version>25.0.2</graalvm.version>
     <fabric8.version>7.8.0</fabric8.version>
@@ -272,6 +273,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${jgit.version}</version>
       </dependency>
       <dependency>
         <groupId>com.fazecast</groupId>

@@ -113,6 +113,17 @@ final class Browser implements AutoCloseable {
         return answer.path("result").path("value").asString("");
     }
 
+    /** As in the file dialog of the input with this id. */
+    void choose(String id, Path file) {
+        String input = call("Runtime.evaluate", Map.of("expression", "document.getElementById('" + id + "')"))
+                .path("result")
+                .path("objectId")
+                .asString("");
+        call(
+                "DOM.setFileInputFiles",
+                Map.of("objectId", input, "files", List.of(file.toAbsolutePath().toString())));
+    }
+
     /** A key of the keyboard, by its name: "Enter", "Escape". */
     void press(String key) {
         int code = key.equals("Enter") ? 13 : 27;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.nonos.mesh.tests.acceptance.Typed.mesh;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,6 +114,21 @@ class OperatingIT {
                                 .isEmpty()));
         assertThat(mesh(second.folder(), "capsule", "fetch", ids.getFirst()).err())
                 .contains("no known holder has it");
+    }
+
+    @Test
+    void quotaAndSizeLimitAreCheckedBeforeAFolderIsRead() throws Exception {
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(folder.resolve("large").toFile(), "rw")) {
+            // Reading would find this, and end with another message.
+            sparse.write(Files.readAllBytes(first.folder().resolve("gateway/identity.key")));
+            sparse.setLength(2_000_000);
+            assertThat(mesh(second.folder(), "capsule", "publish", folder).err())
+                    .contains("quota of 1.0 MB");
+            sparse.setLength(2L << 30);
+            assertThat(mesh(second.folder(), "capsule", "publish", folder).err())
+                    .contains("max-capsule-bytes");
+        }
     }
 
     @Test

@@ -98,6 +98,21 @@ class RunningIT {
         attest(record);
     }
 
+    @Test
+    void aRunWithASecretInItsInputOrArgumentsGetsNoReceipt() throws Exception {
+        String runs =
+                "capsules/" + publish(TestModules.compiled(Path.of("../examples/hello.c")), "told.wasm") + "/runs";
+        Path token = first.folder().resolve("gateway/admin-token");
+        Map.of("", Files.readAllBytes(token), "?arg=" + Files.readString(token), new byte[1])
+                .forEach((query, input) -> {
+                    JsonNode run = first.client().postBytes(runs + query, input);
+                    failure(run);
+                    assertThatThrownBy(() -> first.client()
+                                    .post("runs/" + run.path("runId").asString("") + "/receipt", "{}"))
+                            .hasMessageContaining("contains this node's admin token");
+                });
+    }
+
     private static void attest(String id) {
         first.client().post("receipts", "{\"kind\":\"executed\",\"capsuleId\":\"" + id + "\"}");
     }

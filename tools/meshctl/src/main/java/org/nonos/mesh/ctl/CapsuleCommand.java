@@ -1,24 +1,19 @@
 package org.nonos.mesh.ctl;
 
-import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.file.FileTrouble;
-import org.nonos.mesh.ctl.file.FolderCapsule;
-import org.nonos.mesh.ctl.file.Source;
 import org.nonos.mesh.ctl.file.Target;
+import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferBar;
-import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.text.TypedId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import picocli.CommandLine.Command;
@@ -33,7 +28,7 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true,
         description = "Publishes, fetches, keeps and runs capsules.",
         subcommands = {
-            CapsuleCommand.Publish.class,
+            PublishCommand.class,
             CapsuleCommand.List.class,
             CapsuleCommand.Fetch.class,
             RunCommand.class,
@@ -44,99 +39,6 @@ import tools.jackson.databind.JsonNode;
             ServiceCommands.Logs.class
         })
 final class CapsuleCommand {
-
-    @Command(
-            name = "publish",
-            mixinStandardHelpOptions = true,
-            description = "Publishes a file or a folder as a capsule.")
-    static final class Publish implements Callable<Integer> {
-
-        @Mixin
-        NodeOptions node = new NodeOptions();
-
-        @Parameters(
-                paramLabel = "FILE",
-                description =
-                        "the file or folder to publish; - reads standard input to its end, and pipes are read likewise")
-        Path file = Path.of("");
-
-        @Option(
-                names = "--name",
-                paramLabel = "NAME",
-                description = "the capsule's name, at most " + CapsuleDescription.MAX_NAME_BYTES
-                        + " bytes of UTF-8 (default: the file's, shortened if need be)")
-        @Nullable
-        String name;
-
-        @Option(names = "--version-label", paramLabel = "VERSION", defaultValue = "1", description = "default: 1")
-        String version = "1";
-
-        @Option(
-                names = "--data-shards",
-                paramLabel = "N",
-                defaultValue = "4",
-                description = "4 (for three legs, the default) or 6 (for four legs), with two parities each")
-        int dataShards = 4;
-
-        @Override
-        public Integer call() {
-            String label = name == null ? nameOf(file) : Files.isDirectory(file) ? name + FolderCapsule.ENDING : name;
-            CapsuleDescription.textProblem(label, version).ifPresent(problem -> {
-                throw new CtlFailure(ExitCode.USAGE, problem + " Give it another with --name or --version-label.");
-            });
-            try (NodeClient client = node.connect()) {
-                node.show(System.out, publish(client, label), answer -> {
-                    JsonNode capsule = answer.path("capsule");
-                    System.out.println("capsule  " + capsule.path("capsuleId").asString(""));
-                    System.out.println(
-                            "size     " + Sizes.bytes(capsule.path("length").asLong(0)) + " in "
-                                    + capsule.path("chunks").asInt(0) + " chunks");
-                    System.out.println("receipt  "
-                            + answer.path("receipt").path("receiptId").asString(""));
-                });
-            }
-            return ExitCode.OK;
-        }
-
-        private JsonNode publish(NodeClient client, String label) {
-            TransferBar bar = new TransferBar(System.err, Terminal.isInteractive() && !node.json, "publishing");
-            try (Source source = Source.open(Files.isDirectory(file) ? FolderCapsule.pack(file, bar) : file, bar)) {
-                bar.expect(source.length());
-                return publish(client, source, label);
-            } catch (IOException e) {
-                throw FileTrouble.reading(file, e);
-            } finally {
-                bar.clear();
-            }
-        }
-
-        private JsonNode publish(NodeClient client, Source source, String label) throws IOException {
-            try {
-                return client.publish(source, source.length(), label, version, dataShards);
-            } catch (CtlFailure e) {
-                if (source.trouble().isPresent()) {
-                    throw source.trouble().get(); // the client only knows that the connection broke off
-                }
-                throw e;
-            }
-        }
-
-        private static String nameOf(Path file) {
-            boolean isOpenFile = file.equals(Source.STANDARD_INPUT)
-                    || file.startsWith("/dev/fd")
-                    || file.startsWith("/proc/self/fd")
-                    || file.equals(Path.of("/dev/stdin"));
-            String whole = isOpenFile
-                    ? ""
-                    : file.toAbsolutePath().normalize().getFileName()
-                            + (Files.isDirectory(file) ? FolderCapsule.ENDING : "");
-            String fitting = CapsuleDescription.nameOfFile(whole);
-            if (!fitting.equals(whole)) {
-                System.err.println("naming the capsule \"" + fitting + "\"; --name gives it another name");
-            }
-            return fitting;
-        }
-    }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the capsules that this node knows.")
     static final class List implements Callable<Integer> {

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,9 @@ import org.nonos.mesh.ctl.demo.CeremonyDemo;
 import org.nonos.mesh.ctl.demo.Demo;
 import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoProgram;
+import org.nonos.mesh.ctl.publish.NodeSecrets;
+import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.view.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,6 +64,13 @@ final class DemoCommand implements Callable<Integer> {
         Path toPublish = file == null ? Path.of(System.getenv().getOrDefault("MESH_NODE_JAR", "")) : file;
         if (!Files.isRegularFile(toPublish) || !Files.isReadable(toPublish)) {
             throw new CtlFailure(ExitCode.NOT_FOUND, "there is no readable file \"" + toPublish + "\"");
+        }
+        if (file != null) {
+            // Before any node starts. The demo's nodes do not know the secrets of the user's own.
+            Source.ofFile(
+                            file,
+                            new Source.Checks(NodeSecrets.of(NodeFolder.usual(), Optional.empty()), _ -> {}, _ -> {}))
+                    .close();
         }
         Path home = keep == null ? Files.createTempDirectory("nonos-mesh-demo-") : keep;
         boolean held = false;

@@ -62,6 +62,8 @@ public final class MeshCtl {
     private MeshCtl() {}
 
     public static void main(String[] args) {
+        // JGit brings SLF4J, which would warn on standard error that nothing logs.
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
         System.exit(run(args));
     }
 

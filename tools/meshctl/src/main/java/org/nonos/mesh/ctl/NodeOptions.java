@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,10 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Pages;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.publish.NodeSecrets;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Option;
@@ -54,13 +57,27 @@ public final class NodeOptions {
     @Option(names = "--json", description = "print the node's answer as JSON")
     boolean json;
 
+    /** Read once, since the file may be a pipe. */
+    private @Nullable String givenToken;
+
+    KnownSecrets secrets() {
+        return NodeSecrets.of(data, Optional.ofNullable(tokenFile).map(this::token));
+    }
+
     NodeClient connect() {
         return tokenFile == null
                 ? NodeClient.ofDataFolder(data, url)
                 : new NodeClient(url.isEmpty() ? NodeClient.DEFAULT_URL : url, token(tokenFile));
     }
 
-    private static String token(Path file) {
+    private String token(Path file) {
+        if (givenToken == null) {
+            givenToken = readToken(file);
+        }
+        return givenToken;
+    }
+
+    private static String readToken(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return SavedText.decode(in.readNBytes(4_096))
                     .asOptional()

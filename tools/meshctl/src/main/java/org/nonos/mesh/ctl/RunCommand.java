@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
-import org.nonos.mesh.ctl.file.Source;
+import org.nonos.mesh.ctl.publish.ScannedStream;
+import org.nonos.mesh.ctl.publish.Source;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,8 +85,16 @@ final class RunCommand implements Callable<Integer> {
         return run.path("exitCode").asInt(0);
     }
 
-    private static byte[] read(Path file) {
-        try (InputStream in = file.equals(Source.STANDARD_INPUT) ? System.in : Files.newInputStream(file)) {
+    /** A receipt publishes the input. */
+    private InputStream open(Path file) throws IOException {
+        if (receipt) {
+            return ScannedStream.open(file, node.secrets());
+        }
+        return file.equals(Source.STANDARD_INPUT) ? System.in : Files.newInputStream(file);
+    }
+
+    private byte[] read(Path file) {
+        try (InputStream in = open(file)) {
             byte[] bytes = in.readNBytes(MOST_INPUT_BYTES + 1);
             if (bytes.length > MOST_INPUT_BYTES) {
                 throw new CtlFailure(ExitCode.FAILED, file + " is too long: a run's input has at most 16 MiB");

@@ -52,8 +52,10 @@ class CapsulePublishTest {
             Ran named = withInput(bytes, "-", "--name", "dump");
 
             assertThat(ran.status()).as(length + " bytes").isZero();
-            assertThat(ran.err()).isEqualTo("naming the capsule \"unnamed\"; --name gives it another name\n");
-            assertThat(named.err()).isEmpty();
+            assertThat(ran.err())
+                    .isEqualTo("naming the capsule \"unnamed\"; --name gives it another name\n" + PublishCommand.NOTICE
+                            + "\n");
+            assertThat(named.err()).isEqualTo(PublishCommand.NOTICE + "\n");
             assertThat(node.calls().getLast().body()).isEqualTo(bytes);
         }
     }

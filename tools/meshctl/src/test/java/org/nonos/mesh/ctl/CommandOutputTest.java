@@ -154,7 +154,7 @@ class CommandOutputTest {
                 capsule  %s
                 size     18 B in 1 chunks
                 receipt  %s
-                """.formatted(CAPSULE, RECEIPT), ""));
+                """.formatted(CAPSULE, RECEIPT), PublishCommand.NOTICE + "\n"));
         FakeNode.Call call = node.calls().getFirst();
         assertThat(call.text()).isEqualTo("bytes of a capsule");
         assertThat(call.contentType()).isEqualTo("application/octet-stream");

@@ -1,5 +1,7 @@
 package org.nonos.mesh.ctl;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,6 +43,8 @@ final class FakeNode implements AutoCloseable {
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final Map<String, Queue<Answer>> first = new ConcurrentHashMap<>();
     private final List<Call> calls = new CopyOnWriteArrayList<>();
+
+    private volatile Callable<?> beforeUpload = () -> null;
 
     FakeNode() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -75,6 +80,12 @@ final class FakeNode implements AutoCloseable {
         return this;
     }
 
+    /** Runs once an upload has begun, before its body is read. */
+    void beforeUpload(Callable<?> action) {
+        beforeUpload = action;
+    }
+
+    /** Those whose body arrived whole. */
     List<Call> calls() {
         return List.copyOf(calls);
     }
@@ -93,6 +104,9 @@ final class FakeNode implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().toString().substring("/api/v1/".length());
+            if (path.startsWith("capsules?name=")) {
+                assertThatCode(beforeUpload::call).doesNotThrowAnyException();
+            }
             byte[] body = exchange.getRequestBody().readAllBytes();
             String type = exchange.getRequestHeaders().getFirst("Content-Type");
             calls.add(new Call(exchange.getRequestMethod(), path, type == null ? "" : type, body));

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.ExitCode;
 import tools.jackson.core.JacksonException;
@@ -23,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** One node's admin REST API ({@code /api/v1}), with its token. Every call has a time limit. */
 public final class NodeClient implements AutoCloseable {
 
-    private static final int DEFAULT_DATA_SHARDS = 4;
+    public static final int DEFAULT_DATA_SHARDS = 4;
 
     public static final String DEFAULT_URL = "http://127.0.0.1:8640";
 
@@ -126,6 +127,23 @@ public final class NodeClient implements AutoCloseable {
 
     public void delete(String path) {
         json(request(path, CHANGE_TIMEOUT).DELETE().build());
+    }
+
+    /** @throws CtlFailure if a capsule of this length exceeds the node's size limit, its quota or its disk */
+    public void makeRoom(long bytes) {
+        try {
+            postRepeatable("storage/room?bytes=" + bytes, "");
+        } catch (CtlFailure e) {
+            // Release 0.1.0 lacks the path, and refuses the upload itself.
+            if (e.exitCode() != ExitCode.NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
+    /** Repeats a call while a layer is busy. */
+    public <T> T whileBusy(Supplier<T> call) {
+        return patience.with(call);
     }
 
     public JsonNode publish(Path file, String name, String version) {

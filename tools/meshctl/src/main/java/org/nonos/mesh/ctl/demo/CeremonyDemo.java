@@ -74,7 +74,7 @@ public final class CeremonyDemo {
 
     private void publish(Path file) throws IOException, InterruptedException {
         title("Node 1 publishes " + file.getFileName() + "; no key yet, so its receipt is one of the ring system");
-        JsonNode published = mesh.node(1).client().publish(file, String.valueOf(file.getFileName()), "1");
+        JsonNode published = mesh.node(1).publish(file);
         String id = published.path("capsule").path("capsuleId").asString("");
         out.println("  receipt  " + published.path("receipt").path("system").asString(""));
         waiting.until("manifest", mesh.nodes().size(), "nodes", () -> count(node -> isHere(node, "capsules/" + id)));

@@ -106,7 +106,7 @@ public final class Demo {
     private JsonNode publish(DemoNode node, Path file) throws IOException {
         title("Node " + node.number() + " publishes " + file.getFileName() + " as a capsule, with a proof receipt");
         long begun = System.nanoTime();
-        JsonNode answer = node.client().publish(file, String.valueOf(file.getFileName()), "1");
+        JsonNode answer = node.publish(file);
         long millis = (System.nanoTime() - begun) / 1_000_000;
         JsonNode capsule = answer.path("capsule");
         JsonNode receipt = answer.path("receipt");

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.ctl.run.NodeProcess;
+import tools.jackson.databind.JsonNode;
 
 /** One node of the demo: its folder, its process, and a client once it is ready. */
 public final class DemoNode {
@@ -98,5 +100,15 @@ public final class DemoNode {
             throw new IllegalStateException("node " + number + " was not started");
         }
         return started;
+    }
+
+    /** With the checks of {@code mesh capsule publish}. */
+    JsonNode publish(Path file) {
+        return client().whileBusy(() -> {
+            try (Source source = Source.ofFile(file, Source.Checks.FORMATS_ONLY)) {
+                return source.publish(
+                        client(), String.valueOf(file.getFileName()), "1", NodeClient.DEFAULT_DATA_SHARDS, _ -> {});
+            }
+        });
     }
 }

@@ -3,12 +3,17 @@ package org.nonos.mesh.ctl.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.SplittableRandom;
-import org.nonos.mesh.ctl.file.FolderCapsule;
+import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.ctl.publish.FolderSelection;
+import org.nonos.mesh.ctl.publish.ScannedFolder;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
 
 /** The demo's capsule: a program that greets, assembled here so that no compiler is needed, and enough data to watch it travel. */
 public final class DemoProgram {
@@ -25,10 +30,12 @@ public final class DemoProgram {
         new SplittableRandom(1).nextBytes(data);
         Files.write(folder.resolve("data"), data);
         Files.write(folder.resolve("main.wasm"), module());
-        return Files.move(
-                FolderCapsule.pack(folder, _ -> {}),
-                scratch.resolve("hello" + FolderCapsule.ENDING),
-                StandardCopyOption.REPLACE_EXISTING);
+        Path packed = scratch.resolve("hello" + FolderCapsule.ENDING);
+        FolderSelection all = FolderSelection.of(folder, List.of(), false);
+        try (InputStream capsule = new FolderCapsule(ScannedFolder.scan(all, KnownSecrets.NONE, _ -> {}))) {
+            Files.copy(capsule, packed, StandardCopyOption.REPLACE_EXISTING);
+        }
+        return packed;
     }
 
     /** {@code _start} calls {@code fd_write(1, 0, 1, 0)}; at address 0 stands where the greeting is, and how long. */

@@ -9,11 +9,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
@@ -22,7 +18,6 @@ import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.apache.commons.io.FileUtils;
 
 /** A ZIP of files and folders. It has no times and no owners, so the same files give the same bytes. */
 public final class Archive implements AutoCloseable {
@@ -37,30 +32,25 @@ public final class Archive implements AutoCloseable {
     public Archive(Path file, LongConsumer progress) throws IOException {
         this.out = new ZipArchiveOutputStream(file);
         this.progress = progress;
-        // What is deflated comes out differently from one zlib to the next.
-        out.setMethod(ZipEntry.STORED);
     }
 
-    /** Sorted; links within it are not followed. */
-    public static SortedMap<String, Path> contents(Path folder) throws IOException {
-        Path real = folder.toRealPath();
-        SortedMap<String, Path> all = new TreeMap<>();
-        try (Stream<Path> paths = Files.walk(real)) {
-            paths.skip(1).forEach(path -> all.put(real.relativize(path).toString(), path));
-        }
-        return all;
+    /** @param name of a folder: ends in a slash */
+    public static ZipArchiveEntry entry(String name, long bytes, boolean executable) {
+        ZipArchiveEntry entry = new ZipArchiveEntry(name);
+        // What is deflated comes out differently from one zlib to the next.
+        entry.setMethod(ZipEntry.STORED);
+        entry.setTime(TIME.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
+        entry.setSize(bytes);
+        entry.setUnixMode((entry.isDirectory() ? UnixStat.DIR_FLAG : UnixStat.FILE_FLAG) | (executable ? 0755 : 0644));
+        return entry;
     }
 
     /** A folder without what is in it, or a file. */
     public void add(String name, Path path) throws IOException {
         boolean folder = Files.isDirectory(path);
         try (InputStream in = folder ? InputStream.nullInputStream() : Files.newInputStream(path)) {
-            ZipArchiveEntry entry = new ZipArchiveEntry(folder ? name + "/" : name);
-            entry.setTime(TIME.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
-            entry.setSize(folder ? 0 : Files.size(path));
-            entry.setUnixMode(
-                    (folder ? UnixStat.DIR_FLAG : UnixStat.FILE_FLAG) | (Files.isExecutable(path) ? 0755 : 0644));
-            out.putArchiveEntry(entry);
+            out.putArchiveEntry(
+                    entry(folder ? name + "/" : name, folder ? 0 : Files.size(path), Files.isExecutable(path)));
             bytes += in.transferTo(out);
             out.closeArchiveEntry();
             progress.accept(bytes);
@@ -79,9 +69,10 @@ public final class Archive implements AutoCloseable {
      * @param secret whether only the owner may read what is in it
      */
     public static void unpack(Path file, Path folder, boolean secret, LongConsumer progress) throws IOException {
-        Path part = Files.createDirectory(
-                folder.toAbsolutePath().normalize().resolveSibling(".mesh-" + UUID.randomUUID() + ".part"));
-        try (ZipFile zip = ZipFile.builder().setPath(file).get()) {
+        try (ScratchFolder scratch = ScratchFolder.in(
+                        folder.toAbsolutePath().normalize().resolveSibling(".").normalize());
+                ZipFile zip = ZipFile.builder().setPath(file).get()) {
+            Path part = Files.createDirectory(scratch.path().resolve("unpacked"));
             permit(part, true, secret);
             long done = 0;
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
@@ -99,8 +90,6 @@ public final class Archive implements AutoCloseable {
                 progress.accept(done);
             }
             Files.move(part, folder);
-        } finally {
-            FileUtils.deleteDirectory(part.toFile());
         }
     }
 

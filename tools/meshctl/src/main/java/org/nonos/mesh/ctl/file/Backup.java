@@ -23,12 +23,12 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.commons.io.FileUtils;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 
 /** A data folder as one {@link Archive}, taken while its node runs or not. */
 public final class Backup {
+    private static final String SQLITE_FOLDER = "org.sqlite.tmpdir";
     private static final String KEY = "gateway/identity.key";
 
     /** Who the node is, and from what its services' addresses follow. */
@@ -63,12 +63,12 @@ public final class Backup {
         if (beside.startsWith(data.toRealPath())) {
             throw new CtlFailure(ExitCode.USAGE, "put the backup outside the data folder");
         }
-        Path scratch = Files.createTempDirectory(beside, ".mesh-");
-        try {
-            Path part = Files.createTempFile(scratch, "backup", "");
+        try (ScratchFolder scratch = ScratchFolder.in(beside)) {
+            Path part = Files.createTempFile(scratch.path(), "backup", "");
             try (Archive archive = new Archive(part, progress)) {
                 if (!identityOnly) {
-                    addDatabases(data, archive, scratch.resolve("copy"));
+                    loadSqlite();
+                    addDatabases(data, archive, scratch.path().resolve("copy"));
                 }
                 addFiles(data, archive, name -> identityOnly ? IDENTITY.contains(name) : !name.endsWith(".db"));
             }
@@ -76,8 +76,22 @@ public final class Backup {
                 written.force(true);
             }
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    /** The driver unpacks its native library into the temporary folder, where a killed process would leave it for ever. */
+    private static void loadSqlite() throws IOException {
+        String usual = System.getProperty(SQLITE_FOLDER, System.getProperty("java.io.tmpdir"));
+        try (ScratchFolder scratch = ScratchFolder.in(Path.of(usual))) {
+            System.setProperty(SQLITE_FOLDER, scratch.path().toString());
+            DriverManager.getConnection("jdbc:sqlite::memory:").close();
+        } catch (SQLException e) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "SQLite cannot be loaded from " + usual + " (" + e.getMessage()
+                            + "); that folder needs free space and must allow programs");
         } finally {
-            FileUtils.deleteDirectory(scratch.toFile());
+            System.setProperty(SQLITE_FOLDER, usual);
         }
     }
 
@@ -117,7 +131,9 @@ public final class Backup {
             try (Stream<Path> paths = Files.list(folders.pop())) {
                 paths.forEach(path -> {
                     String name = data.relativize(path).toString();
-                    if (!PASSING.matcher(name).matches() && !name.equals("lost+found")) {
+                    if (!PASSING.matcher(name).matches()
+                            && !name.equals("lost+found")
+                            && !name.startsWith(ScratchFolder.PREFIX)) {
                         all.put(name, path);
                         if (Files.isDirectory(path)) {
                             folders.push(path);
@@ -136,8 +152,8 @@ public final class Backup {
                     ExitCode.CONFIG,
                     data + " is not empty; stop its node and move it away, or name another folder with --data");
         }
-        Path whole = data.resolve("restoring");
-        try {
+        try (ScratchFolder scratch = ScratchFolder.in(data)) {
+            Path whole = scratch.path().resolve("restoring");
             Archive.unpack(file, whole, true, progress);
             if (!Files.exists(whole.resolve(KEY))) {
                 throw new IOException("it holds no identity");
@@ -157,8 +173,6 @@ public final class Backup {
             throw new CtlFailure(
                     ExitCode.FAILED,
                     file + " cannot be restored (" + e.getMessage() + "); is it a whole file of mesh backup?");
-        } finally {
-            FileUtils.deleteDirectory(whole.toFile());
         }
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 
@@ -17,6 +18,13 @@ public final class NodeFolder {
     public static final String USUAL = "${env:MESH_DATA_DIR:-${env:MESH_DATADIR:-${sys:user.home}/.nonos-mesh}}";
 
     private NodeFolder() {}
+
+    /** {@link #USUAL}, for a command without --data. */
+    public static Path usual() {
+        Map<String, String> environment = System.getenv();
+        String inHome = System.getProperty("user.home") + "/.nonos-mesh";
+        return Path.of(environment.getOrDefault("MESH_DATA_DIR", environment.getOrDefault("MESH_DATADIR", inHome)));
+    }
 
     /** @throws CtlFailure with status 78 and a sentence when there can be no such folder */
     public static void make(Path data) {

@@ -1,0 +1,72 @@
+package org.nonos.mesh.ctl.publish;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.view.PeerText;
+
+/**
+ * A file as it was at one moment, by the attributes that a write or a replacement changes.
+ *
+ * @param changed the inode's change time, which a writer cannot set back as it can the modification time
+ */
+public record FileVersion(
+        Path path, long bytes, Instant changed, @Nullable Object fileKey) {
+
+    /** A short file is read between two writes of a slow writer, so it must have been left alone for this long. */
+    private static final Duration QUIET_PERIOD = Duration.ofMillis(500);
+
+    static FileVersion of(Path path) throws IOException {
+        boolean unix = path.getFileSystem().supportedFileAttributeViews().contains("unix");
+        String time = unix ? "ctime" : "lastModifiedTime";
+        Map<String, Object> read = Files.readAttributes(path, (unix ? "unix:" : "") + "size,fileKey," + time);
+        return new FileVersion(
+                path,
+                (Long) Objects.requireNonNull(read.get("size")),
+                ((FileTime) Objects.requireNonNull(read.get(time))).toInstant(),
+                read.get("fileKey"));
+    }
+
+    /** @throws CtlFailure if the file is another now, or by the end of its quiet period */
+    void requireUnchanged() throws IOException {
+        Duration age = Duration.between(changed, Instant.now());
+        try {
+            if (!age.isNegative() && age.compareTo(QUIET_PERIOD) < 0) {
+                Thread.sleep(QUIET_PERIOD.minus(age));
+            }
+            if (!equals(of(path))) {
+                throw changedFailure();
+            }
+        } catch (NoSuchFileException e) {
+            throw changedFailure();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CtlFailure(ExitCode.FAILED, "interrupted");
+        }
+    }
+
+    InputStream open() throws IOException {
+        try {
+            return Files.newInputStream(path);
+        } catch (NoSuchFileException e) {
+            throw changedFailure();
+        }
+    }
+
+    CtlFailure changedFailure() {
+        return new CtlFailure(
+                ExitCode.FAILED,
+                PeerText.plain(path.toString())
+                        + " changed while it was read, so nothing was published; try again when no program writes to it");
+    }
+}

@@ -1,0 +1,61 @@
+package org.nonos.mesh.ctl.publish;
+
+import java.io.PrintStream;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.Sizes;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What a publication would hold, for people and as JSON.
+ *
+ * @param length of the capsule, in bytes
+ * @param files with their lengths
+ */
+public record Preview(String name, long length, SortedMap<String, Long> files, SortedMap<String, Omission> omitted) {
+
+    public void print(PrintStream out) {
+        files.forEach((file, bytes) -> out.println("%9s  %s".formatted(Sizes.bytes(bytes), PeerText.plain(file))));
+        omitted.forEach((file, why) -> out.println(" left out  " + describe(file, why)));
+        out.println("would publish " + Sizes.count(files.size()) + (files.size() == 1 ? " file" : " files") + " as \""
+                + name + "\", " + Sizes.bytes(length) + "; nothing was published");
+    }
+
+    /** For a real publication: lists what the user did not ask to leave out, and counts the rest. */
+    public static void printOmitted(SortedMap<String, Omission> omitted, PrintStream out) {
+        if (omitted.containsValue(Omission.GIT)) {
+            out.println("leaving out .git");
+        }
+        omitted.forEach((file, why) -> {
+            if (why == Omission.SECRET) {
+                out.println("leaving out " + describe(file, why));
+            }
+        });
+        for (Omission why : List.of(Omission.EXCLUDE_OPTION, Omission.IGNORE_FILE)) {
+            int count = Collections.frequency(omitted.values(), why);
+            if (count > 0) {
+                out.println("leaving out " + Sizes.count(count) + (count == 1 ? " match of " : " matches of ")
+                        + why.reason);
+            }
+        }
+    }
+
+    public JsonNode toJson() {
+        ObjectNode json =
+                JsonNodeFactory.instance.objectNode().put("name", name).put("length", length);
+        ArrayNode listed = json.putArray("files");
+        files.forEach((file, bytes) -> listed.addObject().put("path", file).put("length", bytes));
+        ArrayNode leftOut = json.putArray("leftOut");
+        omitted.forEach((file, why) -> leftOut.addObject().put("path", file).put("reason", why.code));
+        return json;
+    }
+
+    private static String describe(String file, Omission why) {
+        return PeerText.plain(file) + " (" + why.reason + ")";
+    }
+}

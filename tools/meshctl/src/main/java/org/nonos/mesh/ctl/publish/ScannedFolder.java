@@ -1,0 +1,65 @@
+package org.nonos.mesh.ctl.publish;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
+
+/**
+ * What of a folder may leave this machine: every file was read, and none holds a node's secret.
+ *
+ * @param omitted the name of a folder ends in a slash here, and stands for all in it
+ */
+public record ScannedFolder(
+        SortedMap<String, ScannedFile> files, SortedSet<String> folders, SortedMap<String, Omission> omitted) {
+
+    private static final int MAX_LISTED_SECRETS = 20;
+
+    /**
+     * @param progress is told how many bytes have been read
+     * @throws CtlFailure that names the files with a node's secrets, or one that has changed since it was selected
+     */
+    public static ScannedFolder scan(FolderSelection selection, KnownSecrets known, LongConsumer progress) {
+        SortedMap<String, ScannedFile> files = new TreeMap<>();
+        SortedMap<String, Omission> omitted = new TreeMap<>(selection.omitted);
+        List<String> secrets = new ArrayList<>();
+        selection.dataFolders.forEach(name -> secrets.add(name + "/ is a node's data folder"));
+        long done = 0;
+        for (Map.Entry<String, FileVersion> each : selection.files.entrySet()) {
+            long before = done;
+            ScannedFile file = ScannedFile.scan(each.getValue(), known, read -> progress.accept(before + read));
+            done += each.getValue().bytes();
+            if (file.nodeSecret().isPresent()) {
+                secrets.add(
+                        each.getKey() + " contains " + file.nodeSecret().get().describe());
+            } else if (WellKnownSecrets.isSecret(file) && !selection.includeSecrets) {
+                omitted.put(each.getKey(), Omission.SECRET);
+            } else {
+                files.put(each.getKey(), file);
+            }
+        }
+        if (!secrets.isEmpty()) {
+            throw refusal(secrets);
+        }
+        return new ScannedFolder(files, selection.folders, omitted);
+    }
+
+    private static CtlFailure refusal(List<String> secrets) {
+        StringBuilder text = new StringBuilder(
+                "the folder holds a node's secrets, so nothing was published; move them away, or leave them out with --exclude:");
+        secrets.stream()
+                .limit(MAX_LISTED_SECRETS)
+                .forEach(it -> text.append("\n  ").append(PeerText.plain(it)));
+        if (secrets.size() > MAX_LISTED_SECRETS) {
+            text.append("\n  and ").append(secrets.size() - MAX_LISTED_SECRETS).append(" more");
+        }
+        return new CtlFailure(ExitCode.FAILED, text.toString());
+    }
+}

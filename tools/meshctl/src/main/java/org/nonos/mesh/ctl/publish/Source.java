@@ -1,0 +1,181 @@
+package org.nonos.mesh.ctl.publish;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Bytes to be published: a file's, a folder's, or what comes from a pipe or device until it ends. Content with a node's secret,
+ * or from a file that changes meanwhile, never reaches its end, so no node publishes it.
+ */
+public final class Source implements AutoCloseable {
+
+    /** The name that stands for standard input. */
+    public static final Path STANDARD_INPUT = Path.of("-");
+
+    private static final int HEAD_BYTES = 64 * 1024;
+
+    private final InputStream in;
+    /** -1 where only the end will tell. */
+    private final long length;
+
+    private final Path path;
+    private final @Nullable ScannedFolder folder;
+    private volatile @Nullable CtlFailure failure;
+
+    /**
+     * What precedes an upload.
+     *
+     * @param room is told the length of long content before it is read, and throws if that does not fit
+     * @param progress is told how many bytes have been searched for secrets
+     */
+    public record Checks(KnownSecrets known, LongConsumer room, LongConsumer progress) {
+
+        /** Without a node, and silent. */
+        public static final Checks FORMATS_ONLY = new Checks(KnownSecrets.NONE, _ -> {}, _ -> {});
+    }
+
+    private Source(Path path, InputStream in, long length, @Nullable ScannedFolder folder) {
+        this.path = path;
+        this.in = in;
+        this.length = length;
+        this.folder = folder;
+    }
+
+    /** @throws CtlFailure with one sentence when there is nothing to read, or a check fails */
+    public static Source ofFile(Path file, Checks checks) {
+        try {
+            if (isDescriptor(file) || !Files.isRegularFile(file) || Files.size(file) <= HEAD_BYTES) {
+                return ofStream(file, ScannedStream.open(file, checks.known()));
+            }
+            FileVersion version = FileVersion.of(file);
+            checks.room().accept(version.bytes());
+            ScannedFile scanned = ScannedFile.scan(version, checks.known(), checks.progress());
+            NodeSecrets.refuse(file, scanned.nodeSecret());
+            return new Source(file, scanned.open(), version.bytes(), null);
+        } catch (IOException e) {
+            throw FileTrouble.reading(file, e);
+        }
+    }
+
+    /**
+     * Waits for the first 64 KiB or the end, so that no node waits for a pipe whose writer has not begun. Short files come here
+     * too, since the sizes that those of {@code /proc} and {@code /sys} show are no lengths.
+     */
+    private static Source ofStream(Path file, InputStream in) throws IOException {
+        byte[] head = in.readNBytes(HEAD_BYTES);
+        if (head.length == HEAD_BYTES) {
+            return new Source(file, new SequenceInputStream(new ByteArrayInputStream(head), in), -1, null);
+        }
+        in.close();
+        if (head.length == 0) {
+            throw new CtlFailure(ExitCode.FAILED, file + " is empty; a capsule has at least one byte");
+        }
+        return new Source(file, new ByteArrayInputStream(head), head.length, null);
+    }
+
+    /** @throws CtlFailure when a check fails; see {@link FolderSelection#of} */
+    public static Source ofFolder(Path path, List<String> excludes, boolean includeSecrets, Checks checks)
+            throws IOException {
+        FolderSelection selection = FolderSelection.of(path, excludes, includeSecrets);
+        checks.room().accept(FolderCapsule.length(selection.folders, selection.files, FileVersion::bytes));
+        ScannedFolder folder = ScannedFolder.scan(selection, checks.known(), checks.progress());
+        long length = lengthOf(folder);
+        return new Source(path, new FolderCapsule(folder), length < FolderCapsule.ZIP64_BYTES ? length : -1, folder);
+    }
+
+    private static long lengthOf(ScannedFolder folder) {
+        return FolderCapsule.length(
+                folder.folders(), folder.files(), file -> file.version().bytes());
+    }
+
+    /** Whether the path stands for a file that this process has open already, and so is not its name. */
+    public static boolean isDescriptor(Path file) {
+        return file.equals(STANDARD_INPUT)
+                || file.startsWith("/dev/fd")
+                || file.startsWith("/proc/self/fd")
+                || file.equals(Path.of("/dev/stdin"));
+    }
+
+    /** In bytes; -1 where only the end will tell. */
+    public long length() {
+        return length;
+    }
+
+    /** What of a folder is left out. */
+    public SortedMap<String, Omission> omitted() {
+        return folder == null ? Collections.emptySortedMap() : folder.omitted();
+    }
+
+    /** In place of {@link #publish}; reads a pipe to its end. */
+    public Preview preview(String name) throws IOException {
+        SortedMap<String, Long> files = new TreeMap<>();
+        if (folder != null) {
+            folder.files()
+                    .forEach(
+                            (file, scanned) -> files.put(file, scanned.version().bytes()));
+            return new Preview(name, lengthOf(folder), files, omitted());
+        }
+        long bytes = length < 0 ? in.transferTo(OutputStream.nullOutputStream()) : length;
+        files.put(path.toString(), bytes);
+        return new Preview(name, bytes, files, omitted());
+    }
+
+    /** @param progress is told how many bytes have been sent */
+    public JsonNode publish(NodeClient client, String name, String version, int dataShards, LongConsumer progress) {
+        try {
+            return client.publish(body(progress), length, name, version, dataShards);
+        } catch (CtlFailure e) {
+            throw Objects.requireNonNullElse(failure, e); // the client only knows that the connection broke off
+        }
+    }
+
+    private InputStream body(LongConsumer progress) {
+        return new BlockInputStream() {
+            private long done;
+
+            @Override
+            int readBlock(byte[] bytes, int offset, int wanted) throws IOException {
+                if (failure == null) {
+                    try {
+                        int got = in.read(bytes, offset, wanted);
+                        done += Math.max(0, got);
+                        progress.accept(done);
+                        return got;
+                    } catch (IOException e) {
+                        failure = FileTrouble.reading(path, e);
+                    } catch (CtlFailure e) {
+                        failure = e;
+                    }
+                }
+                throw new IOException("the upload is broken off", failure);
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        try {
+            in.close();
+        } catch (IOException e) {
+            throw FileTrouble.reading(path, e);
+        }
+    }
+}
