@@ -94,8 +94,7 @@ final class Publisher implements AutoCloseable {
     void makeRoom(long length) {
         refuseTooLong(length);
         try {
-            content.room().promise(length);
-            content.room().release(length);
+            content.room().require(length);
         } catch (NoRoomException e) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription(DiskTrouble.sentence(e))

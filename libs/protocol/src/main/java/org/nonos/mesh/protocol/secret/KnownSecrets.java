@@ -3,6 +3,9 @@ package org.nonos.mesh.protocol.secret;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,9 +20,9 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * Secrets that only comparison can find: those that an operator chose, or that release 0.1.0 generated. Immutable, and holds
  * hashes only.
  *
- * <p>A secret of 16 bytes or more is found anywhere, by a keyed rolling hash (Rabin–Karp): unlike that of a search which skips
- * ahead, its running time does not reveal a secret letter by letter. A shorter one may be an ordinary word, and counts only as
- * a file's whole text.
+ * <p>A secret of 16 bytes or more is found anywhere, by keyed hashes of 16-byte windows at a fixed stride: the running time does
+ * not depend on shorter matches, so it does not reveal a secret letter by letter. A shorter secret may be an ordinary word, and
+ * counts only as a file's whole text.
  */
 public final class KnownSecrets {
 
@@ -37,12 +40,16 @@ public final class KnownSecrets {
             "local-token", "this node's local token");
 
     private static final int WINDOW_BYTES = 16;
-    private static final int FILTER_BITS = 12;
+    private static final int MAX_STRIDE_BYTES = 32;
+    private static final int FILTER_BITS = 15;
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private final long[] gear;
+    private final long hashKey;
     private final boolean[] filter = new boolean[1 << FILTER_BITS];
     private final List<Fingerprint> all = new ArrayList<>();
     private final List<Fingerprint> searched = new ArrayList<>();
+    /** So short that a window falls within every secret. */
+    private final int strideBytes;
 
     /**
      * @param kind as in {@link FoundSecret}
@@ -50,29 +57,30 @@ public final class KnownSecrets {
      */
     public record SecretFile(String kind, byte[] content) {}
 
-    private record Fingerprint(String kind, int length, long windowHash, Bytes32 digest) {}
+    /** @param windows the hashes of those at offset 0, 1, and so on */
+    private record Fingerprint(String kind, int length, long[] windows, Bytes32 digest) {}
 
     /** @param hashKey random */
     public KnownSecrets(List<SecretFile> files, long hashKey) {
-        gear = new SplittableRandom(hashKey).longs(256).toArray();
+        this.hashKey = new SplittableRandom(hashKey).nextLong() | 1;
         for (SecretFile file : files) {
             byte[] secret = normalise(file.content());
             if (secret.length > 0) {
                 add(file.kind(), secret);
             }
         }
+        strideBytes =
+                searched.stream().mapToInt(it -> it.windows().length).min().orElse(MAX_STRIDE_BYTES);
     }
 
     private void add(String kind, byte[] secret) {
-        long hash = 0;
-        for (int i = 0; i < Math.min(WINDOW_BYTES, secret.length); i++) {
-            hash = roll(hash, secret[i]);
-        }
-        Fingerprint print = new Fingerprint(kind, secret.length, hash, Hashes.sha256(secret));
+        long[] windows = new long[Math.clamp(secret.length - WINDOW_BYTES + 1L, 0, MAX_STRIDE_BYTES)];
+        Arrays.setAll(windows, at -> hash(secret, at));
+        Fingerprint print = new Fingerprint(kind, secret.length, windows, Hashes.sha256(secret));
         all.add(print);
         if (secret.length >= WINDOW_BYTES && !SecretFormat.TOKEN.startsAt(secret, 0, secret.length)) {
             searched.add(print);
-            filter[slot(hash)] = true;
+            Arrays.stream(windows).forEach(hash -> filter[slot(hash)] = true);
         }
     }
 
@@ -95,27 +103,35 @@ public final class KnownSecrets {
 
     /** The first secret that starts in {@code [from, to)} and ends by {@code end}. */
     Optional<Match> search(byte[] bytes, int from, int to, int end) {
-        int last = searched.isEmpty() ? from : Math.min(end, to + WINDOW_BYTES - 1);
-        long hash = 0;
-        for (int i = from; i < last; i++) {
-            hash = roll(hash, bytes[i]);
-            if (filter[slot(hash)]) {
-                int at = i + 1 - WINDOW_BYTES;
-                for (Fingerprint it : searched) {
-                    if (it.windowHash() == hash
-                            && at >= from
-                            && at + it.length() <= end
-                            && it.digest().equals(Hashes.sha256(Arrays.copyOfRange(bytes, at, at + it.length())))) {
-                        return Optional.of(new Match(it.kind(), at));
-                    }
+        int last = searched.isEmpty() ? -1 : Math.min(end - WINDOW_BYTES, to + strideBytes);
+        for (int window = from; window <= last; window += strideBytes) {
+            if (filter[slot(hash(bytes, window))]) {
+                Optional<Match> match = matchAround(bytes, window, end).filter(it -> it.at() < to);
+                if (match.isPresent()) {
+                    return match;
                 }
             }
         }
         return Optional.empty();
     }
 
-    private long roll(long hash, byte next) {
-        return (hash << (Long.SIZE / WINDOW_BYTES)) + gear[next & 0xff];
+    private Optional<Match> matchAround(byte[] bytes, int window, int end) {
+        long hash = hash(bytes, window);
+        for (Fingerprint it : searched) {
+            for (int at = Math.max(0, window - strideBytes + 1); at <= window; at++) {
+                if (it.windows()[window - at] == hash
+                        && at + it.length() <= end
+                        && it.digest().equals(Hashes.sha256(Arrays.copyOfRange(bytes, at, at + it.length())))) {
+                    return Optional.of(new Match(it.kind(), at));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private long hash(byte[] bytes, int at) {
+        long first = (long) LONGS.get(bytes, at) * hashKey;
+        return ((first ^ (first >>> 32)) + (long) LONGS.get(bytes, at + Long.BYTES)) * hashKey;
     }
 
     private static int slot(long hash) {

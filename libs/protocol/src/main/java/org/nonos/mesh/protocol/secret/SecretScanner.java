@@ -23,8 +23,8 @@ public final class SecretScanner {
     private static final int MAX_EXPANSION = 2 * 1_032;
 
     private static final int LOOKAHEAD_BYTES = KnownSecrets.MAX_FILE_BYTES + 1_024;
-    /** Indexed by two bytes: whether a magic starts with them. */
-    private static final boolean[] MAGIC_STARTS = magicStarts();
+    /** Indexed by two bytes: whether they are among the first three of a magic. */
+    private static final boolean[] MAGIC_PAIRS = magicPairs();
 
     private final KnownSecrets known;
     private final String name;
@@ -59,10 +59,12 @@ public final class SecretScanner {
 
     /** Ends the stream. */
     public Optional<FoundSecret> finish() {
-        if (scanned == 0) {
-            checkWholeFile(name, 0, filled).ifPresent(kind -> report(new FoundSecret(kind, "")));
-        }
+        Optional<String> wholeFile = scanned == 0 ? checkWholeFile(name, 0, filled) : Optional.empty();
         scanUpTo(filled);
+        // The most exact description: an archive's entry, else whose secret the whole file is.
+        if (wholeFile.isPresent() && found.map(FoundSecret::entry).orElse("").isEmpty()) {
+            found = wholeFile.map(kind -> new FoundSecret(kind, ""));
+        }
         open.forEach(entry -> entry.finish().ifPresent(this::report));
         open.clear();
         return found;
@@ -101,7 +103,7 @@ public final class SecretScanner {
 
     private void scanUpTo(int limit) {
         Optional<KnownSecrets.Match> match = known.search(window, scanned, limit, filled);
-        int to = Math.min(filled - 1, match.map(KnownSecrets.Match::at).orElse(limit));
+        int to = Math.min(filled - 3, match.map(KnownSecrets.Match::at).orElse(limit));
         for (int at = nextMagic(window, scanned, to); at < to && found.isEmpty(); at = nextMagic(window, at + 1, to)) {
             inspect(at);
         }
@@ -109,13 +111,23 @@ public final class SecretScanner {
         scanned = limit;
     }
 
+    /** Where a magic may start. Every second pair suffices, since each magic has two. */
     private static int nextMagic(byte[] bytes, int from, int to) {
-        for (int at = from; at < to; at++) {
-            if (MAGIC_STARTS[((bytes[at] & 0xff) << 8) | (bytes[at + 1] & 0xff)]) {
-                return at;
+        for (int at = from; at < to; at += 2) {
+            if (isMagicPair(bytes[at + 1], bytes[at + 2])) {
+                if (isMagicPair(bytes[at], bytes[at + 1])) {
+                    return at;
+                }
+                if (isMagicPair(bytes[at + 2], bytes[at + 3])) {
+                    return at + 1;
+                }
             }
         }
         return to;
+    }
+
+    private static boolean isMagicPair(byte first, byte second) {
+        return MAGIC_PAIRS[((first & 0xff) << 8) | (second & 0xff)];
     }
 
     private void inspect(int at) {
@@ -168,10 +180,13 @@ public final class SecretScanner {
         }
     }
 
-    private static boolean[] magicStarts() {
-        boolean[] starts = new boolean[1 << 16];
+    private static boolean[] magicPairs() {
+        boolean[] pairs = new boolean[1 << 16];
         Stream.concat(SecretFormat.ALL.stream().map(format -> format.magic), EntryHeader.MAGICS.stream())
-                .forEach(magic -> starts[(magic.charAt(0) << 8) | magic.charAt(1)] = true);
-        return starts;
+                .forEach(magic -> {
+                    pairs[(magic.charAt(0) << 8) | magic.charAt(1)] = true;
+                    pairs[(magic.charAt(1) << 8) | magic.charAt(2)] = true;
+                });
+        return pairs;
     }
 }

@@ -19,11 +19,12 @@ import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 class SecretScannerTest {
 
     private static final byte[] KEY = Arrays.copyOf(HexFormat.of().parseHex("4e4d494b0100010000000304"), 88);
-    private static final String OLD_TOKEN = "0f1e2d3c".repeat(8);
+    private static final String OLD_TOKEN = Hashes.sha256(new byte[1]).hex();
     private static final KnownSecrets KNOWN = new KnownSecrets(
             List.of(
                     new KnownSecrets.SecretFile("own token", bytes(OLD_TOKEN + "\n")),
@@ -48,6 +49,19 @@ class SecretScannerTest {
                 assertThat(scan("", content, 1 + at)).as("at %d", at).isEqualTo(kind);
             }
         });
+    }
+
+    @Test
+    void aKnownSecretOfAnyLengthIsFoundAtEveryAlignment() {
+        for (int length = 16; length <= 64; length++) {
+            String secret = OLD_TOKEN.substring(0, length);
+            KnownSecrets known = new KnownSecrets(List.of(new KnownSecrets.SecretFile("own", bytes(secret))), length);
+            for (int at = 0; at < 70; at++) {
+                byte[] content = bytes("x".repeat(at) + secret);
+                assertThat(known.search(content, 0, at + 1, content.length))
+                        .contains(new KnownSecrets.Match("own", at));
+            }
+        }
     }
 
     @Test

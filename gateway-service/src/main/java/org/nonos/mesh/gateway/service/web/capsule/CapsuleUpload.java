@@ -125,7 +125,7 @@ final class CapsuleUpload extends BaseSubscriber<DataBuffer> {
     private synchronized void refuse(FoundSecret found) {
         if (!over) {
             over = true;
-            refusal = SecretGuard.refusal("The content", found);
+            refusal = SecretGuard.refusal("The upload", found);
             call().cancel("the upload was refused", null);
         }
     }
