@@ -50,7 +50,7 @@ x-proof-settings: &proof-settings
 services:
   gateway:
     <<: *service
-    image: sovereign-mesh/gateway:${MESH_VERSION:-0.1.0}
+    image: sovereign-mesh/gateway:${MESH_VERSION:-0.2.0}
     build:
       <<: *build
       args: &build-args
@@ -77,7 +77,7 @@ services:
   # Runs capsules: no key, no token, no network.
   runtime:
     <<: *service
-    image: sovereign-mesh/runtime:${MESH_VERSION:-0.1.0}
+    image: sovereign-mesh/runtime:${MESH_VERSION:-0.2.0}
     build:
       <<: *build
       args: *build-args
@@ -91,7 +91,7 @@ services:
 
   discovery:
     <<: *service
-    image: sovereign-mesh/discovery:${MESH_VERSION:-0.1.0}
+    image: sovereign-mesh/discovery:${MESH_VERSION:-0.2.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: discovery}
@@ -107,7 +107,7 @@ services:
 
   trust:
     <<: *service
-    image: sovereign-mesh/trust:${MESH_VERSION:-0.1.0}
+    image: sovereign-mesh/trust:${MESH_VERSION:-0.2.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: trust}
@@ -121,7 +121,7 @@ services:
 
   routing:
     <<: *service
-    image: sovereign-mesh/routing:${MESH_VERSION:-0.1.0}
+    image: sovereign-mesh/routing:${MESH_VERSION:-0.2.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: routing}
@@ -135,7 +135,7 @@ services:
 
   gossip:
     <<: *service
-    image: sovereign-mesh/gossip:${MESH_VERSION:-0.1.0}
+    image: sovereign-mesh/gossip:${MESH_VERSION:-0.2.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: gossip}
@@ -149,7 +149,7 @@ services:
 
   state:
     <<: *service
-    image: sovereign-mesh/state:${MESH_VERSION:-0.1.0}
+    image: sovereign-mesh/state:${MESH_VERSION:-0.2.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: state}

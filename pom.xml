@@ -11,7 +11,7 @@
 
   <groupId>org.nonos.mesh</groupId>
   <artifactId>sovereign-mesh</artifactId>
-  <version>0.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Sovereign Mesh</name>
   <description>A node for a network without authorities.</description>
@@ -46,6 +46,8 @@
   </modules>
 
   <properties>
+    <!-- The version of everything; packaging/version sets it. -->
+    <revision>0.2.0</revision>
     <java.version>25</java.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
@@ -508,6 +510,24 @@
             <phase>verify</phase>
             <goals>
               <goal>report</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Installed and deployed POMs state the version itself. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
             </goals>
           </execution>
         </executions>

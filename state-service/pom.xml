@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.nonos.mesh</groupId>
     <artifactId>sovereign-mesh</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 

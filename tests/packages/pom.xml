@@ -16,12 +16,12 @@
     <dependency>
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-onion</artifactId>
-      <version>0.1.0</version>
+      <version>${mesh.version}</version>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-proof</artifactId>
-      <version>0.1.0</version>
+      <version>${mesh.version}</version>
     </dependency>
   </dependencies>
 </project>

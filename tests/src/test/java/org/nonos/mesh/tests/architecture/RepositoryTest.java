@@ -2,10 +2,13 @@ package org.nonos.mesh.tests.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.tests.acceptance.Typed;
 
 /** What no file of the repository may hold. */
 class RepositoryTest {
@@ -58,6 +61,26 @@ class RepositoryTest {
                     boolean onByDefault = condition.contains("matchIfMissing = true");
                     assertThat(SourceTree.read(prepared)).contains(setting + ", " + onByDefault);
                 });
+    }
+
+    @Test
+    void everythingStatesTheOneVersion() throws IOException {
+        String version = Typed.other("../packaging/version").done();
+        assertThat(Typed.other("../mesh", "--version").done()).isEqualTo("mesh " + version);
+        assertThat(lines("helm/sovereign-mesh/Chart.yaml")).contains("version: " + version, "appVersion: " + version);
+        assertThat(lines("docker-compose.yml"))
+                .filteredOn(line -> line.contains("image: sovereign-mesh/"))
+                .isNotEmpty()
+                .allMatch(line -> line.endsWith(":-" + version + "}"));
+        assertThat(lines("CHANGELOG.md"))
+                .filteredOn(line -> line.startsWith("## "))
+                .first()
+                .asString()
+                .startsWith("## [" + version + "]");
+    }
+
+    private static List<String> lines(String file) throws IOException {
+        return Files.readAllLines(SourceTree.ROOT.resolve(file));
     }
 
     @Test

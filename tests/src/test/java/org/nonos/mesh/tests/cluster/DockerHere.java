@@ -40,8 +40,9 @@ public final class DockerHere {
         String compose = hasStandaloneCompose() ? "docker-compose" : "docker compose";
         Typed.other("sh", "-c", "cd .. && MESH_BUILD_IMAGE=" + BASE_IMAGE + " " + compose + " build 2>&1")
                 .done();
+        String version = Typed.other("../packaging/version").done();
         return SERVICES.stream()
-                .map(service -> "sovereign-mesh/" + service + ":0.1.0")
+                .map(service -> "sovereign-mesh/" + service + ":" + version)
                 .toList();
     }
 

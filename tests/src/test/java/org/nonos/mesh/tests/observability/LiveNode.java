@@ -13,15 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.run.FreePorts;
 
 /** A node in a process of its own, started from the runnable jar, on loopback. */
 final class LiveNode implements AutoCloseable {
-
-    private static final Path JARS =
-            Path.of("").toAbsolutePath().resolveSibling("node").resolve("target");
 
     private final Process process;
     private final Path data;
@@ -35,14 +31,9 @@ final class LiveNode implements AutoCloseable {
 
     /** The runnable jar, which only the package phase makes. */
     static Optional<Path> jar() {
-        if (!Files.isDirectory(JARS)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> files = Files.list(JARS)) {
-            return files.filter(file -> file.toString().endsWith("-exec.jar")).findFirst();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return Optional.ofNullable(System.getProperty("mesh.node-jar"))
+                .map(Path::of)
+                .filter(Files::exists);
     }
 
     /**

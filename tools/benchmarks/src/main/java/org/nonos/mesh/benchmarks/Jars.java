@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.layer.Layer;
 
@@ -24,8 +26,11 @@ public final class Jars {
         Path target = module.resolve("target");
         if (Files.isDirectory(target)) {
             try (Stream<Path> files = Files.list(target)) {
+                // The jar of an earlier version may still lie there.
+                String version =
+                        Objects.requireNonNullElse(Jars.class.getPackage().getImplementationVersion(), "");
                 var found = files.filter(file -> file.toString().endsWith("-exec.jar"))
-                        .findFirst();
+                        .max(Comparator.comparing(file -> file.toString().endsWith(version + "-exec.jar")));
                 if (found.isPresent()) {
                     return found.get();
                 }

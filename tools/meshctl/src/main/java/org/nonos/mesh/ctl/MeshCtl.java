@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "mesh",
         mixinStandardHelpOptions = true,
-        version = "mesh 0.1.0",
+        versionProvider = MeshCtl.Version.class,
         description = "A node for a network without authorities.",
         footer = {
             "",
@@ -60,6 +60,15 @@ public final class MeshCtl {
             TrainCommand.class);
 
     private MeshCtl() {}
+
+    /** From the jar's manifest. */
+    static final class Version implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            String version = MeshCtl.class.getPackage().getImplementationVersion();
+            return new String[] {"mesh " + Objects.requireNonNullElse(version, "(not packaged)")};
+        }
+    }
 
     public static void main(String[] args) {
         // JGit brings SLF4J, which would warn on standard error that nothing logs.

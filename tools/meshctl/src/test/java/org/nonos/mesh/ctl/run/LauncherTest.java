@@ -28,10 +28,14 @@ class LauncherTest {
     @BeforeEach
     void install() throws IOException {
         Files.copy(SCRIPT, root.resolve("mesh"));
+        Files.copy(
+                SCRIPT.resolveSibling("packaging/version"),
+                Files.createDirectory(root.resolve("packaging")).resolve("version"));
+        Files.writeString(root.resolve("pom.xml"), "<revision>1.2.3</revision>");
         Files.createDirectories(root.resolve("node/target"));
-        Files.createFile(root.resolve("node/target/mesh-node-0.1.0-exec.jar"));
+        Files.createFile(root.resolve("node/target/mesh-node-1.2.3-exec.jar"));
         Files.createDirectories(root.resolve("tools/meshctl/target"));
-        Files.createFile(root.resolve("tools/meshctl/target/meshctl-0.1.0-exec.jar"));
+        Files.createFile(root.resolve("tools/meshctl/target/meshctl-1.2.3-exec.jar"));
         Files.createDirectories(root.resolve("jdk/bin"));
         Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
         Path java = Files.writeString(root.resolve("jdk/bin/java"), """
