@@ -82,7 +82,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <excludedGroups>${mesh.excluded-tags}</excludedGroups>
           <systemPropertyVariables>
+            <junit.jupiter.testclass.order.default>org.nonos.mesh.tests.acceptance.SharedMeshLast</junit.jupiter.testclass.order.default>
             <mesh.node-jar>${project.basedir}/../node/target/mesh-node-${project.version}-exec.jar</mesh.node-jar>
           </systemPropertyVariables>
           <environmentVariables>

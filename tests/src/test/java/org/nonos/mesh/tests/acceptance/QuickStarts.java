@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** Has the launcher prepare the node as it does for people, which more than halves each of the suite's many starts. */
-final class QuickStarts {
+public final class QuickStarts {
 
     private static boolean prepared;
 
     private QuickStarts() {}
 
-    static synchronized void prepare() throws IOException {
+    public static synchronized void prepare() throws IOException {
         if (prepared) {
             return;
         }

@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 final class TestMesh implements AutoCloseable {
 
     static final Duration LIMIT = Duration.ofMinutes(4);
+    private static final int LOG_LINES = 60;
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final DemoMesh mesh;
@@ -206,11 +207,12 @@ final class TestMesh implements AutoCloseable {
         return Files.exists(log) ? Files.readString(log) : "";
     }
 
-    /** What the nodes said, for the report of a failed test. */
+    /** What the nodes said last, for the report of a failed test. */
     void tellLogs() throws IOException {
         for (DemoNode node : nodes()) {
             System.out.println("--- log of node " + node.number());
-            log(node).lines().limit(60).forEach(System.out::println);
+            List<String> lines = log(node).lines().toList();
+            lines.stream().skip(Math.max(0, lines.size() - LOG_LINES)).forEach(System.out::println);
         }
     }
 

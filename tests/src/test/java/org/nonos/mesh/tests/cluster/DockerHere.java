@@ -19,6 +19,8 @@ public final class DockerHere {
     /** The image that the Dockerfile stands on. Building from jars needs no other. */
     static final String BASE_IMAGE = "eclipse-temurin:25-jre";
 
+    private static boolean built;
+
     private DockerHere() {}
 
     /** Why the tests cannot run here, as a sentence; empty when they can. */
@@ -35,11 +37,14 @@ public final class DockerHere {
                 .map(service -> service + "-service has no runnable jar; run mvn verify from the top");
     }
 
-    /** Builds them from the jars, as compose does; answers their names. */
-    public static List<String> buildImages() throws IOException {
-        String compose = hasStandaloneCompose() ? "docker-compose" : "docker compose";
-        Typed.other("sh", "-c", "cd .. && MESH_BUILD_IMAGE=" + BASE_IMAGE + " " + compose + " build 2>&1")
-                .done();
+    /** Builds them from the jars, as compose does, once for all tests; answers their names. */
+    public static synchronized List<String> buildImages() throws IOException {
+        if (!built) {
+            String compose = hasStandaloneCompose() ? "docker-compose" : "docker compose";
+            Typed.other("sh", "-c", "cd .. && MESH_BUILD_IMAGE=" + BASE_IMAGE + " " + compose + " build 2>&1")
+                    .done();
+            built = true;
+        }
         String version = Typed.other("../packaging/version").done();
         return SERVICES.stream()
                 .map(service -> "sovereign-mesh/" + service + ":" + version)

@@ -42,10 +42,9 @@ final class NodeCluster implements AutoCloseable {
      * @param name of the compose project
      * @param jointNetwork name of an existing Docker network that the gateway also joins
      * @param groth16 whether to opt in
-     * @param build whether to build the images first
      */
-    static NodeCluster of(String name, String realm, String jointNetwork, boolean groth16, boolean build)
-            throws IOException {
+    static NodeCluster of(String name, String realm, String jointNetwork, boolean groth16) throws IOException {
+        DockerHere.buildImages();
         int adminPort = FreePorts.tcp();
         Map<String, String> environment = Map.of(
                 "MESH_CYCLE_SECONDS",
@@ -68,22 +67,21 @@ final class NodeCluster implements AutoCloseable {
                 DockerHere.REPOSITORY.resolve("docker-compose.yml").toFile(),
                 Path.of("src/test/resources/cluster/joint.yml").toAbsolutePath().toFile());
         return DockerHere.hasStandaloneCompose()
-                ? standalone(name, files, environment, build, adminPort)
-                : plugin(name, files, environment, build, adminPort);
+                ? standalone(name, files, environment, adminPort)
+                : plugin(name, files, environment, adminPort);
     }
 
     private static NodeCluster standalone(
-            String name, List<File> files, Map<String, String> environment, boolean build, int adminPort) {
+            String name, List<File> files, Map<String, String> environment, int adminPort) {
         DockerComposeContainer<?> compose = new DockerComposeContainer<>(name, files);
-        compose.withEnv(environment).withPull(false).withBuild(build).withStartupTimeout(START_LIMIT);
+        compose.withEnv(environment).withPull(false).withStartupTimeout(START_LIMIT);
         DockerHere.SERVICES.forEach(service -> compose.waitingFor(service, healthy()));
         return new NodeCluster(compose, compose::getContainerByServiceName, adminPort);
     }
 
-    private static NodeCluster plugin(
-            String name, List<File> files, Map<String, String> environment, boolean build, int adminPort) {
+    private static NodeCluster plugin(String name, List<File> files, Map<String, String> environment, int adminPort) {
         ComposeContainer compose = new ComposeContainer(name, files);
-        compose.withEnv(environment).withPull(false).withBuild(build).withStartupTimeout(START_LIMIT);
+        compose.withEnv(environment).withPull(false).withStartupTimeout(START_LIMIT);
         DockerHere.SERVICES.forEach(service -> compose.waitingFor(service, healthy()));
         return new NodeCluster(compose, compose::getContainerByServiceName, adminPort);
     }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +44,7 @@ import tools.jackson.databind.JsonNode;
  * program's connection does, a service dies.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("containers")
 class TwoClustersIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -72,13 +74,11 @@ class TwoClustersIT {
                 .withNetworkId(network)
                 .exec()
                 .getName();
-        blue = NodeCluster.of("blue" + run, "cluster-" + run, jointName, false, true)
-                .start();
+        blue = NodeCluster.of("blue" + run, "cluster-" + run, jointName, false).start();
         if (ClusterPrometheus.isInstalled()) {
             prometheus = ClusterPrometheus.start(blue.localNetwork());
         }
-        green = NodeCluster.of("green" + run, "cluster-" + run, jointName, true, false)
-                .start();
+        green = NodeCluster.of("green" + run, "cluster-" + run, jointName, true).start();
         blueClient = blue.client();
         greenClient = green.client();
     }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.nonos.mesh.tests.acceptance.Typed;
 import org.nonos.mesh.tests.cluster.DockerHere;
 
 /** The pods that the chart renders, run by podman. Probes, {@code fsGroup} and policies are {@link ChartRenderingTest}'s. */
+@Tag("containers")
 class PodsIT {
 
     private static final int NODES = 2;

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,13 +35,11 @@ class DashboardsIT {
     @BeforeAll
     static void startNodesAndTraffic() throws IOException {
         PrometheusTools.require("prometheus");
-        Path jar = LiveNode.jar()
-                .orElseGet(
-                        () -> Assumptions.abort("node has no runnable jar, so this test is skipped; run mvn verify"));
+
         String realm = "observed-" + UUID.randomUUID();
         int beaconPort = FreePorts.udp();
         for (int number = 0; number < NODES; number++) {
-            NODES_RUNNING.add(LiveNode.start(jar, folder.resolve("node-" + number), realm, beaconPort));
+            NODES_RUNNING.add(LiveNode.start(folder.resolve("node-" + number), realm, beaconPort));
         }
         await().atMost(LIMIT).until(() -> NODES_RUNNING.stream().allMatch(LiveNode::isReady));
         prometheus = LivePrometheus.start(

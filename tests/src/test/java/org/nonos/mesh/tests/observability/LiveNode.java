@@ -10,13 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.run.FreePorts;
+import org.nonos.mesh.ctl.run.NodeProcess;
+import org.nonos.mesh.tests.acceptance.QuickStarts;
 
-/** A node in a process of its own, started from the runnable jar, on loopback. */
+/** A node in a process of its own, started as {@code mesh up} does it, on loopback. */
 final class LiveNode implements AutoCloseable {
 
     private final Process process;
@@ -29,36 +31,24 @@ final class LiveNode implements AutoCloseable {
         this.adminPort = adminPort;
     }
 
-    /** The runnable jar, which only the package phase makes. */
-    static Optional<Path> jar() {
-        return Optional.ofNullable(System.getProperty("mesh.node-jar"))
-                .map(Path::of)
-                .filter(Files::exists);
-    }
-
     /**
      * @param data the node's own folder, made here
      * @param beaconPort UDP, the same for all nodes of the test
      */
-    static LiveNode start(Path jar, Path data, String realm, int beaconPort) throws IOException {
+    static LiveNode start(Path data, String realm, int beaconPort) throws IOException {
         Files.createDirectory(data, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         int adminPort = FreePorts.tcp();
-        Process process = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Xmx384m",
-                        "-jar",
-                        jar.toString(),
-                        "--mesh.data-dir=" + data,
-                        "--mesh.realm=" + realm,
-                        "--mesh.gateway.loopback=true",
-                        "--mesh.gateway.beacon-port=" + beaconPort,
-                        "--mesh.gateway.link-port=" + FreePorts.tcp(),
-                        "--mesh.gateway.admin-port=" + adminPort,
-                        "--mesh.gateway.socks-port=0"))
+        QuickStarts.prepare();
+        List<String> command = new ArrayList<>(NodeProcess.command());
+        command.addAll(List.of(
+                "--mesh.data-dir=" + data,
+                "--mesh.realm=" + realm,
+                "--mesh.gateway.loopback=true",
+                "--mesh.gateway.beacon-port=" + beaconPort,
+                "--mesh.gateway.link-port=" + FreePorts.tcp(),
+                "--mesh.gateway.admin-port=" + adminPort,
+                "--mesh.gateway.socks-port=0"));
+        Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(data.resolve("node.log").toFile())
                 .start();
