@@ -12,6 +12,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.text.Quotes;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -75,7 +76,8 @@ final class InitCommand implements Callable<Integer> {
     /** So that the settings file says it again: a backslash escapes there, and a # may begin a comment. */
     private static String written(String value) {
         String escaped = value.replace("\\", "\\\\");
-        return value.indexOf('#') < 0 ? escaped : "\"" + escaped + "\"";
+        String quote = value.contains("\"") ? "'" : "\"";
+        return value.indexOf('#') < 0 && Quotes.closing(value) < 0 ? escaped : quote + escaped + quote;
     }
 
     private static String inShell(String path) {

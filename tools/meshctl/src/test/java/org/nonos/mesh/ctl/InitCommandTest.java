@@ -57,7 +57,14 @@ class InitCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"küche, küche", "' \"küche\" ', küche", "club #1, \"club #1\"", "a\\b, a\\\\b"})
+    @CsvSource({
+        "küche, küche",
+        "“home”, home",
+        "\"“home”\", \"“home”\"",
+        "' \"küche\" ', küche",
+        "club #1, \"club #1\"",
+        "a\\b, a\\\\b"
+    })
     void theRealmStandsInTheFileSoThatTheNodeReadsItAgain(String typed, String written) {
         Path data = home.resolve("Büro 1");
 

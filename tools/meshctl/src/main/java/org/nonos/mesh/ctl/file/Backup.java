@@ -38,6 +38,7 @@ public final class Backup {
             "gateway",
             KEY,
             "gateway/passphrase",
+            "gateway/realm",
             "gateway/services.json",
             "gateway/overlay-services",
             "gateway/hidden",
