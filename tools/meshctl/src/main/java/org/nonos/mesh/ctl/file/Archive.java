@@ -85,6 +85,7 @@ public final class Archive implements AutoCloseable {
                     throw new ZipException(
                             "it was not packed by mesh: a file lies outside it, is a link or is compressed");
                 }
+                makeFolders(part, entry.isDirectory() ? path : Objects.requireNonNull(path.getParent()));
                 extract(zip, entry, path);
                 permit(path, entry.isDirectory() || (entry.getUnixMode() & EXECUTABLE) != 0, secret);
                 progress.accept(done);
@@ -93,8 +94,19 @@ public final class Archive implements AutoCloseable {
         }
     }
 
+    /** Only below the root: made again after somebody deleted it, it would lack files and pass for whole. */
+    private static void makeFolders(Path root, Path folder) throws IOException {
+        Path made = root;
+        for (int depth = root.getNameCount(); depth < folder.getNameCount(); depth++) {
+            made = made.resolve(folder.getName(depth));
+            if (!Files.isDirectory(made)) {
+                Files.createDirectory(made);
+            }
+        }
+    }
+
     private static void extract(ZipFile zip, ZipArchiveEntry entry, Path path) throws IOException {
-        Files.createDirectories(entry.isDirectory() ? path : Objects.requireNonNull(path.getParent()));
+
         if (!entry.isDirectory()) {
             try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
                 Files.copy(in, path);

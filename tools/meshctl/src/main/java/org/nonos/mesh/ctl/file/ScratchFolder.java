@@ -56,6 +56,13 @@ public final class ScratchFolder implements AutoCloseable {
         return path;
     }
 
+    /** A place for one file, which Ctrl-C removes at once, with the folder. */
+    Path file(String name) {
+        Stream.of(path, path.resolve(LOCK), path.resolve(name))
+                .forEach(it -> it.toFile().deleteOnExit());
+        return path.resolve(name);
+    }
+
     private void removeIfAbandoned(Path other) {
         try {
             if (OPEN.contains(other)

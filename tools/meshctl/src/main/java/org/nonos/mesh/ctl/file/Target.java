@@ -6,11 +6,12 @@ import java.io.PrintStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
-import java.util.UUID;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -81,9 +82,9 @@ public final class Target {
                 replace(download, progress);
             }
         } catch (IOException e) {
-            throw FileTrouble.writing(path, e);
+            throw failure(e);
         } catch (CtlFailure e) {
-            throw isStream() ? e : new CtlFailure(e.exitCode(), e.getMessage() + "; " + fate());
+            throw withFate(e);
         }
     }
 
@@ -93,36 +94,56 @@ public final class Target {
             save(download, progress);
             return;
         }
-        Path packed = path.resolveSibling(".mesh-" + UUID.randomUUID() + ".zip");
-        packed.toFile().deleteOnExit();
-        new Target(packed).save(download, progress);
-        try {
+        try (ScratchFolder scratch = ScratchFolder.in(folderOf(path))) {
+            Path packed = scratch.file("packed");
+            write(download, packed, progress);
             Archive.unpack(packed, path, false, progress);
-            Files.delete(packed);
         } catch (IOException e) {
-            throw FileTrouble.writing(path, e);
+            throw failure(e);
+        } catch (CtlFailure e) {
+            throw withFate(e);
         }
     }
 
-    private String fate() {
-        return path + (Files.exists(path) ? " is as it was" : " was not written");
+    private static Path folderOf(Path file) {
+        return Objects.requireNonNull(file.toAbsolutePath().getParent());
+    }
+
+    /** The folder was there at the start, so whatever is missing now was taken away. */
+    private CtlFailure failure(IOException e) {
+        if (isStream() || !(e instanceof NoSuchFileException) && Files.isDirectory(folderOf(path))) {
+            return FileTrouble.writing(path, e);
+        }
+        return new CtlFailure(
+                ExitCode.FAILED,
+                "cannot write " + path + ": the folder " + folderOf(path)
+                        + " was deleted, moved or emptied meanwhile; run the command again with a folder that exists");
+    }
+
+    private CtlFailure withFate(CtlFailure e) {
+        return isStream()
+                ? e
+                : new CtlFailure(
+                        e.exitCode(),
+                        e.getMessage() + "; " + path + (Files.exists(path) ? " is as it was" : " was not written"));
     }
 
     private void replace(Download download, LongConsumer progress) throws IOException {
         Path whole = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath();
-        Path part = whole.resolveSibling(".mesh-" + UUID.randomUUID() + ".part");
-        part.toFile().deleteOnExit(); // for Ctrl-C
-        try {
-            try (FileChannel file = FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                copy(download, Channels.newOutputStream(file), progress);
-                file.force(true);
-            }
+        try (ScratchFolder scratch = ScratchFolder.in(folderOf(whole))) {
+            Path part = scratch.file("part");
+            write(download, part, progress);
             if (Files.exists(whole)) {
                 keepPermissions(whole, part);
             }
             Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(part);
+        }
+    }
+
+    private static void write(Download download, Path part, LongConsumer progress) throws IOException {
+        try (FileChannel file = FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            copy(download, Channels.newOutputStream(file), progress);
+            file.force(true);
         }
     }
 
