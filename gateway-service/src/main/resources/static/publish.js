@@ -2,7 +2,10 @@
 
 import { api } from './page.js';
 
-/** A browser refuses to open a file that has changed since it was chosen. */
+/**
+ * A browser refuses to open a file that has changed since it was chosen.
+ * @param {File} file
+ */
 async function refuseChanged(file) {
   try {
     await file.slice(-1).arrayBuffer();
@@ -11,6 +14,7 @@ async function refuseChanged(file) {
   }
 }
 
+/** @param {File} file */
 export async function publish(file) {
   await api(`storage/room?bytes=${file.size}`, { method: 'POST' });
   // As a part of its own the last byte is opened, and so checked for changes, after all others were read.
