@@ -58,8 +58,8 @@ class HiddenHostTest {
                 List<Visit> all = visits.values().stream().flatMap(List::stream).toList();
                 ofHosts.add(meanMillis(visits.get(host.id())) / meanMillis(all));
                 ofGuards.add(meanMillis(visits.get(guard(all))) / meanMillis(all));
-                NodeId guess =
-                        Collections.min(visits.keySet(), Comparator.comparing(point -> meanMillis(visits.get(point))));
+                NodeId guess = Collections.min(
+                        visits.keySet(), Comparator.comparingDouble(point -> meanMillis(visits.get(point))));
                 fastest += guess.equals(host.id()) ? 1 : 0;
             }
             assertThat(fastest).as("hosts that are their own fastest point").isLessThanOrEqualTo(HOSTS / 3);
@@ -86,7 +86,7 @@ class HiddenHostTest {
     private static NodeId guard(List<Visit> visits) {
         List<NodeId> firsts =
                 visits.stream().map(visit -> visit.hops().getFirst()).toList();
-        return Collections.max(firsts, Comparator.comparing(first -> Collections.frequency(firsts, first)));
+        return Collections.max(firsts, Comparator.comparingInt(first -> Collections.frequency(firsts, first)));
     }
 
     private List<SimulatedNode> mesh(int size, double natShare) {
