@@ -25,6 +25,11 @@ final class OriginCircuit {
     /** Whether it has been counted for its relays. */
     boolean hasHeld;
 
+    /** Whether it was lent as the leg of a set, and whether alone; never both. */
+    boolean wasLeg;
+
+    boolean wasSingle;
+
     /** @param createdAtMillis when its first hop was asked; as all times here of the clock that only goes forward */
     OriginCircuit(long handle, Path path, CircuitFare fare, boolean proven, long createdAtMillis, long readyAtMillis) {
         this.fare = fare;

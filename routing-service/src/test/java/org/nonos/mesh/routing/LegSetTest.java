@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.nonos.mesh.routing.MiniMesh.asker;
 import static org.nonos.mesh.routing.MiniMesh.id;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,16 +37,26 @@ class LegSetTest {
     void circuitsThatStandAlreadyBecomeLegsOnlyIfTheyShareNoRelay() {
         for (int seed = 1; seed <= 20; seed++) {
             MiniMesh mesh = new MiniMesh(9, seed);
-            for (int request = 10; request < 14; request++) {
-                mesh.give(0, new RoutingInput.Acquire(asker(request), id(8), Set.of()));
+            List<Long> standing = new ArrayList<>();
+            for (int request = 0; request < 4; request++) {
+                standing.addAll(handles(acquire(mesh, 1, Set.of(), 8)));
             }
-            for (LentCircuit single : mesh.lent(0)) {
-                mesh.give(0, new RoutingInput.Release(single.handle(), CircuitOutcome.WORKED));
-            }
+            standing.forEach(handle -> mesh.give(0, new RoutingInput.Release(handle, CircuitOutcome.WORKED)));
             LentSet set = acquire(mesh, 3, Set.of(), 8);
             assertThat(set.legs()).as("seed " + seed).hasSize(3);
             assertThat(relays(set)).as("seed " + seed).hasSize(6).doesNotHaveDuplicates();
         }
+    }
+
+    @Test
+    void legsAndSingleCircuitsNeverTakeEachOthersPlace() {
+        MiniMesh mesh = new MiniMesh(9, 2);
+        long leg = handles(acquire(mesh, 1, Set.of(), 8)).getFirst();
+        long single = mesh.acquire(20, 7, Set.of()).handle();
+        List.of(leg, single).forEach(handle -> mesh.give(0, new RoutingInput.Release(handle, CircuitOutcome.WORKED)));
+
+        assertThat(mesh.acquire(21, 8, Set.of()).handle()).isNotEqualTo(leg);
+        assertThat(handles(acquire(mesh, 1, Set.of(), 7))).doesNotContain(single);
     }
 
     @Test
