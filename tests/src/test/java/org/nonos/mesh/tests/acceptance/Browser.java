@@ -67,6 +67,8 @@ final class Browser implements AutoCloseable {
                 "--disable-component-update",
                 "--disable-sync",
                 "--disable-dev-shm-usage",
+                // Otherwise keys are dropped until a new page's first frame is on the screen.
+                "--allow-pre-commit-input",
                 "--window-size=1400,1000",
                 "--user-data-dir=" + profile,
                 "--remote-debugging-port=0",
