@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.kit.local.LocalService;
-import org.nonos.mesh.local.routing.AcquireRequest;
-import org.nonos.mesh.local.routing.AcquireResponse;
+import org.nonos.mesh.local.routing.AcquireSetRequest;
+import org.nonos.mesh.local.routing.AcquireSetResponse;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -28,7 +28,7 @@ class SocksDeadlineTest {
     void aDestinationToWhichNoCircuitEverComesIsToldAsTooLate() throws IOException {
         LocalService silent = new LocalService(Layer.ROUTING, new RoutingGrpc.RoutingImplBase() {
             @Override
-            public void acquireCircuit(AcquireRequest request, StreamObserver<AcquireResponse> never) {}
+            public void acquireCircuits(AcquireSetRequest request, StreamObserver<AcquireSetResponse> never) {}
         });
         Map<String, Object> settings = Map.of("mesh.gateway.service-limits.reach-millis", 1_000);
         try (TestGateway node = new TestGateway(temp, settings, silent);

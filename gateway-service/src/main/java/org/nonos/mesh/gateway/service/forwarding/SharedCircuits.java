@@ -17,7 +17,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.ServiceLimits;
 import org.nonos.mesh.kit.local.LocalChannels;
-import org.nonos.mesh.local.routing.AcquireRequest;
 import org.nonos.mesh.local.routing.AcquireResponse;
 import org.nonos.mesh.local.routing.AcquireSetRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
@@ -181,19 +180,17 @@ public final class SharedCircuits {
                 .withDeadlineAfter(Math.max(1, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         ByteString to = ByteString.copyFrom(key.destination().toArray());
         try {
-            AcquireResponse given = avoid.isEmpty() && key.purpose() == CircuitPurpose.GENERAL
-                    ? routing.acquireCircuit(
-                            AcquireRequest.newBuilder().setDestination(to).build())
-                    : routing.acquireCircuits(AcquireSetRequest.newBuilder()
-                                    .addDestinations(to)
-                                    .setLegs(1)
-                                    .setPurpose(key.purpose().code())
-                                    .addAllAvoid(avoid.stream()
-                                            .limit(MAX_AVOIDED)
-                                            .map(node -> ByteString.copyFrom(node.toArray()))
-                                            .toList())
-                                    .build())
-                            .getLegs(0);
+            // Always as a leg: a single circuit may have carried a reconciliation, which names this node.
+            AcquireResponse given = routing.acquireCircuits(AcquireSetRequest.newBuilder()
+                            .addDestinations(to)
+                            .setLegs(1)
+                            .setPurpose(key.purpose().code())
+                            .addAllAvoid(avoid.stream()
+                                    .limit(MAX_AVOIDED)
+                                    .map(node -> ByteString.copyFrom(node.toArray()))
+                                    .toList())
+                            .build())
+                    .getLegs(0);
             share.circuit.complete(new Circuit(given.getHandle(), carrier(given)));
         } catch (StatusRuntimeException e) {
             share.circuit.completeExceptionally(failure(e.getStatus()));
