@@ -57,7 +57,7 @@ final class BackupCommands {
     @Command(
             name = "backup",
             mixinStandardHelpOptions = true,
-            description = "Writes all that a node keeps to a file, also while it runs.")
+            description = "Backs up a node's data to a file, even while it runs.")
     static final class Write implements Callable<Integer> {
 
         @Mixin
@@ -69,7 +69,7 @@ final class BackupCommands {
         }
     }
 
-    @Command(name = "restore", mixinStandardHelpOptions = true, description = "Makes a data folder from a backup.")
+    @Command(name = "restore", mixinStandardHelpOptions = true, description = "Restores a data folder from a backup.")
     static final class Restore implements Callable<Integer> {
 
         @Mixin
@@ -97,7 +97,7 @@ final class BackupCommands {
         @Command(
                 name = "import",
                 mixinStandardHelpOptions = true,
-                description = "Makes a data folder from such a file.")
+                description = "Restores a data folder from such a file.")
         int bring(@Mixin Places places) throws IOException {
             return places.restore();
         }

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
         name = "broadcast",
         mixinStandardHelpOptions = true,
         description =
-                "Sends a capsule, records of nodes or an invitation by radio, or writes it for a satellite, a memory card or paper.")
+                "Sends a capsule, node records or an invitation by radio, or writes it for a satellite, a memory card or paper.")
 final class BroadcastCommand implements Callable<Integer> {
 
     private static final Pattern SPAN =
@@ -54,7 +54,7 @@ final class BroadcastCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "FILE",
-            description = "a file of frames; with the ending .html, QR codes to print")
+            description = "a file of frames; with the extension .html, QR codes to print")
     @Nullable
     Path file;
 
@@ -68,11 +68,11 @@ final class BroadcastCommand implements Callable<Integer> {
     @Option(
             names = "--extra",
             paramLabel = "PERCENT",
-            description = "with --to: symbols beyond those needed, against loss (default: 20)")
+            description = "with --to: percentage of extra symbols, against loss (default: 20)")
     @Nullable
     Integer extraPercent;
 
-    @Option(names = "--stop", description = "end the broadcast on all ports")
+    @Option(names = "--stop", description = "stop the broadcast on all ports")
     boolean stop;
 
     @Override

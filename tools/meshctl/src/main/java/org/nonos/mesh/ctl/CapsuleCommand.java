@@ -84,7 +84,7 @@ final class CapsuleCommand {
         @Option(
                 names = {"-o", "--output"},
                 paramLabel = "FILE",
-                description = "also write its bytes to this file, which is there whole or not at all; - is standard"
+                description = "also write its bytes to this file, which is replaced atomically; - is standard"
                         + " output. A published folder comes back as a folder, unless FILE ends in .zip")
         @Nullable
         Path output;
@@ -176,7 +176,7 @@ final class CapsuleCommand {
                 "removed from this node; others keep their copies", client -> client.delete("capsules/" + id(capsule)));
     }
 
-    @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Ends a fetch; what came is kept.")
+    @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Cancels a fetch; received data is kept.")
     int cancel(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
@@ -185,14 +185,14 @@ final class CapsuleCommand {
                 client -> client.delete("capsules/" + id(capsule) + "/fetch"));
     }
 
-    @Command(name = "pin", mixinStandardHelpOptions = true, description = "Keeps a capsule however short room is.")
+    @Command(name = "pin", mixinStandardHelpOptions = true, description = "Protects a capsule from eviction.")
     int pin(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
         return node.change("pinned", client -> client.put("capsules/" + id(capsule) + "/pin", "{}"));
     }
 
-    @Command(name = "unpin", mixinStandardHelpOptions = true, description = "Lets it give way again.")
+    @Command(name = "unpin", mixinStandardHelpOptions = true, description = "Allows a capsule to be evicted.")
     int unpin(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {

@@ -118,7 +118,7 @@ final class CeremonyCommand {
                 interactive = true,
                 arity = "0..1",
                 paramLabel = "TEXT",
-                description = "asks for some characters of yours, mixed with the system's randomness; not kept")
+                description = "prompt for extra entropy, mixed with the system's randomness; not kept")
         char[] entropy = new char[0];
 
         @Option(names = "--detach", description = "do not wait: the node contributes by itself")
@@ -187,7 +187,7 @@ final class CeremonyCommand {
         @Parameters(arity = "0..1", paramLabel = "CEREMONY", defaultValue = "", description = "the ceremony's id")
         String ceremonyId = "";
 
-        @Option(names = "--follow", description = "go on until it is over")
+        @Option(names = "--follow", description = "follow it until it ends")
         boolean follow;
 
         @Override
@@ -218,7 +218,7 @@ final class CeremonyCommand {
                 names = {"-o", "--output"},
                 required = true,
                 paramLabel = "FILE",
-                description = "where the key's bytes go")
+                description = "the output file")
         Path output = Path.of("");
 
         @Override

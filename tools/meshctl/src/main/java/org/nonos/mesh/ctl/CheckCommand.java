@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
-        description = "Runs again what a receipt names. Status 0: same, 1: differs, 75: cannot tell.")
+        description = "Repeats the run that a receipt attests. Status 0: same, 1: differs, 75: cannot tell.")
 final class CheckCommand implements Callable<Integer> {
 
     /** Seconds for which a receipt may still be on its way. */

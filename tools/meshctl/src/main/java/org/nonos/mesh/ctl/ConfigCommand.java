@@ -16,12 +16,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "config",
         mixinStandardHelpOptions = true,
-        description = "Checks settings, shows them, and changes how much is logged.")
+        description = "Checks settings, shows them, and changes the log level.")
 final class ConfigCommand {
     @Command(
             name = "check",
             mixinStandardHelpOptions = true,
-            description = "Reads all settings as a start would; status 78 if one is wrong.")
+            description = "Validates all settings; status 78 if one is wrong.")
     int check(
             @Option(
                             names = "--data",
@@ -55,7 +55,7 @@ final class ConfigCommand {
         return ExitCode.OK;
     }
 
-    @Command(name = "log", mixinStandardHelpOptions = true, description = "Sets how much the running node logs.")
+    @Command(name = "log", mixinStandardHelpOptions = true, description = "Sets the running node's log level.")
     int log(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "LEVEL", description = "error, warn, info, debug or trace") String level,

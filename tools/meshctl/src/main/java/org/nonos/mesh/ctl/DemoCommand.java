@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Starts five nodes on this machine: they find each other, one publishes a file as a capsule, "
                 + "another fetches it over onion circuits, one is killed and comes back, all agree, "
-                + "and one pays for precedence on a narrow link. "
+                + "and one pays for priority on a congested link. "
                 + "With --ceremony: three nodes make a Groth16 key and use it.")
 final class DemoCommand implements Callable<Integer> {
 
@@ -40,7 +40,7 @@ final class DemoCommand implements Callable<Integer> {
     @Nullable
     Path file;
 
-    @Option(names = "--exit", description = "end when the steps are done instead of waiting for Ctrl-C")
+    @Option(names = "--exit", description = "exit when the steps are done instead of waiting for Ctrl-C")
     boolean exit;
 
     @Option(names = "--keep", paramLabel = "DIR", description = "keep the nodes' data folders and logs in DIR")

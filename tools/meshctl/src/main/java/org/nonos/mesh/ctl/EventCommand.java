@@ -29,7 +29,7 @@ final class EventCommand {
     @Command(
             name = "send",
             mixinStandardHelpOptions = true,
-            description = "Tells every node that is online, under this node's address. It cannot be taken back.")
+            description = "Notifies every node that is online, under this node's address. It cannot be undone.")
     static final class Send implements Callable<Integer> {
         @Mixin
         NodeOptions node = new NodeOptions();

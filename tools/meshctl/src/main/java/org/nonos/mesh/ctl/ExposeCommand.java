@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true,
         description = {
             "Makes a TCP service of this machine (127.0.0.1:PORT) reachable in the mesh, until it is removed.",
-            "It gets an address of its own, which does not tell where it is. Without PORT: lists the services."
+            "It gets an address of its own, which does not reveal its host. Without PORT: lists the services."
         })
 final class ExposeCommand implements Callable<Integer> {
 
@@ -45,7 +45,7 @@ final class ExposeCommand implements Callable<Integer> {
     @Nullable
     Integer targetPort;
 
-    @Option(names = "--as", paramLabel = "PORT", description = "the port that callers name (default: 80)")
+    @Option(names = "--as", paramLabel = "PORT", description = "the port that clients connect to (default: 80)")
     @Nullable
     Integer port;
 
@@ -63,18 +63,18 @@ final class ExposeCommand implements Callable<Integer> {
             names = "--client",
             paramLabel = "KEY",
             description =
-                    "with PORT or --allow: only who has this key may know of the service (see --client-key); may be"
+                    "with PORT or --allow: authorise the client that has this key (see --client-key); may be"
                             + " repeated")
     List<String> clients = List.of();
 
     @Option(
             names = "--allow",
             paramLabel = "ID",
-            description = "let only the clients named with --client know of this service; without any, everyone")
+            description = "let only the clients named with --client reach this service; without any, everyone")
     @Nullable
     String allow;
 
-    @Option(names = "--remove", paramLabel = "ID", description = "take the service away again")
+    @Option(names = "--remove", paramLabel = "ID", description = "remove the service")
     @Nullable
     String remove;
 

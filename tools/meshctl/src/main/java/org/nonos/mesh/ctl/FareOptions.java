@@ -15,7 +15,7 @@ final class FareOptions {
     @Option(
             names = "--fare",
             paramLabel = "N",
-            description = "1, 2 or 3: pay 1, 4 or 16 units a cell and node for precedence on busy links; 0: nothing"
+            description = "priority class on busy links: 1, 2 or 3 pay 1, 4 or 16 units per cell and node; 0 is free"
                     + " (default: what this node's ordinary circuits pay; see mesh market)")
     @Nullable
     Integer fare;
@@ -24,7 +24,7 @@ final class FareOptions {
             names = "--at-most",
             paramLabel = "UNITS",
             converter = TypedUnits.class,
-            description = "spend no more than this, such as 2,000,000 or 2M, and then go on free")
+            description = "spend no more than this, such as 2,000,000 or 2M, then continue as free traffic")
     @Nullable
     Long atMost;
 

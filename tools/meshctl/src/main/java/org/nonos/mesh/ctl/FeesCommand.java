@@ -40,7 +40,7 @@ final class FeesCommand implements Callable<Integer> {
             description = "Bills a linked peer for the largest round sum that it owes.")
     int bill(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "PEER", description = "its onion address, or the beginning that mesh fees shows")
+            @Parameters(paramLabel = "PEER", description = "its onion address, or the prefix that mesh fees shows")
                     String peer) {
         return change(
                 node,
@@ -52,7 +52,7 @@ final class FeesCommand implements Callable<Integer> {
     @Command(
             name = "pay",
             mixinStandardHelpOptions = true,
-            description = "Has the wallet program pay a peer's bill, whatever the daily limit says.")
+            description = "Has the wallet program pay a peer's bill, regardless of the daily limit.")
     int pay(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
         String path = path(bill);
         return change(node, client -> client.post(path + "/payment", "{}"));
@@ -61,7 +61,7 @@ final class FeesCommand implements Callable<Integer> {
     @Command(
             name = "paid",
             mixinStandardHelpOptions = true,
-            description = "Notes that the money for a bill of this node has come. It cannot be taken back.")
+            description = "Marks one of this node's bills as paid. It cannot be undone.")
     int paid(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
         String path = path(bill);
         return change(node, client -> client.put(path + "/paid", "{}"));

@@ -24,7 +24,7 @@ import tools.jackson.databind.ObjectMapper;
 @Command(
         name = "join",
         mixinStandardHelpOptions = true,
-        description = "Takes an invitation that another node's operator gave you, and waits for the link.")
+        description = "Accepts an invitation that another node's operator gave you, and waits for the link.")
 final class JoinCommand implements Callable<Integer> {
 
     /** As many characters as are read, in UTF-16. */
@@ -42,7 +42,7 @@ final class JoinCommand implements Callable<Integer> {
                     "what mesh invite printed on the other machine, a file that holds it, or - for standard input")
     List<String> invitation = List.of();
 
-    @Option(names = "--no-wait", description = "end once the invitation is taken, without waiting for the link")
+    @Option(names = "--no-wait", description = "exit once the invitation is accepted, without waiting for the link")
     boolean noWait;
 
     @Override

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "market",
         mixinStandardHelpOptions = true,
-        description = "Shows for each fare which relays take it, and what a gigabyte costs.")
+        description = "Shows for each fare (priority class) which relays accept it, and what a gigabyte costs.")
 final class MarketCommand implements Callable<Integer> {
 
     @Mixin

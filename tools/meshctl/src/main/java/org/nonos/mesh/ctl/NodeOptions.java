@@ -37,7 +37,7 @@ public final class NodeOptions {
             names = "--data",
             paramLabel = "DIR",
             defaultValue = NodeFolder.USUAL,
-            description = "the node's data folder, where its admin token lies (default: ${DEFAULT-VALUE})")
+            description = "the node's data folder, which holds its admin token (default: ${DEFAULT-VALUE})")
     Path data = Path.of(".");
 
     @Option(
@@ -50,7 +50,7 @@ public final class NodeOptions {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "holds the token, for a node in a container or far away; goes with --url")
+            description = "with --url: the token file of a remote or containerised node")
     @Nullable
     Path tokenFile;
 

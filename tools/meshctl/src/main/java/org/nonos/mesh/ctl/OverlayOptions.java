@@ -14,13 +14,13 @@ final class OverlayOptions {
 
     @Option(
             names = "--overlay-only",
-            description = "no other way in or out, so that peers never see this node's address; needs a new identity")
+            description = "use only the overlay, so that peers never see this node's address; needs a new identity")
     boolean only;
 
     @Option(
             names = "--bridge",
             paramLabel = "ADDRESS:PORT",
-            description = "take links in the disguise of obfs4 there, and say so in invitations")
+            description = "run an obfs4 bridge at this address, and include it in invitations")
     String bridge = "";
 
     /** Empty values for what was not given. */

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "page",
         mixinStandardHelpOptions = true,
-        description = "Prints the address of the node's web page, which signs in by itself.")
+        description = "Prints the address of the node's web page, with a login token.")
 final class PageCommand implements Callable<Integer> {
 
     @Mixin

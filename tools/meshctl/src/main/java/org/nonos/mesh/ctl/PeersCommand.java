@@ -73,12 +73,12 @@ final class PeersCommand implements Callable<Integer> {
         return node.change("dropped", client -> client.delete(link(other)));
     }
 
-    @Command(name = "ban", mixinStandardHelpOptions = true, description = "Has no link with a node any more.")
+    @Command(name = "ban", mixinStandardHelpOptions = true, description = "Bans a node, even across restarts.")
     int ban(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
         return node.change("banned", client -> client.put("bans/" + NodeClient.encode(other.strip()), "{}"));
     }
 
-    @Command(name = "unban", mixinStandardHelpOptions = true, description = "Ends a ban.")
+    @Command(name = "unban", mixinStandardHelpOptions = true, description = "Lifts a ban.")
     int unban(
             @Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
         return node.change("unbanned", client -> client.delete("bans/" + NodeClient.encode(other.strip())));

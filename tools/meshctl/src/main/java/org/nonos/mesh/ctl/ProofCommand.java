@@ -38,7 +38,7 @@ final class ProofCommand {
             mixinStandardHelpOptions = true,
             description = {
                 "Verifies a proof under a key; exit status 0 only if it holds. Whoever knows the key's secrets can prove",
-                "anything: where the key comes from is for you to know. Each file is snarkjs' JSON, or what arkworks",
+                "anything: check where the key comes from. Each file is snarkjs' JSON, or what arkworks",
                 "(ark-bls12-381 0.4 or later) serializes, compressed or not, as bytes, hexadecimal digits or base64."
             })
     static final class Verify implements Callable<Integer> {

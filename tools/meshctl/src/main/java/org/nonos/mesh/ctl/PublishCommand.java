@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "publish",
         mixinStandardHelpOptions = true,
-        description = "Publishes a file or a folder as a capsule: public, under this node's name, and for good.")
+        description = "Publishes a file or a folder as a capsule: public, under this node's name, and permanent.")
 final class PublishCommand implements Callable<Integer> {
 
     static final String NOTICE = "a capsule is public, carries this node's name and cannot be recalled";
@@ -57,7 +57,7 @@ final class PublishCommand implements Callable<Integer> {
             names = "--data-shards",
             paramLabel = "N",
             defaultValue = "4",
-            description = "4 (for three legs, the default) or 6 (for four legs), with two parities each")
+            description = "4 (for three circuits, the default) or 6 (for four circuits), with two parities each")
     int dataShards = 4;
 
     @Option(

@@ -17,10 +17,10 @@ final class RadioOptions {
     @Option(
             names = "--region",
             paramLabel = "REGION",
-            description = "whose radio rules hold: eu868, eu865, us915, amateur; as923 and in865 only listen")
+            description = "regulatory region: eu868, eu865, us915, amateur; as923 and in865 only listen")
     String region = "";
 
-    @Option(names = "--transmit", description = "send beacons and broadcasts, within the region's airtime")
+    @Option(names = "--transmit", description = "send beacons and broadcasts, within the region's duty cycle")
     boolean transmit;
 
     @Option(names = "--call-sign", paramLabel = "CALL", description = "for AX.25 on an amateur band")
@@ -29,7 +29,7 @@ final class RadioOptions {
     @Option(
             names = "--endpoint",
             paramLabel = "ADDRESS:PORT",
-            description = "say in radio beacons where this node takes links")
+            description = "the link address to advertise in radio beacons")
     List<String> endpoints = List.of();
 
     /** Empty values for what was not given. */

@@ -39,7 +39,7 @@ final class ReceiptCommand {
     @Command(
             name = "prove",
             mixinStandardHelpOptions = true,
-            description = "Lets this node attest something about a capsule, as one of a ring where it is in one.")
+            description = "Lets this node attest something about a capsule, anonymously if it is in a ring.")
     static final class Prove implements Callable<Integer> {
 
         @Mixin
@@ -101,7 +101,7 @@ final class ReceiptCommand {
 
         @Parameters(
                 paramLabel = "FILE|ID",
-                description = "a file with a receipt's bytes, or the id of one that is here")
+                description = "a file with a receipt's bytes, or the id of a stored one")
         String subject = "";
 
         @Override
@@ -128,7 +128,7 @@ final class ReceiptCommand {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Shows a receipt that is here, or one in a file: what it proves and what it does not.")
+            description = "Shows a stored receipt, or one in a file: what it proves and what it does not.")
     static final class Show implements Callable<Integer> {
 
         @Mixin
@@ -162,7 +162,7 @@ final class ReceiptCommand {
     @Command(
             name = "import",
             mixinStandardHelpOptions = true,
-            description = "Takes in a receipt that did not come over the mesh: verified, stored, spread.")
+            description = "Imports a receipt from a file: verifies, stores and gossips it.")
     static final class Import implements Callable<Integer> {
 
         @Mixin

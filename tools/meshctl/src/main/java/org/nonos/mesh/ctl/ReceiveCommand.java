@@ -35,8 +35,8 @@ import tools.jackson.databind.node.ObjectNode;
         name = "receive",
         mixinStandardHelpOptions = true,
         description = {
-            "Reads what mesh broadcast --to wrote, or listens to a satellite receiver until something is whole.",
-            "What is not whole yet is kept, and further files add to it."
+            "Reads what mesh broadcast --to wrote, or listens to a satellite receiver until an object is complete.",
+            "Incomplete objects are kept, and further files add to them."
         })
 final class ReceiveCommand implements Callable<Integer> {
 

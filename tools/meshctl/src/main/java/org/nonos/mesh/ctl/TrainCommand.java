@@ -25,7 +25,7 @@ final class TrainCommand implements Callable<Integer> {
 
     private static final int WAIT_SECONDS = 60;
 
-    @Parameters(paramLabel = "JAR", description = "the node's packaged jar; the unpacked one lies in app beside it")
+    @Parameters(paramLabel = "JAR", description = "the node's packaged jar; the unpacked one is in app beside it")
     Path jar = Path.of(".");
 
     @Override

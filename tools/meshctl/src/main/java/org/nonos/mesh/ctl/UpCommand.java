@@ -33,7 +33,7 @@ final class UpCommand implements Callable<Integer> {
             description = "the node's data folder (default: ${DEFAULT-VALUE})")
     Path data = Path.of(".");
 
-    @Option(names = "--join", paramLabel = "INVITATION", description = "take this invitation once the node is up")
+    @Option(names = "--join", paramLabel = "INVITATION", description = "accept this invitation once the node is up")
     @Nullable
     String invitation;
 
@@ -55,14 +55,13 @@ final class UpCommand implements Callable<Integer> {
             names = "--heap",
             paramLabel = "SIZE",
             description =
-                    "the most memory for the node's heap, for example 384m (default: follows the memory that there"
-                            + " is, up to 512m)")
+                    "maximum heap size, for example 384m (default: depends on available memory, up to 512m)")
     @Nullable
     String heap;
 
     @Option(
             names = "--metered",
-            description = "for a telephone's connection: no padding, few links, no relaying or seeding")
+            description = "for a metered connection: no padding, few links, no relaying or seeding")
     boolean metered;
 
     @Mixin
