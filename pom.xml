@@ -643,11 +643,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone for tests too, but for paths that end in mesh.unlinted-tests, a regular expression. Needs Maven itself on JDK 25. -->
+      <!-- Error Prone for tests too, but for paths that end in lint.skipped-tests, a regular expression. Needs Maven itself on JDK 25. -->
       <id>lint-tests</id>
       <activation>
         <property>
-          <name>mesh.unlinted-tests</name>
+          <name>lint.skipped-tests</name>
         </property>
       </activation>
       <build>
@@ -663,7 +663,7 @@
                     <arg>-Werror</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${mesh.unlinted-tests}) ${mesh.error-prone.checks}</arg>
+                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${lint.skipped-tests}) ${mesh.error-prone.checks}</arg>
                   </compilerArgs>
                   <annotationProcessorPaths combine.self="override">
                     <path>
