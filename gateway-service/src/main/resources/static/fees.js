@@ -1,4 +1,4 @@
-// What the node earns and spends, who owes whom, what precedence costs, and bills. A bill's words are a peer's.
+// What the node earns and spends, who owes whom, what priority costs, and bills. A bill's words are a peer's.
 
 import { List } from './list.js';
 import { action, api, byId, facts, made, post, row, showDetails } from './page.js';
@@ -91,7 +91,7 @@ for (const list of [accounts, bills]) list.onMore(() => { loadedAt = -Infinity; 
 
 function showFees(fees) {
   byId('fees-now').textContent = `Balance ${count(fees.balance)} units. ` + (fees.enabled
-    ? `This node gives precedence from fare ${fees.lowestFare}; its ordinary circuits ${fees.usualFare ? `pay fare ${fees.usualFare}` : 'go free'}. `
+    ? `This node gives priority from fare ${fees.lowestFare}; its ordinary circuits ${fees.usualFare ? `pay fare ${fees.usualFare}` : 'go free'}. `
       + `Debts cleared in rings since the start: ${count(fees.ringsClosed)}.`
     : 'Fees are off: this node neither earns nor pays.');
   showEarnings(fees);

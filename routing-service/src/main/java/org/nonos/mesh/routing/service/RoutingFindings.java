@@ -50,7 +50,7 @@ final class RoutingFindings {
                         "ROUTING-REDUCED-ANONYMITY",
                         "Reduced anonymity: " + known + ", and circuits hide less than three hops in distinct"
                                 + " networks would.",
-                        "More nodes in more networks mend this; until then assume that relays may know who asks."));
+                        "More nodes in more networks fix this; until then assume that relays may know who asks."));
         int worst = facts.guards().worstCompletionPercent();
         findings.when(
                 worst < GUARD_NOTICE_PERCENT,

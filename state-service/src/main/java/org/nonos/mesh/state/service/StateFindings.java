@@ -106,14 +106,14 @@ final class StateFindings {
                 Finding.info(
                         "STATE-MANIFESTS-FULL",
                         "The mesh has more manifests than this node keeps: of the publishers with most, the oldest"
-                                + " give way.",
+                                + " are evicted.",
                         "Nothing need be done: what this node published, holds or fetches stays. To know more"
                                 + " capsules, raise mesh.state.limits.max-manifests.");
             case RECEIPTS_FULL ->
                 Finding.info(
                         "STATE-RECEIPTS-FULL",
                         "The mesh has more receipts than this node keeps: of the capsules with most, those that expire"
-                                + " first give way.",
+                                + " first are evicted.",
                         "Nothing need be done: what a manifest requires stays. To keep more, raise"
                                 + " mesh.state.limits.max-receipts.");
             case CHUNK_DAMAGED ->

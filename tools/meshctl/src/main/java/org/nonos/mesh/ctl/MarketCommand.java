@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** What precedence costs, and where it is to be had. */
+/** What priority costs, and where it is to be had. */
 @Command(
         name = "market",
         mixinStandardHelpOptions = true,
@@ -46,7 +46,7 @@ final class MarketCommand implements Callable<Integer> {
                 System.out.println("circuits at fare " + fare.path("fare").asInt(0) + " go free now: " + obstacle);
             }
         }
-        System.out.println("A fare buys precedence on a busy link, and nothing on an idle one.");
+        System.out.println("A fare buys priority on a busy link, and nothing on an idle one.");
     }
 
     private static String cost(JsonNode fare, JsonNode price) {

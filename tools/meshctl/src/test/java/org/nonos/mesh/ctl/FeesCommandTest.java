@@ -49,7 +49,7 @@ class FeesCommandTest {
     @Test
     void theStatementShowsWhoOwesAndKeepsAPeersWordsInTheirLine() {
         assertThat(mesh("fees")).isEqualTo(new Ran(0, """
-                fares    gives precedence from fare 1; its ordinary circuits pay fare 1
+                fares    gives priority from fare 1; its ordinary circuits pay fare 1
                 earned   3,003 units: 1,000 by relaying, 2,000 by seeding, 3 by proofs
                 spent    4,003 units: 4,000 on circuits, 3 on proofs
                 balance  -1,000 units: what peers owe, less what they are owed

@@ -18,7 +18,7 @@ final class FeeMetrics {
         gauge(
                 registry,
                 "lowest.fare",
-                "From which this node gives precedence",
+                "From which this node gives priority",
                 it -> it.stance().lowestFare());
         earned(registry, "relaying", Earned::relaying);
         earned(registry, "seeding", Earned::seeding);

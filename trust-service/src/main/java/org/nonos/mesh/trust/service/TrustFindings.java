@@ -61,7 +61,7 @@ final class TrustFindings {
     static final Finding BILL_OPEN = Finding.info(
             "TRUST-BILL-OPEN",
             "A peer has sent a bill that this node does not pay by itself.",
-            "mesh fees shows it. Unpaid, it costs nothing but precedence at that peer once the credit there is used up.");
+            "mesh fees shows it. Unpaid, it costs nothing but priority at that peer once the credit there is used up.");
 
     private TrustFindings() {}
 

@@ -147,7 +147,7 @@ public final class CoreLoop<I, E> implements AutoCloseable {
             LOG.error("{}: the core has ended", name, e);
             findings.raise(Finding.critical(
                     code("CORE-ENDED"),
-                    "The " + name + " layer has ended on an error of the Java machine: " + e,
+                    "The " + name + " layer has ended on a JVM error: " + e,
                     "Restart the service, and please report this with the log lines around it."));
             throw new EndedError(name, e);
         }

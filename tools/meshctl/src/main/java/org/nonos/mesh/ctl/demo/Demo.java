@@ -63,7 +63,7 @@ public final class Demo {
                     mesh.node(2)));
             killAndReturn();
             title("Fees: node 3, back with a cap of " + Sizes.bytes(NarrowLink.BYTES_PER_SECOND)
-                    + "/s, keeps one link only; five fetches share it, and then one of them pays for precedence");
+                    + "/s, keeps one link only; five fetches share it, and then one of them pays for priority");
             new FeeSteps(mesh, out, waiting).run();
             return true;
         } catch (CtlFailure e) {

@@ -11,7 +11,7 @@ import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import tools.jackson.databind.JsonNode;
 
-/** What the demo shows of fees: node 5 pays for precedence on the link from node 3, which runs with its cap, to node 2. */
+/** What the demo shows of fees: node 5 pays for priority on the link from node 3, which runs with its cap, to node 2. */
 record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
 
     /** A quarter, less what counting in whole chunks of 64 KiB can miss. */
@@ -49,7 +49,7 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
         require(fare.startsWith("fare 1"), "the circuit did not pay: " + fare);
         require(
                 2 * paid.millis() <= free.millis(),
-                "paying did not halve the time; on a machine too busy to fill the link, precedence buys nothing");
+                "paying did not halve the time; on a machine too busy to fill the link, priority buys nothing");
         require(paid.freeShare() >= LEAST_FREE_SHARE, "free traffic did not keep its quarter");
         out.println(String.format(
                 Locale.ROOT,

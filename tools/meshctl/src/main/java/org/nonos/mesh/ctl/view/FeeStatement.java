@@ -35,7 +35,7 @@ public record FeeStatement(PrintStream out) {
     private static String fares(JsonNode fees) {
         int usual = fees.path("usualFare").asInt(0);
         return fees.path("enabled").asBoolean(false)
-                ? "gives precedence from fare " + fees.path("lowestFare").asInt(0) + "; its ordinary circuits "
+                ? "gives priority from fare " + fees.path("lowestFare").asInt(0) + "; its ordinary circuits "
                         + (usual == 0 ? "go free" : "pay fare " + usual)
                 : "off (mesh.trust.fees.enabled): this node neither earns nor pays";
     }
