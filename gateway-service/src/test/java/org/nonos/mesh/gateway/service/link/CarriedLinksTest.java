@@ -48,9 +48,10 @@ class CarriedLinksTest {
     private final int carriedPort = far.links.listenFor(Carrier.TOR);
     private final ServerSocket proxy = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final Thread proxying;
 
     CarriedLinksTest() throws IOException {
-        Thread.startVirtualThread(() -> {
+        proxying = Thread.startVirtualThread(() -> {
             try (Socket client = proxy.accept();
                     Socket target = new Socket("127.0.0.1", carriedPort)) {
                 greet(new DataInputStream(client.getInputStream()), client.getOutputStream());
@@ -143,9 +144,11 @@ class CarriedLinksTest {
     }
 
     @Test
-    void aProxyThatIsGoneEndsTheDial() throws IOException {
+    void aProxyThatIsGoneEndsTheDial() throws IOException, InterruptedException {
         useProxy(near);
         proxy.close();
+        // The port takes connections until the thread that waits in accept has woken.
+        proxying.join();
         near.links.dial(far.id(), List.of());
         await().atMost(LIMIT).until(() -> near.links.lastFailure(far.id()).isPresent());
     }
