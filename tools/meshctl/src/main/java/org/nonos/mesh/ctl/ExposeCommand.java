@@ -62,9 +62,8 @@ final class ExposeCommand implements Callable<Integer> {
     @Option(
             names = "--client",
             paramLabel = "KEY",
-            description =
-                    "with PORT or --allow: authorise the client that has this key (see --client-key); may be"
-                            + " repeated")
+            description = "with PORT or --allow: authorise the client that has this key (see --client-key); may be"
+                    + " repeated")
     List<String> clients = List.of();
 
     @Option(

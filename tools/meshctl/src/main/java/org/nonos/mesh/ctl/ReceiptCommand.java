@@ -99,9 +99,7 @@ final class ReceiptCommand {
         @Mixin
         NodeOptions node = new NodeOptions();
 
-        @Parameters(
-                paramLabel = "FILE|ID",
-                description = "a file with a receipt's bytes, or the id of a stored one")
+        @Parameters(paramLabel = "FILE|ID", description = "a file with a receipt's bytes, or the id of a stored one")
         String subject = "";
 
         @Override

@@ -54,8 +54,7 @@ final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
-            description =
-                    "maximum heap size, for example 384m (default: depends on available memory, up to 512m)")
+            description = "maximum heap size, for example 384m (default: depends on available memory, up to 512m)")
     @Nullable
     String heap;
 
