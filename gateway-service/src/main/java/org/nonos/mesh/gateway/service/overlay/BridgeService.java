@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.overlay.TransportMethod;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.link.Detour;
 import org.nonos.mesh.gateway.service.link.Links;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.bound.NewestMap;
@@ -96,7 +96,7 @@ public final class BridgeService implements SmartLifecycle, Detour.Source, Findi
         return server.map(transport -> {
                     TransportMethod method = transport
                             .method()
-                            .orElseThrow(() -> Problem.conflict(
+                            .orElseThrow(() -> CallFailure.conflict(
                                     "no-transport", "The bridge does not run: " + transport.trouble() + "."));
                     return method.inviting(uri, properties.bridgeEndpoint().orElseThrow(), signer);
                 })
@@ -134,12 +134,12 @@ public final class BridgeService implements SmartLifecycle, Detour.Source, Findi
 
     private Bridge usable(Bridge bridge) {
         if (!bridge.transport().equals(OBFS4)) {
-            throw Problem.conflict(
+            throw CallFailure.conflict(
                     "no-transport",
                     "The invitation is for a bridge of a kind that this node does not know; it knows obfs4.");
         }
         if (client().method().isEmpty()) {
-            throw Problem.conflict(
+            throw CallFailure.conflict(
                     "no-transport", "The invitation is for an obfs4 bridge, but " + client().trouble() + ".");
         }
         return bridge;

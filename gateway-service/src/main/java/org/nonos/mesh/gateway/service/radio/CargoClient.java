@@ -8,10 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.overlay.BridgeService;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.HeardRecords;
@@ -32,7 +32,7 @@ import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import reactor.core.publisher.Mono;
 
-/** Gets from the other layers what is to be sent, and gives them what has arrived. Calls block, and fail with a gRPC status or a {@link Problem}. */
+/** Gets from the other layers what is to be sent, and gives them what has arrived. Calls block, and fail with a gRPC status or a {@link CallFailure}. */
 public final class CargoClient {
 
     public static final String RECORDS = "records";
@@ -60,7 +60,7 @@ public final class CargoClient {
         return Bytes32.parseHex(word)
                 .asOptional()
                 .map(Bytes32::hex)
-                .orElseThrow(() -> Problem.badRequest(
+                .orElseThrow(() -> CallFailure.badRequest(
                         "bad-id", "Name a capsule by its id of 64 hexadecimal digits, or say records or invitation."));
     }
 
@@ -105,7 +105,7 @@ public final class CargoClient {
         CapsuleRequest about = CapsuleRequest.newBuilder().setCapsuleId(id).build();
         CapsuleView capsule = state().capsule(about);
         if (capsule.getLength() > ObjectHead.MAX_LENGTH) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "too-long-for-frames",
                     "Frames carry " + (ObjectHead.MAX_LENGTH >> 20) + " MiB at most, and the capsule has "
                             + DiskRoom.text(capsule.getLength()) + ".");

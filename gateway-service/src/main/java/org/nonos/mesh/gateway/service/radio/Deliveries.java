@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.radio.RadioEffect;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.air.Cargo;
 import org.nonos.mesh.protocol.air.ObjectHead;
 import org.nonos.mesh.protocol.bound.NewestMap;
@@ -113,7 +113,7 @@ final class Deliveries {
             if (code != Status.Code.INVALID_ARGUMENT && code != Status.Code.FAILED_PRECONDITION) {
                 lost.accept(whole.head());
             }
-        } catch (Problem e) {
+        } catch (CallFailure e) {
             end(whole.head(), "refused", String.valueOf(e.getMessage()), "");
         }
         return Optional.empty();

@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.service.radio;
 
 import java.security.SecureRandom;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.overlay.BridgeService;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;

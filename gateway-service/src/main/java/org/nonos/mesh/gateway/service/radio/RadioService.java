@@ -30,10 +30,10 @@ import org.nonos.mesh.gateway.radio.RadioSettings;
 import org.nonos.mesh.gateway.radio.Receiver;
 import org.nonos.mesh.gateway.radio.SignedSymbol;
 import org.nonos.mesh.gateway.radio.Transmitter;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.Links;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.air.AirFrame;
@@ -125,18 +125,18 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
 
     private PortAddress usable(PortAddress address) {
         if (links.isHidden()) {
-            throw Problem.conflict(
+            throw CallFailure.conflict(
                     "node-is-hidden", "With --overlay-only the node opens no radio port; mesh receive FILE works.");
         }
         if (ports.size() >= RadioSettings.MAX_PORTS) {
-            throw Problem.conflict(
+            throw CallFailure.conflict(
                     "too-many-ports", "The node has " + ports.size() + " radio ports, the most that it may.");
         }
         try {
             Device.open(address, serialSpeed).close();
             return address;
         } catch (IOException e) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "bad-radio-port",
                     "The node cannot listen at " + address.text() + " (" + e.getMessage()
                             + "); name a multicast group, or an address of this machine.");
@@ -260,7 +260,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         }
         deliveries.now(whole);
         if (whole.isEmpty() && open.isEmpty()) {
-            throw Problem.badRequest("no-usable-frames", whyNone(refused, heads.isEmpty()));
+            throw CallFailure.badRequest("no-usable-frames", whyNone(refused, heads.isEmpty()));
         }
         return Stream.concat(
                         whole.stream().flatMap(it -> deliveries.outcome(it.head()).stream()),
@@ -285,7 +285,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         try {
             store.sync(head);
         } catch (IOException e) {
-            throw new Problem(
+            throw new CallFailure(
                     HttpStatus.INSUFFICIENT_STORAGE,
                     "disk-refuses",
                     "The symbols cannot be kept in the data folder: " + e.getMessage());
@@ -296,7 +296,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
     public Stream<byte[]> file(String what, int frameBytes, int extraPercent) {
         Carousel carousel = carousel(what, frameBytes);
         if ((long) carousel.head().symbols() * frameBytes * (104 + extraPercent) / 100 > FrameFile.MAX_BYTES) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "too-long-for-frames", "The file would be longer than a node reads; ask for fewer extra symbols.");
         }
         synchronized (this) {
@@ -311,14 +311,14 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         try {
             return new Carousel(realm, load, frameBytes, random);
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest("too-long-for-frames", String.valueOf(e.getMessage()));
+            throw CallFailure.badRequest("too-long-for-frames", String.valueOf(e.getMessage()));
         }
     }
 
     /** Until the time is over or the node stops. */
     public RadioView.BroadcastJson broadcast(String what, String portName, Duration time) {
         if (what.equals(CargoClient.INVITATION)) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "not-for-the-air",
                     "Nodes take no invitation from the air; write it to a file, or broadcast records.");
         }
@@ -326,10 +326,10 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
                 .filter(it -> it.name.equalsIgnoreCase(portName))
                 .findFirst()
                 .orElseThrow(
-                        () -> Problem.notFound(
+                        () -> CallFailure.notFound(
                                 "no-such-port",
                                 "The node has no radio port of that name; mesh radio lists them, and mesh up --radio adds one."));
-        Transmitter transmitter = port.transmitter.orElseThrow(() -> Problem.conflict(
+        Transmitter transmitter = port.transmitter.orElseThrow(() -> CallFailure.conflict(
                 "only-listens",
                 "Port " + port.name + " only listens; a modem transmits with mesh up --region REGION --transmit."));
         Carousel carousel = carousel(what, transmitter.modem().frameBytes());
@@ -337,7 +337,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
             long nowMillis = now().steadyMillis();
             Transmitter.Broadcast broadcast = new Transmitter.Broadcast(what, carousel, nowMillis + time.toMillis());
             if (!transmitter.broadcast(broadcast)) {
-                throw Problem.conflict(
+                throw CallFailure.conflict(
                         "too-many-broadcasts",
                         "Port " + port.name + " sends " + Transmitter.MAX_BROADCASTS
                                 + " things already; end one with mesh broadcast --stop.");

@@ -13,8 +13,8 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
@@ -33,7 +33,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
 
-/** The state layer, as the runtime needs it. Calls block, and fail with a gRPC status or a {@link Problem}. */
+/** The state layer, as the runtime needs it. Calls block, and fail with a gRPC status or a {@link CallFailure}. */
 final class CapsuleClient {
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final int PART_BYTES = 65_536;
@@ -83,7 +83,7 @@ final class CapsuleClient {
             fetch = transfer(fetch.getTransferId());
         }
         if (!fetch.getState().equals("done")) {
-            throw new Problem(HttpStatus.CONFLICT, "capsule-not-held", fetch.getFailure());
+            throw new CallFailure(HttpStatus.CONFLICT, "capsule-not-held", fetch.getFailure());
         }
         return state().capsule(about(id));
     }

@@ -16,7 +16,7 @@ import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
@@ -86,7 +86,7 @@ final class CapsuleServer {
         return listen(
                 (request, response) -> {
                     Bytes32 id = SiteViewer.capsuleOf(hostOf(request))
-                            .orElseThrow(() -> Problem.notFound(
+                            .orElseThrow(() -> CallFailure.notFound(
                                     "bad-id", "Before .capsule.mesh stands a capsule's id: 64 hexadecimal digits."));
                     return sandboxes
                             .describe(id)
@@ -99,7 +99,8 @@ final class CapsuleServer {
     }
 
     private DisposableServer listen(
-            BiFunction<HttpServerRequest, HttpServerResponse, Mono<Void>> handler, Function<Problem, String> words) {
+            BiFunction<HttpServerRequest, HttpServerResponse, Mono<Void>> handler,
+            Function<CallFailure, String> words) {
         Semaphore places = new Semaphore(MOST_REQUESTS);
         return HttpServer.create()
                 .host("127.0.0.1")
@@ -126,14 +127,15 @@ final class CapsuleServer {
                 .bindNow();
     }
 
-    private static Mono<Void> refuse(Throwable failure, HttpServerResponse response, Function<Problem, String> words) {
+    private static Mono<Void> refuse(
+            Throwable failure, HttpServerResponse response, Function<CallFailure, String> words) {
         if (response.hasSentHeaders()) {
             response.withConnection(connection -> connection.channel().close());
             return Mono.empty();
         }
-        Problem problem = failure instanceof Problem || failure instanceof StatusRuntimeException
+        CallFailure problem = failure instanceof CallFailure || failure instanceof StatusRuntimeException
                 ? ProblemHandler.of(failure)
-                : Problem.badRequest("bad-request", "The request cannot be read.");
+                : CallFailure.badRequest("bad-request", "The request cannot be read.");
         return response.status(problem.status().value())
                 .keepAlive(false)
                 .header("Content-Type", "text/plain; charset=utf-8")
@@ -150,7 +152,8 @@ final class CapsuleServer {
                 .asByteArray()
                 .collect(ByteArrayOutputStream::new, (all, more) -> {
                     if (all.size() + more.length > Cgi.MOST_BYTES) {
-                        throw new Problem(HttpStatus.CONTENT_TOO_LARGE, "too-large", "A request had more than 1 MiB.");
+                        throw new CallFailure(
+                                HttpStatus.CONTENT_TOO_LARGE, "too-large", "A request had more than 1 MiB.");
                     }
                     all.writeBytes(more);
                 })
@@ -164,7 +167,7 @@ final class CapsuleServer {
                         .ask(id, new SandboxMessage.Run(invocation, body, Engine.QUICKEST), PATIENCE)
                         .doOnTerminate(running::release)
                         .cache()
-                : Mono.error(Problem.busy("Too many requests at once."));
+                : Mono.error(CallFailure.busy("Too many requests at once."));
     }
 
     private static Mono<Void> send(SandboxMessage answer, HttpServerResponse response, CapsuleLog log) {
@@ -179,7 +182,7 @@ final class CapsuleServer {
                 .then();
     }
 
-    private static Problem failed(String why) {
-        return new Problem(HttpStatus.BAD_GATEWAY, "layer-failed", "A request failed: " + why + ".");
+    private static CallFailure failed(String why) {
+        return new CallFailure(HttpStatus.BAD_GATEWAY, "layer-failed", "A request failed: " + why + ".");
     }
 }

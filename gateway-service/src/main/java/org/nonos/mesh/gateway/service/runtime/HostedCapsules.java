@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.SandboxMessage;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.local.state.CapsuleView;
@@ -115,10 +115,11 @@ public final class HostedCapsules implements AutoCloseable {
             return;
         }
         if (before == null && byService.size() >= MOST) {
-            throw Problem.badRequest("too-many-services", "This node serves " + MOST + " capsules already; stop one.");
+            throw CallFailure.badRequest(
+                    "too-many-services", "This node serves " + MOST + " capsules already; stop one.");
         }
         if (next.atNode() && exposed.isTaken(PORT, next.serviceId())) {
-            throw Problem.badRequest("port-in-use", "Port 80 of this node's address is taken already.");
+            throw CallFailure.badRequest("port-in-use", "Port 80 of this node's address is taken already.");
         }
         capsules.pin(next.capsule(), true);
         keep(next.serviceId(), Stream.of(next));

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** What a capsule may have of the real world, once the operator has seen that it asks for it. */
@@ -19,7 +19,7 @@ final class Permissions {
     static void require(SandboxMessage.Opened capsule, String allowed) {
         if (!List.of(allowed.toLowerCase(Locale.ROOT).split("[,\\s]+")).containsAll(capsule.asks())) {
             String asks = String.join(",", capsule.asks());
-            throw Problem.conflict(
+            throw CallFailure.conflict(
                     "needs-permission",
                     "The capsule asks for: " + asks + ". It gets no receipt then. Agree with --allow " + asks
                             + " (?allow=" + asks + ").");

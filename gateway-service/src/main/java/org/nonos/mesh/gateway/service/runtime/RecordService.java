@@ -10,9 +10,9 @@ import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunDigest;
 import org.nonos.mesh.capsule.RunRecord;
 import org.nonos.mesh.capsule.SandboxMessage;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
-import org.nonos.mesh.gateway.service.web.SecretGuard;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.ReceiptRequest;
@@ -45,7 +45,7 @@ public final class RecordService {
     /** Publishes arguments and input, and attests. */
     public MadeReceipt attest(ProgramRun run) {
         unfit(run).ifPresent(why -> {
-            throw Problem.conflict("not-run", "This run gets no receipt: " + why + ".");
+            throw CallFailure.conflict("not-run", "This run gets no receipt: " + why + ".");
         });
         byte[] input = run.asked().input();
         secrets.check("The run's input", input);
@@ -81,10 +81,10 @@ public final class RecordService {
                 : run.failure();
     }
 
-    /** @throws Problem unless this node has made that record, or has come to the same, since its start */
+    /** @throws CallFailure unless this node has made that record, or has come to the same, since its start */
     public void requireRun(Bytes32 recordId) {
         if (!ranHere.contains(recordId)) {
-            throw Problem.conflict(
+            throw CallFailure.conflict(
                     "not-run",
                     "This node attests only a run record that it has run: use mesh capsule run --receipt, or mesh capsule check first.");
         }
@@ -105,7 +105,7 @@ public final class RecordService {
                             () -> cannotTell(
                                     id,
                                     "The receipt names no run record that this release reads; those of earlier releases name a capsule alone."));
-        } catch (Problem | StatusRuntimeException e) {
+        } catch (CallFailure | StatusRuntimeException e) {
             return cannotTell(id, String.valueOf(ProblemHandler.of(e).getMessage()));
         }
     }

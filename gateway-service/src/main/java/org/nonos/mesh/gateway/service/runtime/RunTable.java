@@ -13,8 +13,8 @@ import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import reactor.core.publisher.Mono;
 
@@ -75,7 +75,7 @@ public final class RunTable {
             throw SandboxPool.notRunnable("it is for browsers; mesh capsule start serves it");
         }
         if (running().size() >= MOST_AT_ONCE) {
-            throw Problem.busy(MOST_AT_ONCE + " programs run already; try again.");
+            throw CallFailure.busy(MOST_AT_ONCE + " programs run already; try again.");
         }
         forgetOldest();
         CompletableFuture<SandboxMessage> result = new CompletableFuture<>();
@@ -108,12 +108,12 @@ public final class RunTable {
         return all().stream().filter(run -> !run.result().isDone()).toList();
     }
 
-    /** @throws Problem where there is none */
+    /** @throws CallFailure where there is none */
     public ProgramRun find(String id) {
         return all().stream()
                 .filter(run -> run.id().equals(Params.word(id)))
                 .findFirst()
-                .orElseThrow(() -> Problem.notFound("no-such-run", "This node remembers no run of that id."));
+                .orElseThrow(() -> CallFailure.notFound("no-such-run", "This node remembers no run of that id."));
     }
 
     /** Ends all runs of a program, which share a process; false where there is none. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.sandbox.RunnerPipe;
 import org.nonos.mesh.capsule.sandbox.Sandbox;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -65,8 +65,9 @@ public final class SandboxPool implements AutoCloseable {
         this.findings = findings;
     }
 
-    static Problem notRunnable(String why) {
-        return new Problem(HttpStatus.UNPROCESSABLE_CONTENT, "not-runnable", "The capsule cannot be run: " + why + ".");
+    static CallFailure notRunnable(String why) {
+        return new CallFailure(
+                HttpStatus.UNPROCESSABLE_CONTENT, "not-runnable", "The capsule cannot be run: " + why + ".");
     }
 
     /** What it is and asks for; fetches it if need be, and runs none of it. */
@@ -92,7 +93,7 @@ public final class SandboxPool implements AutoCloseable {
         slots.values().removeIf(Slot::isOver);
         if (!slots.containsKey(id) && slots.size() >= MOST) {
             kill(idle().min(Comparator.comparingLong(it -> it.getValue().usedAtNanos))
-                    .orElseThrow(() -> Problem.busy(MOST + " capsules are at work already; try again."))
+                    .orElseThrow(() -> CallFailure.busy(MOST + " capsules are at work already; try again."))
                     .getKey());
         }
         Slot slot = slots.computeIfAbsent(
@@ -142,7 +143,7 @@ public final class SandboxPool implements AutoCloseable {
         } catch (IOException e) {
             LoggerFactory.getLogger(SandboxPool.class).warn("no runner starts: {}", e.getMessage());
             findings.raise(UNAVAILABLE);
-            throw Problem.away(UNAVAILABLE.sentence() + " " + UNAVAILABLE.remedy());
+            throw CallFailure.away(UNAVAILABLE.sentence() + " " + UNAVAILABLE.remedy());
         }
     }
 

@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.runtime;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.Set;
 import org.nonos.mesh.capsule.SandboxMessage;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.MediaTypeFactory;
 import reactor.core.publisher.Flux;
@@ -26,7 +26,7 @@ record SiteFiles(SandboxPool sandboxes, Bytes32 site) {
                         .map(_ -> response.status(301)
                                 .header("Location", target.rawPath() + "/")
                                 .send()))
-                .switchIfEmpty(Mono.error(() -> Problem.notFound("not-found", "This site has no such page.")))
+                .switchIfEmpty(Mono.error(() -> CallFailure.notFound("not-found", "This site has no such page.")))
                 .flatMap(sent -> sent);
     }
 
@@ -53,7 +53,7 @@ record SiteFiles(SandboxPool sandboxes, Bytes32 site) {
                 .flatMap(answer -> switch (answer) {
                     case SandboxMessage.Piece piece -> Mono.just(piece);
                     case SandboxMessage.NoFile _ -> Mono.empty();
-                    default -> Mono.error(Problem.away(SandboxPool.failure(answer)));
+                    default -> Mono.error(CallFailure.away(SandboxPool.failure(answer)));
                 });
     }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.HttpHeaders;
@@ -62,7 +63,7 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (isOpen(path)) {
             return chain.filter(exchange);
         }
-        Problem refusal = judge(request, path);
+        CallFailure refusal = judge(request, path);
         if (refusal != null) {
             refusals.accept("admin-" + refusal.code());
             return ProblemHandler.write(exchange, refusal);
@@ -78,10 +79,10 @@ public final class AdminGuard implements WebFilter, Ordered {
         return !PAGE.matcher(path).matches();
     }
 
-    private @Nullable Problem judge(ServerHttpRequest request, String path) {
+    private @Nullable CallFailure judge(ServerHttpRequest request, String path) {
         String host = host(request.getHeaders().getFirst(HttpHeaders.HOST));
         if (!hosts.contains(host)) {
-            return new Problem(
+            return new CallFailure(
                     HttpStatus.FORBIDDEN,
                     "unknown-host",
                     "This node does not answer to that host name; use 127.0.0.1, or list the name in"
@@ -102,18 +103,18 @@ public final class AdminGuard implements WebFilter, Ordered {
             return unauthorised();
         }
         if (!token.matches(shown) && !SAFE.contains(request.getMethod())) {
-            return new Problem(
+            return new CallFailure(
                     HttpStatus.FORBIDDEN,
                     "read-only-token",
                     "This token may only look; a change takes the one in admin-token.");
         }
         return bearer == null && isForeign(request)
-                ? new Problem(HttpStatus.FORBIDDEN, "other-origin", "Another web site may not change this node.")
+                ? new CallFailure(HttpStatus.FORBIDDEN, "other-origin", "Another web site may not change this node.")
                 : null;
     }
 
-    private static Problem unauthorised() {
-        return new Problem(
+    private static CallFailure unauthorised() {
+        return new CallFailure(
                 HttpStatus.UNAUTHORIZED,
                 "token-missing-or-wrong",
                 "Show the token of the file admin-token in the node's data folder: Authorization: Bearer TOKEN.");

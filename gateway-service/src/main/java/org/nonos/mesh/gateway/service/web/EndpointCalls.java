@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.method.HandlerMethod;
@@ -42,7 +43,7 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
 
     private static void refuse(byte[] body, EndpointSignature endpoint) {
         if (!NOTHING.contains(new String(body, StandardCharsets.UTF_8).strip())) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "bad-request",
                     endpoint.parameters().isEmpty()
                             ? "This request takes no body."

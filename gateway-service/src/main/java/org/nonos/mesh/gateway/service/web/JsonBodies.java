@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.springframework.core.ResolvableType;
@@ -80,14 +81,14 @@ public final class JsonBodies implements HttpMessageReader<Object> {
                 })
                 .onErrorMap(
                         DataBufferLimitException.class,
-                        e -> new Problem(HttpStatus.CONTENT_TOO_LARGE, "too-large", tooLong));
+                        e -> new CallFailure(HttpStatus.CONTENT_TOO_LARGE, "too-large", tooLong));
     }
 
     private static String text(byte[] body) {
         return switch (SavedText.decode(body)) {
             case Decoded.Ok<String>(String text) -> text;
             case Decoded.Refused<String>(String ignored, String why) ->
-                throw Problem.badRequest("bad-request", "The body of this request " + why + ".");
+                throw CallFailure.badRequest("bad-request", "The body of this request " + why + ".");
         };
     }
 
@@ -95,7 +96,7 @@ public final class JsonBodies implements HttpMessageReader<Object> {
         JsonNode body = tree(text);
         List<String> fields = names(asked).toList();
         if (!body.isObject()) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "bad-request", "This request takes a JSON object {…} with " + String.join(", ", fields) + ".");
         }
         for (Map.Entry<String, JsonNode> field : body.properties()) {
@@ -116,7 +117,8 @@ public final class JsonBodies implements HttpMessageReader<Object> {
                     .filter(component -> component.getName().equals(name))
                     .findFirst()
                     .map(JsonBodies::mistyped)
-                    .orElseGet(() -> Problem.badRequest("bad-request", "The JSON of this request has another shape."));
+                    .orElseGet(
+                            () -> CallFailure.badRequest("bad-request", "The JSON of this request has another shape."));
         }
     }
 
@@ -124,7 +126,7 @@ public final class JsonBodies implements HttpMessageReader<Object> {
         try {
             return JSON.readTree(text);
         } catch (JacksonException e) {
-            throw Problem.badRequest("bad-request", BrokenJson.sentence(text, e));
+            throw CallFailure.badRequest("bad-request", BrokenJson.sentence(text, e));
         }
     }
 
@@ -149,7 +151,7 @@ public final class JsonBodies implements HttpMessageReader<Object> {
         }
     }
 
-    private static Problem mistyped(RecordComponent component) {
-        return Problem.badRequest("bad-request", Names.mistyped(component.getName(), component.getType()));
+    private static CallFailure mistyped(RecordComponent component) {
+        return CallFailure.badRequest("bad-request", Names.mistyped(component.getName(), component.getType()));
     }
 }

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.net.URI;
 import java.time.Duration;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseCookie;
 import org.springframework.http.ResponseEntity;
@@ -29,7 +30,7 @@ public class LoginController {
             @RequestParam(name = "token", defaultValue = "") String shown, ServerHttpRequest request) {
         String plain = shown.strip();
         if (!token.mayRead(plain)) {
-            throw new Problem(
+            throw new CallFailure(
                     HttpStatus.UNAUTHORIZED, "token-missing-or-wrong", "That is not this node's admin token.");
         }
         // No path, and a relative location: behind a proxy the page may be in a sub-path.

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web;
 
 import java.util.Collection;
 import java.util.Optional;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.text.Spelling;
 
 /** Words about names that callers got wrong. */
@@ -15,11 +16,11 @@ final class Names {
     private Names() {}
 
     /** @param kind "field" or "parameter", which makes the code {@code unknown-field} or {@code unknown-parameter} */
-    static Problem unknown(String kind, String given, Collection<String> known) {
+    static CallFailure unknown(String kind, String given, Collection<String> known) {
         String remedy = nearest(given, known)
                 .map(meant -> "did you mean " + meant + "?")
                 .orElse(known.isEmpty() ? "it has none." : "it has " + String.join(", ", known) + ".");
-        return Problem.badRequest(
+        return CallFailure.badRequest(
                 "unknown-" + kind, "This request has no " + kind + " " + quoted(given) + "; " + remedy);
     }
 

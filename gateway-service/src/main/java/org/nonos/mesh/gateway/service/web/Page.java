@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.Params;
 
 /**
  * A part of a list.

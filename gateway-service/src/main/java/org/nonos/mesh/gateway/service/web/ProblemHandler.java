@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.store.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +51,7 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
         return write(exchange, of(failure));
     }
 
-    static Mono<Void> write(ServerWebExchange exchange, Problem problem) {
+    static Mono<Void> write(ServerWebExchange exchange, CallFailure problem) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("type", "urn:nonos-mesh:problem:" + problem.code());
         body.put("title", problem.status().getReasonPhrase());
@@ -76,21 +77,21 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
     }
 
     /** What a failure of an endpoint, or of a layer that it asked, is to the caller. */
-    public static Problem of(Throwable failure) {
+    public static CallFailure of(Throwable failure) {
         return switch (failure) {
-            case Problem problem -> problem;
+            case CallFailure problem -> problem;
             case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
             case StatusException grpc -> ofStatus(grpc.getStatus());
             case ResponseStatusException web -> ofWeb(web);
             case StoreException store ->
-                new Problem(
+                new CallFailure(
                         HttpStatus.INSUFFICIENT_STORAGE,
                         "resource-exhausted",
                         "The node " + store.getMessage() + ". "
                                 + store.trouble().remedy());
             default -> {
                 LOG.error("an admin call failed", failure);
-                yield new Problem(
+                yield new CallFailure(
                         HttpStatus.INTERNAL_SERVER_ERROR,
                         "internal",
                         "The node failed on this call; its log says more.");
@@ -98,7 +99,7 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
         };
     }
 
-    private static Problem ofWeb(ResponseStatusException web) {
+    private static CallFailure ofWeb(ResponseStatusException web) {
         HttpStatus status = HttpStatus.resolve(web.getStatusCode().value());
         String reason = reason(web);
         HttpStatus known = status == null ? HttpStatus.BAD_REQUEST : status;
@@ -110,7 +111,7 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
             case CONTENT_TOO_LARGE -> "too-large";
             default -> "bad-request";
         };
-        return new Problem(known, code, reason == null ? known.getReasonPhrase() : reason);
+        return new CallFailure(known, code, reason == null ? known.getReasonPhrase() : reason);
     }
 
     /** Spring's own words only where they are meant for callers. */
@@ -145,21 +146,23 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
         return all.stream().map(String::valueOf).sorted().collect(Collectors.joining(" or "));
     }
 
-    private static Problem ofStatus(Status status) {
-        if (status.getCause() instanceof Problem problem) {
+    private static CallFailure ofStatus(Status status) {
+        if (status.getCause() instanceof CallFailure problem) {
             return problem;
         }
         String text = status.getDescription();
         String detail = text == null || text.isBlank() ? status.getCode().name() : text;
         return switch (status.getCode()) {
-            case NOT_FOUND -> Problem.notFound("not-found", detail);
-            case INVALID_ARGUMENT, OUT_OF_RANGE -> Problem.badRequest("bad-request", detail);
-            case FAILED_PRECONDITION, ALREADY_EXISTS, ABORTED -> new Problem(HttpStatus.CONFLICT, "conflict", detail);
-            case RESOURCE_EXHAUSTED -> new Problem(HttpStatus.INSUFFICIENT_STORAGE, "resource-exhausted", detail);
-            case DEADLINE_EXCEEDED -> Problem.busy("The layer that this call needs is busy; try again.");
+            case NOT_FOUND -> CallFailure.notFound("not-found", detail);
+            case INVALID_ARGUMENT, OUT_OF_RANGE -> CallFailure.badRequest("bad-request", detail);
+            case FAILED_PRECONDITION, ALREADY_EXISTS, ABORTED ->
+                new CallFailure(HttpStatus.CONFLICT, "conflict", detail);
+            case RESOURCE_EXHAUSTED -> new CallFailure(HttpStatus.INSUFFICIENT_STORAGE, "resource-exhausted", detail);
+            case DEADLINE_EXCEEDED -> CallFailure.busy("The layer that this call needs is busy; try again.");
             case UNAVAILABLE, UNIMPLEMENTED, CANCELLED ->
-                Problem.away("The layer that this call needs does not answer.");
-            default -> new Problem(HttpStatus.BAD_GATEWAY, "layer-failed", "A layer failed on this call: " + detail);
+                CallFailure.away("The layer that this call needs does not answer.");
+            default ->
+                new CallFailure(HttpStatus.BAD_GATEWAY, "layer-failed", "A layer failed on this call: " + detail);
         };
     }
 

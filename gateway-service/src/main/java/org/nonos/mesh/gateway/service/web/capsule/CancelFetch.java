@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.http.HttpStatus;
@@ -30,7 +30,7 @@ final class CancelFetch {
                                 .setCapsuleId(Params.id(id, "capsule"))
                                 .build(),
                         LayerCalls.LONG)
-                .onErrorMap(Problem.unknown("no-such-transfer", "No fetch of this capsule runs."))
+                .onErrorMap(CallFailure.unknown("no-such-transfer", "No fetch of this capsule runs."))
                 .then();
     }
 }

@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
 import java.util.List;
-import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.state.CapsuleView;
 
 /** A capsule, as far as this node knows it. */

@@ -6,7 +6,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.service.web.SecretGuard;
+import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;

@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.shared.FareChoice;
 import org.nonos.mesh.local.state.FetchProfile;
 import org.nonos.mesh.local.state.FetchRequest;
@@ -44,11 +44,11 @@ final class FetchCapsule {
             @RequestParam(required = false) @Nullable Integer fare,
             @RequestParam(required = false) @Nullable Long atMost) {
         if (legs < 0 || legs > MAX_LEGS) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "bad-legs", "legs must be 1 to " + MAX_LEGS + ", or 0 for what the capsule's coding is made for.");
         }
         if (!profile.equals("frugal") && !profile.equals("fast")) {
-            throw Problem.badRequest("bad-profile", "profile must be frugal or fast.");
+            throw CallFailure.badRequest("bad-profile", "profile must be frugal or fast.");
         }
         FetchRequest.Builder request = FetchRequest.newBuilder()
                 .setCapsuleId(Params.id(id, "capsule"))
@@ -59,7 +59,7 @@ final class FetchCapsule {
             request.setFare(choice(fare, atMost));
         }
         return layers.state(StateGrpc.StateStub::fetch, request.build(), LayerCalls.LONG)
-                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(TransferJson::of);
     }
 
@@ -67,13 +67,13 @@ final class FetchCapsule {
         FareChoice.Builder choice = FareChoice.newBuilder();
         if (fare != null) {
             if (fare < 0 || fare > Fares.HIGHEST) {
-                throw Problem.badRequest("bad-fare", "fare must be 0 to " + Fares.HIGHEST + ".");
+                throw CallFailure.badRequest("bad-fare", "fare must be 0 to " + Fares.HIGHEST + ".");
             }
             choice.setFare(fare);
         }
         if (atMost != null) {
             if (atMost < 0) {
-                throw Problem.badRequest("bad-at-most", "atMost is a number of units, 0 or more.");
+                throw CallFailure.badRequest("bad-at-most", "atMost is a number of units, 0 or more.");
             }
             choice.setAtMostUnits(atMost);
         }

@@ -2,7 +2,7 @@ package org.nonos.mesh.gateway.service.web.capsule;
 
 import java.util.List;
 import java.util.Set;
-import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.state.LegView;
 
 /**

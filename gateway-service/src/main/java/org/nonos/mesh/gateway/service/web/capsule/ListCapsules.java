@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Page;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.web.bind.annotation.GetMapping;

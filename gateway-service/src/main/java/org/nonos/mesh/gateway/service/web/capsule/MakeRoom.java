@@ -1,8 +1,8 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.state.RoomRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.http.HttpStatus;
@@ -27,7 +27,7 @@ final class MakeRoom {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> makeRoom(@RequestParam long bytes) {
         if (bytes < 0) {
-            throw Problem.badRequest("bad-request", "bytes must be 0 or more.");
+            throw CallFailure.badRequest("bad-request", "bytes must be 0 or more.");
         }
         return layers.state(
                         StateGrpc.StateStub::makeRoom,

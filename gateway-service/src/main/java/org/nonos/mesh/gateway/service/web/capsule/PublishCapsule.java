@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Problem;
-import org.nonos.mesh.gateway.service.web.SecretGuard;
 import org.nonos.mesh.gateway.service.web.SlowUploads;
 import org.nonos.mesh.gateway.service.web.receipt.ReceiptJson;
 import org.nonos.mesh.local.state.PublishHeader;
@@ -49,10 +49,10 @@ final class PublishCapsule {
         check("bad-name", name, "");
         check("bad-version", name, version);
         if (version.isBlank()) {
-            throw Problem.badRequest("bad-version", "A capsule needs a version, such as 1.");
+            throw CallFailure.badRequest("bad-version", "A capsule needs a version, such as 1.");
         }
         if (Coding.ofDataShards(dataShards).isEmpty()) {
-            throw Problem.badRequest("bad-data-shards", "dataShards must be 4 or 6.");
+            throw CallFailure.badRequest("bad-data-shards", "dataShards must be 4 or 6.");
         }
         secrets.check("The name or version", name + " " + version);
         PublishHeader header = PublishHeader.newBuilder()
@@ -68,7 +68,7 @@ final class PublishCapsule {
 
     private static void check(String code, String name, String version) {
         CapsuleDescription.textProblem(name, version).ifPresent(problem -> {
-            throw Problem.badRequest(code, problem);
+            throw CallFailure.badRequest(code, problem);
         });
     }
 }

@@ -2,10 +2,10 @@ package org.nonos.mesh.gateway.service.web.capsule;
 
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.ContentDisposition;
@@ -41,7 +41,7 @@ final class ReadContent {
         return ShowCapsule.find(layers, capsuleId).flatMap(capsule -> {
             long readable = capsule.getReadableBytes();
             if (!capsule.getHeld() && (!partial || readable == 0)) {
-                return Mono.error(new Problem(
+                return Mono.error(new CallFailure(
                         HttpStatus.CONFLICT,
                         "capsule-not-held",
                         "This node has not all of the capsule; fetch it first."));

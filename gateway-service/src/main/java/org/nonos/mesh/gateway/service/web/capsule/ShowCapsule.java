@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
 import com.google.protobuf.ByteString;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.StateGrpc;
@@ -30,6 +30,6 @@ final class ShowCapsule {
         CapsuleRequest request =
                 CapsuleRequest.newBuilder().setCapsuleId(capsuleId).build();
         return layers.state(StateGrpc.StateStub::capsule, request, LayerCalls.PATIENT)
-                .onErrorMap(Problem.UNKNOWN_CAPSULE);
+                .onErrorMap(CallFailure.UNKNOWN_CAPSULE);
     }
 }

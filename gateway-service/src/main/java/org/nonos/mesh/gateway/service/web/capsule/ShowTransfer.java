@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.TransferRequest;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -24,7 +24,7 @@ final class ShowTransfer {
         TransferRequest request =
                 TransferRequest.newBuilder().setTransferId(Params.word(id)).build();
         return layers.state(StateGrpc.StateStub::transfer, request, LayerCalls.QUICK)
-                .onErrorMap(Problem.unknown("no-such-transfer", "This node remembers no transfer of that id."))
+                .onErrorMap(CallFailure.unknown("no-such-transfer", "This node remembers no transfer of that id."))
                 .map(TransferJson::of);
     }
 }

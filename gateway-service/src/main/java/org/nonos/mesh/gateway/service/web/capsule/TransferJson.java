@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.capsule;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.state.TransferView;
 
 /**

@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.state.PinRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.http.HttpStatus;
@@ -30,7 +30,7 @@ final class UnpinCapsule {
                                 .setCapsuleId(Params.id(id, "capsule"))
                                 .build(),
                         LayerCalls.LONG)
-                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .then();
     }
 }

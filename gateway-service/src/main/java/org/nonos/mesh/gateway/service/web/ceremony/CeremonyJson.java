@@ -2,7 +2,7 @@ package org.nonos.mesh.gateway.service.web.ceremony;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.ceremony.CeremonyContribution;
 import org.nonos.mesh.local.ceremony.CeremonyTurn;
 import org.nonos.mesh.local.ceremony.CeremonyView;

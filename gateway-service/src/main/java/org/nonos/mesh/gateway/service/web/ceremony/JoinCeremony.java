@@ -5,10 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.ceremony.CeremonyGrpc;
 import org.nonos.mesh.local.ceremony.JoinCeremonyRequest;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -25,7 +25,7 @@ final class JoinCeremony {
     private static final int MAX_ENTROPY_CHARS = 1_024;
 
     private static final Function<Throwable, Throwable> UNKNOWN =
-            Problem.unknown(ShowCeremony.NO_SUCH_CEREMONY, ShowCeremony.NOT_KNOWN);
+            CallFailure.unknown(ShowCeremony.NO_SUCH_CEREMONY, ShowCeremony.NOT_KNOWN);
 
     private final LayerCalls layers;
 
@@ -40,7 +40,7 @@ final class JoinCeremony {
     Mono<CeremonyJson> join(@PathVariable String id, @RequestBody JoinJson asked) {
         String entropy = Objects.requireNonNullElse(asked.entropy(), "");
         if (entropy.length() > MAX_ENTROPY_CHARS) {
-            throw Problem.badRequest("bad-entropy", "entropy has at most " + MAX_ENTROPY_CHARS + " characters.");
+            throw CallFailure.badRequest("bad-entropy", "entropy has at most " + MAX_ENTROPY_CHARS + " characters.");
         }
         JoinCeremonyRequest request = JoinCeremonyRequest.newBuilder()
                 .setCeremonyId(Params.id(id, "ceremony"))

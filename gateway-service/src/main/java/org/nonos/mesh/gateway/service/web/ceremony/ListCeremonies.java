@@ -1,8 +1,8 @@
 package org.nonos.mesh.gateway.service.web.ceremony;
 
 import java.util.List;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.local.ceremony.CeremonyGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -2,9 +2,9 @@ package org.nonos.mesh.gateway.service.web.ceremony;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.local.ceremony.CeremonyGrpc;
 import org.nonos.mesh.local.ceremony.CeremonyKeyPart;
 import org.nonos.mesh.local.ceremony.CeremonyKeyRequest;

@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.ceremony;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
@@ -27,6 +27,6 @@ final class ShowCeremony {
                 .flatMap(all -> Mono.justOrEmpty(all.items().stream()
                         .filter(each -> each.ceremonyId().equals(wanted))
                         .findFirst()))
-                .switchIfEmpty(Mono.error(Problem.notFound(NO_SUCH_CEREMONY, NOT_KNOWN)));
+                .switchIfEmpty(Mono.error(CallFailure.notFound(NO_SUCH_CEREMONY, NOT_KNOWN)));
     }
 }

@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.ceremony.CeremonyGrpc;
 import org.nonos.mesh.local.ceremony.StartCeremonyRequest;
 import org.springframework.http.HttpStatus;
@@ -38,7 +38,7 @@ final class StartCeremony {
     Mono<CeremonyJson> start(@RequestBody NewCeremonyJson asked) {
         int cycles = Objects.requireNonNullElse(asked.cyclesPerTurn(), DEFAULT_CYCLES_PER_TURN);
         if (cycles < 1) {
-            throw Problem.badRequest("bad-cycles-per-turn", "cyclesPerTurn must be 1 or more.");
+            throw CallFailure.badRequest("bad-cycles-per-turn", "cyclesPerTurn must be 1 or more.");
         }
         StartCeremonyRequest.Builder request = StartCeremonyRequest.newBuilder()
                 .setCircuit(Objects.requireNonNullElse(asked.circuit(), ""))

@@ -2,12 +2,12 @@ package org.nonos.mesh.gateway.service.web.doctor;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.gateway.service.web.capsule.TransferListing;
 import org.springframework.web.bind.annotation.GetMapping;

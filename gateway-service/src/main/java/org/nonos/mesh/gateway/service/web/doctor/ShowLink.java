@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.doctor;
 
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.springframework.web.bind.annotation.GetMapping;

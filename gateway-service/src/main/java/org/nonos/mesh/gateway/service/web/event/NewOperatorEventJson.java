@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 
 /** What an operator wants to tell, and whether an event can carry it. */
@@ -58,7 +58,7 @@ record NewOperatorEventJson(
         return given;
     }
 
-    private static Problem refused(String sentence) {
-        return Problem.badRequest("bad-event", sentence);
+    private static CallFailure refused(String sentence) {
+        return CallFailure.badRequest("bad-event", sentence);
     }
 }

@@ -1,11 +1,11 @@
 package org.nonos.mesh.gateway.service.web.event;
 
 import com.google.protobuf.ByteString;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
+import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Problem;
-import org.nonos.mesh.gateway.service.web.SecretGuard;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.ItemKind;
@@ -44,7 +44,7 @@ final class SendOperatorEvent {
 
     private OperatorEventJson sent(OperatorEvent event, PublishResponse answer) {
         if (!answer.getRefused().isEmpty()) {
-            throw new Problem(
+            throw new CallFailure(
                     HttpStatus.CONFLICT, "conflict", "Gossip did not take the event: " + answer.getRefused() + ".");
         }
         // Gossip brings it too, but perhaps not before the caller lists the events.

@@ -1,6 +1,6 @@
 package org.nonos.mesh.gateway.service.web.fee;
 
-import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.fees.BillView;
 
 /**

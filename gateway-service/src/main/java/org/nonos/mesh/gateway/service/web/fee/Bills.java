@@ -6,8 +6,8 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
 import org.nonos.mesh.local.fees.BillRequest;
 import org.nonos.mesh.local.fees.BillView;
@@ -24,7 +24,7 @@ final class Bills {
     static BillRequest named(String id) {
         String digits = Params.word(id);
         if (!digits.matches("[0-9a-f]{32}")) {
-            throw Problem.badRequest("bad-bill", "The id of a bill is 32 hexadecimal digits.");
+            throw CallFailure.badRequest("bad-bill", "The id of a bill is 32 hexadecimal digits.");
         }
         return BillRequest.newBuilder()
                 .setBillId(ByteString.copyFrom(HexFormat.of().parseHex(digits)))
@@ -39,9 +39,9 @@ final class Bills {
     private static Throwable refusal(StatusRuntimeException failure) {
         Matcher said =
                 REFUSAL.matcher(Objects.requireNonNullElse(failure.getStatus().getDescription(), ""));
-        Problem general = ProblemHandler.of(failure);
+        CallFailure general = ProblemHandler.of(failure);
         return general.status().is4xxClientError() && said.matches()
-                ? new Problem(general.status(), said.group(1), said.group(2))
+                ? new CallFailure(general.status(), said.group(1), said.group(2))
                 : general;
     }
 }

@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.fee;
 
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.local.fees.FeesGrpc;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;

@@ -2,9 +2,9 @@ package org.nonos.mesh.gateway.service.web.fee;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.local.fees.AccountView;
 import org.nonos.mesh.local.fees.EarningsView;
 import org.nonos.mesh.local.fees.FeesGrpc;

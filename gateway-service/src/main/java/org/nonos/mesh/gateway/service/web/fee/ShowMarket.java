@@ -2,8 +2,8 @@ package org.nonos.mesh.gateway.service.web.fee;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.local.fees.FeesGrpc;
 import org.nonos.mesh.local.routing.FareView;
 import org.nonos.mesh.local.routing.MarketView;

@@ -2,12 +2,12 @@ package org.nonos.mesh.gateway.service.web.mesh;
 
 import java.util.List;
 import java.util.Objects;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.overlay.BridgeService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.Invitation;
 import org.nonos.mesh.local.discovery.NodeRecordView;
@@ -37,7 +37,7 @@ final class AcceptInvitation {
     Mono<InvitedJson> accept(@RequestBody InvitationJson invitation) {
         String uri = Objects.requireNonNullElse(invitation.uri(), "").strip();
         if (uri.isEmpty() || uri.length() > MAX_INVITATION_CHARS) {
-            throw Problem.badRequest("bad-invitation", "Give the invitation as {\"uri\": \"...\"}.");
+            throw CallFailure.badRequest("bad-invitation", "Give the invitation as {\"uri\": \"...\"}.");
         }
         Mono<NodeRecordView> taken = layers.discovery(
                 DiscoveryGrpc.DiscoveryStub::acceptInvitation,

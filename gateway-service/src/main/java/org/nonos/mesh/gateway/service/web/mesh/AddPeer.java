@@ -3,10 +3,10 @@ package org.nonos.mesh.gateway.service.web.mesh;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.TypedEndpoints;
 import org.springframework.http.HttpStatus;
@@ -39,7 +39,7 @@ final class AddPeer {
                 .map(Endpoint::text)
                 .toList();
         if (endpoints.isEmpty()) {
-            throw Problem.badRequest("bad-request", "endpoint is a host and a port, such as 192.0.2.1:40511.");
+            throw CallFailure.badRequest("bad-request", "endpoint is a host and a port, such as 192.0.2.1:40511.");
         }
         links.dial(Params.node(node), endpoints, endpoints);
     }

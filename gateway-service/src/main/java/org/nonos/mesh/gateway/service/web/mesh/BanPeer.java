@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -25,7 +25,7 @@ final class BanPeer {
     Mono<Void> ban(@PathVariable String node) {
         return Blocking.run(() -> {
             if (!bans.ban(Params.node(node))) {
-                throw new Problem(
+                throw new CallFailure(
                         HttpStatus.INSUFFICIENT_STORAGE,
                         "resource-exhausted",
                         "At most " + BanStore.MOST + " nodes can be banned; unban some.");

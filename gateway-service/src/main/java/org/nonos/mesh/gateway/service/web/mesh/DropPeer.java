@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -23,7 +23,7 @@ final class DropPeer {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void drop(@PathVariable String node) {
         links.find(Params.node(node))
-                .orElseThrow(() -> Problem.notFound("not-found", "There is no link with that node."))
+                .orElseThrow(() -> CallFailure.notFound("not-found", "There is no link with that node."))
                 .close(LinkEnd.SHUTTING_DOWN);
     }
 }

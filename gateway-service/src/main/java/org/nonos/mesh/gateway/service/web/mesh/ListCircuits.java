@@ -2,10 +2,10 @@ package org.nonos.mesh.gateway.service.web.mesh;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Page;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.springframework.web.bind.annotation.GetMapping;

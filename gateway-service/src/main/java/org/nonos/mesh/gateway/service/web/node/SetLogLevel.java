@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
@@ -41,10 +41,10 @@ final class SetLogLevel {
         List<String> here = List.of(
                 environment.getProperty("mesh.layers", Layer.GATEWAY.id()).split(","));
         if (!LEVELS.contains(level)) {
-            throw Problem.badRequest("bad-request", "level is one of " + String.join(", ", LEVELS) + ".");
+            throw CallFailure.badRequest("bad-request", "level is one of " + String.join(", ", LEVELS) + ".");
         }
         if (!name.equals("all") && !here.contains(name)) {
-            throw Problem.badRequest("bad-request", "This process logs for: all, " + String.join(", ", here) + ".");
+            throw CallFailure.badRequest("bad-request", "This process logs for: all, " + String.join(", ", here) + ".");
         }
         for (String each : name.equals("all") ? here : List.of(name)) {
             logging.setLogLevel("org.nonos.mesh." + each, LogLevel.valueOf(level.toUpperCase(Locale.ROOT)));

@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.service.web.overlay;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.overlay.OverlayService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import reactor.core.publisher.Mono;
@@ -16,12 +16,12 @@ record ExposeOverOverlay(OverlayService overlay) {
     @PutMapping("/services/{id}/overlay")
     Mono<OverlayService.OverlayServiceJson> expose(@PathVariable String id) {
         if (!overlay.isConfigured()) {
-            throw Problem.conflict(
+            throw CallFailure.conflict(
                     "no-overlay",
                     "The node runs without an overlay; start it with mesh up --overlay tor or --overlay anyone.");
         }
         return Blocking.call(() -> overlay.expose(Params.word(id))
-                .orElseThrow(() -> Problem.notFound(
+                .orElseThrow(() -> CallFailure.notFound(
                         "no-such-service", "This node exposes no service of that id that is open to everyone.")));
     }
 }

@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.CargoClient;
 import org.nonos.mesh.gateway.service.radio.RadioService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -20,7 +20,7 @@ record EndBroadcast(RadioService radio) {
         String name = CargoClient.name(what);
         return Blocking.run(() -> {
             if (!radio.endBroadcast(name)) {
-                throw Problem.notFound("no-such-broadcast", "No port sends that; mesh radio lists what is sent.");
+                throw CallFailure.notFound("no-such-broadcast", "No port sends that; mesh radio lists what is sent.");
             }
         });
     }

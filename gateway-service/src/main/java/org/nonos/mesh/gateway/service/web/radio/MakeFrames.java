@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.CargoClient;
 import org.nonos.mesh.gateway.service.radio.RadioService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpResponse;
@@ -30,11 +30,12 @@ record MakeFrames(RadioService radio) {
             @RequestParam(defaultValue = "20") int extraPercent,
             ServerHttpResponse response) {
         if (frameBytes < LEAST_FRAME_BYTES || frameBytes > AirFrame.MAX_BYTES) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "bad-frame-bytes", "A frame has " + LEAST_FRAME_BYTES + " to " + AirFrame.MAX_BYTES + " bytes.");
         }
         if (extraPercent < 0 || extraPercent > MOST_EXTRA_PERCENT) {
-            throw Problem.badRequest("bad-extra-percent", "Extra symbols are 0 to " + MOST_EXTRA_PERCENT + " percent.");
+            throw CallFailure.badRequest(
+                    "bad-extra-percent", "Extra symbols are 0 to " + MOST_EXTRA_PERCENT + " percent.");
         }
         String name = CargoClient.name(what);
         return Blocking.call(() -> radio.file(name, frameBytes, extraPercent)).flatMap(frames -> {

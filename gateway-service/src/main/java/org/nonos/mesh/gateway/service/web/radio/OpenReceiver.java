@@ -1,11 +1,11 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
 import org.nonos.mesh.gateway.radio.PortAddress;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.RadioService;
 import org.nonos.mesh.gateway.service.radio.RadioView;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
@@ -20,7 +20,7 @@ record OpenReceiver(RadioService radio) {
         PortAddress port = PortAddress.parse(address)
                 .asOptional()
                 .filter(it -> it.kind() == PortAddress.Kind.UDP)
-                .orElseThrow(() -> Problem.badRequest(
+                .orElseThrow(() -> CallFailure.badRequest(
                         "bad-radio-port",
                         "A receiver's address is like udp:239.0.0.2:4433; modems are named with mesh up --radio."));
         return Blocking.call(() -> radio.open(port));

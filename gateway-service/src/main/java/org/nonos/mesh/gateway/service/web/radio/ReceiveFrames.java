@@ -1,12 +1,12 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
 import java.util.List;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.RadioService;
 import org.nonos.mesh.gateway.service.radio.RadioView;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.JsonBodies;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.FrameFile;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -29,7 +29,7 @@ record ReceiveFrames(RadioService radio) {
                 .flatMap(file -> Blocking.call(() -> switch (FrameFile.read(file)) {
                     case Decoded.Ok<List<AirFrame>>(List<AirFrame> frames) -> new ReceivedJson(radio.receive(frames));
                     case Decoded.Refused<List<AirFrame>>(String code, String detail) ->
-                        throw Problem.badRequest(code, "The file " + detail);
+                        throw CallFailure.badRequest(code, "The file " + detail);
                 }));
     }
 }

@@ -1,12 +1,12 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
 import java.time.Duration;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.CargoClient;
 import org.nonos.mesh.gateway.service.radio.RadioService;
 import org.nonos.mesh.gateway.service.radio.RadioView;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -27,7 +27,7 @@ record StartBroadcast(RadioService radio) {
     Mono<RadioView.BroadcastJson> start(
             @PathVariable String what, @RequestParam String port, @RequestParam(defaultValue = "3600") int seconds) {
         if (seconds < 1 || seconds > MOST.toSeconds()) {
-            throw Problem.badRequest("bad-seconds", "A broadcast lasts from a second to 30 days.");
+            throw CallFailure.badRequest("bad-seconds", "A broadcast lasts from a second to 30 days.");
         }
         String name = CargoClient.name(what);
         return Blocking.call(() -> radio.broadcast(name, TypedText.word(port), Duration.ofSeconds(seconds)));

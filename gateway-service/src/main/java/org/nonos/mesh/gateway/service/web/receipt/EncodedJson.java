@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import java.util.HexFormat;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.state.ReceiptBytes;
 
 /** A receipt's bytes, as hexadecimal digits. */
@@ -18,7 +18,7 @@ record EncodedJson(@Nullable String encoded) {
                     .setEncoded(ByteString.copyFrom(bytes))
                     .build();
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest("bad-receipt", "A receipt's bytes are given as hexadecimal digits.");
+            throw CallFailure.badRequest("bad-receipt", "A receipt's bytes are given as hexadecimal digits.");
         }
     }
 }

@@ -2,11 +2,11 @@ package org.nonos.mesh.gateway.service.web.receipt;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.RecordService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.StateGrpc;
@@ -53,7 +53,7 @@ final class MakeReceipt {
             records.requireRun(Bytes32.of(request.getCapsuleId().toByteArray()));
         }
         return layers.state(StateGrpc.StateStub::makeReceipt, request, LayerCalls.LONG)
-                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(MadeReceiptJson::of);
     }
 }

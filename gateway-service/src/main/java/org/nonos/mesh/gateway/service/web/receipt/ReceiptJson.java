@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.receipt;
 
 import java.util.List;
-import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.state.ReceiptView;
 
 /** What a receipt says, and what that is worth. */

@@ -1,8 +1,8 @@
 package org.nonos.mesh.gateway.service.web.receipt;
 
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.local.state.ReceiptRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -1,8 +1,8 @@
 package org.nonos.mesh.gateway.service.web.receipt;
 
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.local.state.ReceiptVerdict;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.web.bind.annotation.PostMapping;

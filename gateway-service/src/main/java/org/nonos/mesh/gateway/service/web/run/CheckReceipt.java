@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.run;
 
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.RecordService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;

@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.service.web.run;
 
 import java.util.List;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.SandboxPool;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
@@ -24,7 +24,7 @@ final class InspectCapsule {
     Mono<RunnableJson> inspect(@PathVariable String id) {
         return sandboxes
                 .describe(Params.capsule(id))
-                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(it -> new RunnableJson(it.kind().id(), it.asks(), it.memoryMib()));
     }
 }

@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.run;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.runtime.ProgramRun;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -23,7 +23,7 @@ final class ReadRunOutput {
     ResponseEntity<byte[]> output(@PathVariable String id, @RequestParam(defaultValue = "false") boolean errors) {
         ProgramRun run = runs.find(id);
         if (!run.result().isDone()) {
-            throw Problem.conflict("conflict", "The run has not ended.");
+            throw CallFailure.conflict("conflict", "The run has not ended.");
         }
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_OCTET_STREAM)

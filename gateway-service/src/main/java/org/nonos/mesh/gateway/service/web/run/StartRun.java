@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.JsonBodies;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -48,14 +48,14 @@ final class StartRun {
                 || seconds < 1
                 || seconds > RunTable.LONGEST.toSeconds()
                 || steps < 1) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "bad-request", "A run has at most 255 arguments, 1 to 60 seconds, and a step at least.");
         }
         return JsonBodies.bytes(request, Invocation.MOST_INPUT_BYTES, "A run's input has at most 16 MiB.")
                 .defaultIfEmpty(new byte[0])
                 .flatMap(input -> runs.start(
                         program, Invocation.of(arguments).within(steps), input, allow, Duration.ofSeconds(seconds)))
-                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(RunJson::of);
     }
 }

@@ -2,11 +2,11 @@ package org.nonos.mesh.gateway.service.web.service;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Echo;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -29,7 +29,7 @@ final class ChangeClients {
     @PutMapping("/services/{id}/clients")
     Mono<ServiceJson> clients(@PathVariable String id, @RequestBody ClientsJson asked) {
         if (asked.clients() == null) {
-            throw Problem.badRequest(
+            throw CallFailure.badRequest(
                     "bad-request",
                     "Say who may know of the service: {\"clients\": [\"KEY\"]}, or {\"clients\": []} for everyone.");
         }

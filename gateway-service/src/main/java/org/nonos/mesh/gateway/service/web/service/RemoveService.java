@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.service;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -27,6 +27,7 @@ final class RemoveService {
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMap(known -> known
                         ? Mono.empty()
-                        : Mono.error(Problem.notFound("no-such-service", "This node exposes no service of that id.")));
+                        : Mono.error(
+                                CallFailure.notFound("no-such-service", "This node exposes no service of that id.")));
     }
 }

@@ -1,8 +1,8 @@
 package org.nonos.mesh.gateway.service.web.service;
 
 import java.util.List;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -50,8 +50,8 @@ record ServiceJson(
             case Decoded.Ok<ExposeHandler.View>(ExposeHandler.View view) -> of(view);
             case Decoded.Refused<ExposeHandler.View>(String code, String sentence) ->
                 throw code.equals("no-such-service")
-                        ? Problem.notFound(code, sentence)
-                        : Problem.badRequest(code, sentence);
+                        ? CallFailure.notFound(code, sentence)
+                        : CallFailure.badRequest(code, sentence);
         };
     }
 }

@@ -1,8 +1,8 @@
 package org.nonos.mesh.gateway.service.web.service;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.expose.OnionServices;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -22,7 +22,7 @@ final class ShowClientKey {
     ClientKeyJson clientKey(@PathVariable String address) {
         ServiceAddress service = ServiceAddress.parse(address)
                 .asOptional()
-                .orElseThrow(() -> Problem.badRequest(
+                .orElseThrow(() -> CallFailure.badRequest(
                         "bad-service-address", "A service is named by its address: 56 characters and .mesh."));
         return new ClientKeyJson(
                 service.text(), services.clientKey(service).publicKey().hex());

@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.state;
 
 import java.util.List;
-import org.nonos.mesh.gateway.service.web.Params;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.state.PeerRoot;
 import org.nonos.mesh.local.state.RootsView;
 

@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.state;
 
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.web.bind.annotation.GetMapping;

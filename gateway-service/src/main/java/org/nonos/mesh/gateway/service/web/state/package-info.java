@@ -1,4 +1,4 @@
-/** Roots, and the capsules that the local runtime says it runs. */
+/** State roots. */
 @NullMarked
 package org.nonos.mesh.gateway.service.web.state;
 

@@ -1,10 +1,10 @@
 package org.nonos.mesh.gateway.service.web.trust;
 
 import java.util.List;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
 import org.nonos.mesh.gateway.service.web.Page;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.trust.RingView;
 import org.nonos.mesh.local.trust.TrustGrpc;

@@ -1,12 +1,12 @@
-package org.nonos.mesh.gateway.service.web.state;
+package org.nonos.mesh.gateway.service.web.run.state;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.http.HttpStatus;
@@ -35,7 +35,7 @@ final class RemoveRunning {
                 .setCapsuleId(Params.id(id, "capsule"))
                 .build();
         Mono<Void> unreport = layers.state(StateGrpc.StateStub::removeRunning, request, LayerCalls.LONG)
-                .onErrorMap(Problem.unknown(RunningJson.NOT_RUNNING, RunningJson.NONE_RUNS))
+                .onErrorMap(CallFailure.unknown(RunningJson.NOT_RUNNING, RunningJson.NONE_RUNS))
                 .then();
         return Blocking.call(() -> hosted.stop(Params.capsule(id)) || runs.stop(Params.capsule(id)))
                 .flatMap(stopped -> stopped ? Mono.empty() : unreport);

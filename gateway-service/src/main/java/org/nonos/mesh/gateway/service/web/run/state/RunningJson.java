@@ -1,12 +1,12 @@
-package org.nonos.mesh.gateway.service.web.state;
+package org.nonos.mesh.gateway.service.web.run.state;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.StateGrpc;

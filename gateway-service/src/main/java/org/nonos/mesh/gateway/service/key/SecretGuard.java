@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.service.web;
+package org.nonos.mesh.gateway.service.key;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.protocol.secret.FoundSecret;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
@@ -49,7 +50,7 @@ public final class SecretGuard {
 
     /**
      * @param subject begins the refusal's sentence
-     * @throws Problem if the content holds a secret
+     * @throws CallFailure if the content holds a secret
      */
     public void check(String subject, byte[] content) {
         SecretScanner scanner = scanner("");
@@ -65,8 +66,8 @@ public final class SecretGuard {
     }
 
     /** The answer to a request that would publish this. */
-    public static Problem refusal(String subject, FoundSecret found) {
-        return Problem.badRequest(
+    public static CallFailure refusal(String subject, FoundSecret found) {
+        return CallFailure.badRequest(
                 "contains-secret",
                 subject + " contains " + found.describe()
                         + ", so nothing was published. Remove the secret and try again.");

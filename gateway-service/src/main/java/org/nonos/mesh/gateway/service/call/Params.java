@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.service.web;
+package org.nonos.mesh.gateway.service.call;
 
 import com.google.protobuf.ByteString;
 import java.util.HexFormat;
@@ -26,7 +26,8 @@ public final class Params {
         return TypedId.parse(text)
                 .asOptional()
                 .map(bytes -> ByteString.copyFrom(bytes.toArray()))
-                .orElseThrow(() -> Problem.badRequest("bad-id", "The id of a " + what + " is 64 hexadecimal digits."));
+                .orElseThrow(
+                        () -> CallFailure.badRequest("bad-id", "The id of a " + what + " is 64 hexadecimal digits."));
     }
 
     /** As {@link #id}. */
@@ -43,14 +44,14 @@ public final class Params {
     public static NodeId node(@Nullable String text) {
         return NodeId.parse(Objects.requireNonNullElse(text, ""))
                 .asOptional()
-                .orElseThrow(() -> Problem.badRequest(
+                .orElseThrow(() -> CallFailure.badRequest(
                         "bad-node", "A node is named by its onion address, or by 64 hexadecimal digits."));
     }
 
     /** One that the admin API allows. */
     public static int limit(int limit) {
         if (limit < 1 || limit > MAX_LIMIT) {
-            throw Problem.badRequest("bad-limit", "limit must be 1 to " + MAX_LIMIT + ".");
+            throw CallFailure.badRequest("bad-limit", "limit must be 1 to " + MAX_LIMIT + ".");
         }
         return limit;
     }
@@ -86,8 +87,8 @@ public final class Params {
         return cursor.isEmpty()
                 ? ""
                 : read.apply(cursor)
-                        .orElseThrow(() ->
-                                Problem.badRequest("bad-cursor", "cursor must be the nextCursor of the page before."));
+                        .orElseThrow(() -> CallFailure.badRequest(
+                                "bad-cursor", "cursor must be the nextCursor of the page before."));
     }
 
     /** Lower-case digits. */

@@ -1,10 +1,10 @@
-package org.nonos.mesh.gateway.service.web.state;
+package org.nonos.mesh.gateway.service.web.run.state;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
@@ -27,6 +27,6 @@ final class ShowRunning {
                 .map(all -> all.stream()
                         .filter(capsule -> capsule.capsuleId().equals(wanted))
                         .findFirst()
-                        .orElseThrow(() -> Problem.notFound(RunningJson.NOT_RUNNING, RunningJson.NONE_RUNS)));
+                        .orElseThrow(() -> CallFailure.notFound(RunningJson.NOT_RUNNING, RunningJson.NONE_RUNS)));
     }
 }

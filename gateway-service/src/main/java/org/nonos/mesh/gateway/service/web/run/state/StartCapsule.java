@@ -1,11 +1,11 @@
-package org.nonos.mesh.gateway.service.web.state;
+package org.nonos.mesh.gateway.service.web.run.state;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -35,7 +35,7 @@ final class StartCapsule {
             @RequestParam(defaultValue = "") String allow) {
         Bytes32 capsule = Params.capsule(id);
         return Blocking.run(() -> hosted.start(capsule, atNode, allow))
-                .onErrorMap(Problem.UNKNOWN_CAPSULE)
+                .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .then(Mono.defer(() -> Mono.justOrEmpty(tree.activities().get(capsule))))
                 .map(it -> RunningJson.of(it, tree));
     }

@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.service.web;
+package org.nonos.mesh.gateway.service.call;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.springframework.http.HttpStatus;
 
 /** An answer of RFC 9457: a status, a stable code and a sentence. */
-public final class Problem extends RuntimeException {
+public final class CallFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
@@ -21,12 +21,12 @@ public final class Problem extends RuntimeException {
     private final int retryAfterSeconds;
 
     /** @param detail a sentence for people */
-    public Problem(HttpStatus status, String code, String detail) {
+    public CallFailure(HttpStatus status, String code, String detail) {
         this(status, code, detail, 0);
     }
 
     /** @param retryAfterSeconds when the same request may do better; 0: not said */
-    private Problem(HttpStatus status, String code, String detail, int retryAfterSeconds) {
+    private CallFailure(HttpStatus status, String code, String detail, int retryAfterSeconds) {
         super(detail, null, false, false);
         this.status = status;
         this.code = code;
@@ -34,28 +34,28 @@ public final class Problem extends RuntimeException {
     }
 
     /** A layer is there, but did not get to it. */
-    public static Problem busy(String detail) {
-        return new Problem(HttpStatus.SERVICE_UNAVAILABLE, BUSY, detail, 1);
+    public static CallFailure busy(String detail) {
+        return new CallFailure(HttpStatus.SERVICE_UNAVAILABLE, BUSY, detail, 1);
     }
 
     /** A layer cannot be reached, or it ended while it was asked. */
-    public static Problem away(String detail) {
-        return new Problem(HttpStatus.SERVICE_UNAVAILABLE, "layer-unavailable", detail);
+    public static CallFailure away(String detail) {
+        return new CallFailure(HttpStatus.SERVICE_UNAVAILABLE, "layer-unavailable", detail);
     }
 
     /** The caller's mistake: 400. */
-    public static Problem badRequest(String code, String detail) {
-        return new Problem(HttpStatus.BAD_REQUEST, code, detail);
+    public static CallFailure badRequest(String code, String detail) {
+        return new CallFailure(HttpStatus.BAD_REQUEST, code, detail);
     }
 
     /** It cannot be done as things stand: 409. */
-    public static Problem conflict(String code, String detail) {
-        return new Problem(HttpStatus.CONFLICT, code, detail);
+    public static CallFailure conflict(String code, String detail) {
+        return new CallFailure(HttpStatus.CONFLICT, code, detail);
     }
 
     /** There is no such thing: 404. */
-    public static Problem notFound(String code, String detail) {
-        return new Problem(HttpStatus.NOT_FOUND, code, detail);
+    public static CallFailure notFound(String code, String detail) {
+        return new CallFailure(HttpStatus.NOT_FOUND, code, detail);
     }
 
     /** What a layer does not know, under the code of that thing; another failure stays as it is. */
@@ -71,7 +71,7 @@ public final class Problem extends RuntimeException {
         return status;
     }
 
-    String code() {
+    public String code() {
         return code;
     }
 
@@ -80,11 +80,11 @@ public final class Problem extends RuntimeException {
         return code.equals(BUSY);
     }
 
-    int retryAfterSeconds() {
+    public int retryAfterSeconds() {
         return retryAfterSeconds;
     }
 
-    String detail() {
+    public String detail() {
         return String.valueOf(getMessage());
     }
 }

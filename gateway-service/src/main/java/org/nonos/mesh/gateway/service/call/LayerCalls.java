@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.service.web;
+package org.nonos.mesh.gateway.service.call;
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -45,7 +45,7 @@ public final class LayerCalls {
         this.channels = channels;
     }
 
-    /** To that layer; a failure of a call ends as a {@link Problem}. */
+    /** To that layer; a failure of a call ends as a {@link CallFailure}. */
     public Channel channel(Layer layer) {
         return ClientInterceptors.intercept(channels.to(layer), new LayerReach(layer));
     }

@@ -1,10 +1,10 @@
-package org.nonos.mesh.gateway.service.web.state;
+package org.nonos.mesh.gateway.service.web.run.state;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.LayerCalls;
-import org.nonos.mesh.gateway.service.web.Params;
 import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.http.HttpStatus;

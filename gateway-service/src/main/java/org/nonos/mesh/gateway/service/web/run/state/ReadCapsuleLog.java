@@ -1,9 +1,9 @@
-package org.nonos.mesh.gateway.service.web.state;
+package org.nonos.mesh.gateway.service.web.run.state;
 
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Params;
-import org.nonos.mesh.gateway.service.web.Problem;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -23,7 +23,7 @@ final class ReadCapsuleLog {
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_OCTET_STREAM)
                 .body(hosted.log(Params.capsule(id))
-                        .orElseThrow(
-                                () -> Problem.notFound(RunningJson.NOT_RUNNING, "This node serves no such capsule.")));
+                        .orElseThrow(() ->
+                                CallFailure.notFound(RunningJson.NOT_RUNNING, "This node serves no such capsule.")));
     }
 }

@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.service.web;
+package org.nonos.mesh.gateway.service.call;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 
 /**
  * Tells a layer that is slow from one that is gone. Both end a call with much the same status, so what counts is how far
- * the call came. The status then has the {@link Problem} to answer with as its cause.
+ * the call came. The status then has the {@link CallFailure} to answer with as its cause.
  */
 final class LayerReach implements ClientInterceptor {
 
@@ -54,13 +54,13 @@ final class LayerReach implements ClientInterceptor {
     }
 
     /** @param sentence the layer's own, if it has said why */
-    private Problem busy(@Nullable String sentence) {
-        return Problem.busy(
+    private CallFailure busy(@Nullable String sentence) {
+        return CallFailure.busy(
                 sentence == null || sentence.isBlank() ? "The " + layer.id() + " layer is busy; try again." : sentence);
     }
 
-    private Problem away() {
-        return Problem.away("The " + layer.id() + " layer does not answer; it is starting, or it has ended.");
+    private CallFailure away() {
+        return CallFailure.away("The " + layer.id() + " layer does not answer; it is starting, or it has ended.");
     }
 
     /** How far a call has come. */
