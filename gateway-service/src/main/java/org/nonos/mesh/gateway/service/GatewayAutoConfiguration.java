@@ -1,11 +1,8 @@
 package org.nonos.mesh.gateway.service;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,60 +14,48 @@ import org.nonos.mesh.gateway.service.attach.GatewayGrpcService;
 import org.nonos.mesh.gateway.service.attach.IdentityView;
 import org.nonos.mesh.gateway.service.attach.KeyService;
 import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.event.EventBus;
+import org.nonos.mesh.gateway.service.feature.FeatureSettings;
+import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.feature.HiddenMode;
+import org.nonos.mesh.gateway.service.feature.InvitationFilter;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.OpenedStream;
 import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
+import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
-import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.network.NetworkWatch;
-import org.nonos.mesh.gateway.service.overlay.Hiding;
-import org.nonos.mesh.gateway.service.overlay.OverlayConfiguration;
-import org.nonos.mesh.gateway.service.overlay.OverlayProperties;
-import org.nonos.mesh.gateway.service.radio.RadioConfiguration;
-import org.nonos.mesh.gateway.service.runtime.RuntimeConfiguration;
-import org.nonos.mesh.gateway.service.web.AdminServer;
-import org.nonos.mesh.gateway.service.web.AdminToken;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.QuotedRealm;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
-import org.nonos.mesh.kit.local.LocalProperties;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 
-/** Wires the gateway layer. */
+/** Wires the gateway's core: keys, links and forwarding. Features add themselves; see {@link GatewayFeature}. */
 @AutoConfiguration(afterName = "org.nonos.mesh.kit.boot.KitAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "mesh.gateway.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(GatewayProperties.class)
-@Import({
-    GatewayServicesConfiguration.class,
-    RuntimeConfiguration.class,
-    RadioConfiguration.class,
-    OverlayConfiguration.class,
-    GatewayWebConfiguration.class
-})
 public class GatewayAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayAutoConfiguration.class);
@@ -94,44 +79,37 @@ public class GatewayAutoConfiguration {
     IdentityCustody gatewayIdentity(
             MeshProperties mesh,
             GatewayProperties properties,
-            OverlayProperties overlay,
+            HiddenMode hidden,
+            List<FeatureSettings> features,
             Environment settings,
             SecureRandom gatewayRandom,
             Findings gatewayFindings) {
-        Hiding.check(mesh.folder(Layer.GATEWAY), overlay.only(), settings);
+        hidden.check(mesh.folder(Layer.GATEWAY));
         QuotedRealm.record(settings);
         gatewayFindings.when(QuotedRealm.isKept(settings), GatewayStatus.quotedRealm(mesh.realm()));
         IdentityCustody custody =
                 IdentityCustody.open(mesh.folder(Layer.GATEWAY), properties.passphraseFile(), gatewayRandom);
-        if (overlay.only()) {
-            Hiding.mark(custody.folder().path());
-        }
+        hidden.mark(custody.folder().path());
+        BackupRulesFile.write(custody.folder().path(), features);
         GatewayStatus.raiseStanding(properties, custody.passphraseBesideKey(), gatewayFindings);
         return custody;
     }
 
-    /** After the identity: the folder is then locked and checked. */
     @Bean
-    AdminToken gatewayAdminToken(IdentityCustody gatewayIdentity, SecureRandom gatewayRandom) {
-        return AdminToken.open(gatewayIdentity.folder().path(), gatewayRandom);
+    @Fallback
+    HiddenMode gatewayNotHidden() {
+        return () -> false;
     }
 
-    /** After the tokens, which are then on the disk. */
     @Bean
-    SecretGuard gatewaySecretGuard(
-            AdminToken gatewayAdminToken,
-            MeshProperties mesh,
-            GatewayProperties properties,
-            LocalProperties local,
-            OverlayProperties overlay,
-            SecureRandom gatewayRandom) {
-        Map<Path, String> files = new HashMap<>();
-        KnownSecrets.DATA_FOLDER_FILES.forEach(
-                (name, kind) -> files.put(mesh.home().resolve(name), kind));
-        Optional.ofNullable(properties.passphraseFile()).ifPresent(it -> files.put(it, "this node's passphrase"));
-        Optional.ofNullable(local.tokenFile()).ifPresent(it -> files.put(it, "this node's local token"));
-        Optional.ofNullable(overlay.passwordFile()).ifPresent(it -> files.put(it, "this node's control port password"));
-        return SecretGuard.of(files, gatewayRandom);
+    @Fallback
+    InvitationFilter gatewayPlainInvitations() {
+        return new InvitationFilter() {};
+    }
+
+    @Bean
+    LayerCalls gatewayLayerCalls(LocalChannels channels) {
+        return new LayerCalls(channels);
     }
 
     @Bean
@@ -151,10 +129,10 @@ public class GatewayAutoConfiguration {
             IdentityCustody gatewayIdentity,
             SecureRandom gatewayRandom,
             Refusals gatewayRefusals,
-            OverlayProperties overlay,
+            HiddenMode hidden,
             LinkFanout gatewayLinkFanout) {
         return new Links(
-                overlay.only() ? properties.linkSettings().hiding() : properties.linkSettings(),
+                hidden.isOn() ? properties.linkSettings().hiding() : properties.linkSettings(),
                 properties.limits(),
                 mesh.meshRealm(),
                 gatewayIdentity.key(),
@@ -210,6 +188,25 @@ public class GatewayAutoConfiguration {
     }
 
     @Bean
+    SharedCircuits gatewaySharedCircuits(
+            ForwardingLoop gatewayForwarding, LocalChannels channels, GatewayProperties properties) {
+        return new SharedCircuits(
+                gatewayForwarding,
+                channels,
+                properties.serviceLimits(),
+                properties.limits().maxStreamsPerCircuit(),
+                channels.clock());
+    }
+
+    @Bean
+    CircuitConversations gatewayConversations(
+            SharedCircuits gatewaySharedCircuits, Attachments gatewayAttachments, GatewayOutside gatewayOutside) {
+        CircuitConversations conversations = new CircuitConversations(gatewaySharedCircuits, gatewayAttachments);
+        gatewayOutside.connect(service -> service.equals(CircuitConversations.SERVICE) ? conversations::accept : null);
+        return conversations;
+    }
+
+    @Bean
     RoutingHandler gatewayRoutingLines(ForwardingLoop gatewayForwarding, GatewayOutside gatewayOutside) {
         RoutingHandler lines = new RoutingHandler(gatewayForwarding::submit);
         gatewayOutside.connect(lines);
@@ -218,12 +215,9 @@ public class GatewayAutoConfiguration {
 
     @Bean
     GatewaySockets gatewaySockets(
-            GatewayProperties properties,
-            OverlayProperties overlay,
-            Attachments gatewayAttachments,
-            Refusals gatewayRefusals) {
+            GatewayProperties properties, HiddenMode hidden, Attachments gatewayAttachments, Refusals gatewayRefusals) {
         return new GatewaySockets(
-                properties.beaconEnabled() && !overlay.only()
+                properties.beaconEnabled() && !hidden.isOn()
                         ? new BeaconSockets(
                                 properties.beaconSettings(),
                                 properties.limits(),
@@ -317,7 +311,8 @@ public class GatewayAutoConfiguration {
     GatewayLifecycle gatewayLifecycle(
             GatewayProperties properties,
             LocalTransport localTransport,
-            ObjectProvider<AdminServer> adminServer,
+            List<FeatureSettings> features,
+            SharedCircuits gatewaySharedCircuits,
             Links gatewayLinks,
             LinkFanout gatewayLinkFanout,
             ForwardingLoop gatewayForwarding,
@@ -328,9 +323,10 @@ public class GatewayAutoConfiguration {
             ClockService gatewayClock,
             MeterRegistry registry) {
         GatewayMetrics.register(registry, gatewayLinks, gatewayForwarding);
-        boolean adminHere = adminServer.getIfAvailable() != null;
+
         return new GatewayLifecycle(
-                PortCheck.of(properties, adminHere, localTransport),
+                PortCheck.of(properties, features, localTransport),
+                gatewaySharedCircuits,
                 gatewayLinks,
                 gatewayLinkFanout,
                 gatewayForwarding,

@@ -10,6 +10,7 @@ import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
 import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
+import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.LinkListener;
@@ -26,8 +27,10 @@ final class GatewayLifecycle implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayLifecycle.class);
     private static final long QUALITY_SECONDS = 5;
+    private static final long SWEEP_SECONDS = 2;
 
     private final PortCheck ports;
+    private final SharedCircuits circuits;
     private final Links links;
     private final LinkFanout fanout;
     private final ForwardingLoop loop;
@@ -41,6 +44,7 @@ final class GatewayLifecycle implements SmartLifecycle {
 
     GatewayLifecycle(
             PortCheck ports,
+            SharedCircuits circuits,
             Links links,
             LinkFanout fanout,
             ForwardingLoop loop,
@@ -51,6 +55,7 @@ final class GatewayLifecycle implements SmartLifecycle {
             LongSupplier clock) {
         this.network = network;
         this.ports = ports;
+        this.circuits = circuits;
         this.links = links;
         this.fanout = fanout;
         this.loop = loop;
@@ -74,6 +79,7 @@ final class GatewayLifecycle implements SmartLifecycle {
         ScheduledExecutorService every = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("mesh-gateway-quality").daemon(true).factory());
         every.scheduleAtFixedRate(() -> attachments.quality(links), QUALITY_SECONDS, QUALITY_SECONDS, TimeUnit.SECONDS);
+        every.scheduleWithFixedDelay(circuits::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
         network.start();
         every.scheduleWithFixedDelay(network::look, 0, NetworkWatch.LOOK_MILLIS, TimeUnit.MILLISECONDS);
         timer = every;

@@ -1,5 +1,8 @@
 package org.nonos.mesh.gateway.service;
 
+import static org.nonos.mesh.gateway.service.feature.SettingChecks.address;
+import static org.nonos.mesh.gateway.service.feature.SettingChecks.port;
+
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -7,11 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
-import org.nonos.mesh.gateway.ServiceLimits;
+import org.nonos.mesh.gateway.SharedCircuitLimits;
 import org.nonos.mesh.gateway.service.beacon.BeaconSettings;
 import org.nonos.mesh.gateway.service.link.Interfaces;
 import org.nonos.mesh.gateway.service.link.LinkSettings;
-import org.nonos.mesh.gateway.stream.StreamLimits;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.TypedEndpoints;
 import org.nonos.mesh.protocol.link.Hello;
@@ -40,16 +42,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param beaconInterfaces names of network interfaces; empty: all that can multicast
  * @param beaconGroupIpv4 IPv4 multicast group
  * @param beaconGroupIpv6 IPv6 link-local multicast group
- * @param adminAddress where people and scripts are answered
- * @param adminPort TCP; 0 takes a free port
- * @param adminHosts host names, besides the loopback ones and adminAddress, that the admin API answers to
- * @param socksEnabled whether programs of this machine find a SOCKS5 listener on 127.0.0.1
- * @param socksPort its TCP port; 0 takes a free port
  * @param passphraseFile opens the identity key; null: a random passphrase is kept beside the key
- * @param runtimeSocket of the container that runs capsules; null: they run in children of this process
  * @param limits bounds of everything
- * @param serviceLimits bounds of exposed services and of the SOCKS listener
- * @param streamLimits bounds of the streams between them
+ * @param serviceLimits bounds of the circuits that streams share
  */
 @ConfigurationProperties("mesh.gateway")
 public record GatewayProperties(
@@ -69,16 +64,9 @@ public record GatewayProperties(
         @DefaultValue List<String> beaconInterfaces,
         @DefaultValue("239.255.77.78") String beaconGroupIpv4,
         @DefaultValue("ff02::4e4f:4e4f") String beaconGroupIpv6,
-        @DefaultValue("127.0.0.1") String adminAddress,
-        @DefaultValue("8640") int adminPort,
-        @DefaultValue List<String> adminHosts,
-        @DefaultValue("true") boolean socksEnabled,
-        @DefaultValue("40513") int socksPort,
         @Nullable Path passphraseFile,
-        @Nullable Path runtimeSocket,
         @NestedConfigurationProperty @DefaultValue GatewayLimits limits,
-        @NestedConfigurationProperty @DefaultValue ServiceLimits serviceLimits,
-        @NestedConfigurationProperty @DefaultValue StreamLimits streamLimits) {
+        @NestedConfigurationProperty @DefaultValue SharedCircuitLimits serviceLimits) {
 
     /** Below it the cells of one circuit's handshakes do not pass in time. */
     private static final int LEAST_CAP_BYTES = 64_000;
@@ -90,8 +78,7 @@ public record GatewayProperties(
         }
         port("link-port", linkPort, 0);
         port("beacon-port", beaconPort, 1);
-        port("admin-port", adminPort, 0);
-        port("socks-port", socksPort, 0);
+
         group("beacon-group-ipv4", beaconGroupIpv4);
         group("beacon-group-ipv6", beaconGroupIpv6);
         if (!linkAddress.isEmpty()) {
@@ -100,7 +87,6 @@ public record GatewayProperties(
         if (!router.isEmpty()) {
             address("router", router);
         }
-        address("admin-address", adminAddress);
         advertisedEndpoints = endpoints(advertisedEndpoints, linkPort);
     }
 
@@ -127,14 +113,6 @@ public record GatewayProperties(
         return new BeaconSettings(beaconPort, beaconGroupIpv4, beaconGroupIpv6, beaconInterfaces, loopback);
     }
 
-    InetAddress adminBind() {
-        return address("admin-address", adminAddress);
-    }
-
-    boolean adminBeyondLoopback() {
-        return !adminBind().isLoopbackAddress();
-    }
-
     private static List<String> endpoints(List<String> typed, int linkPort) {
         List<Endpoint> endpoints = switch (TypedEndpoints.read(typed, linkPort)) {
             case Decoded.Ok<List<Endpoint>>(List<Endpoint> read) -> read;
@@ -147,21 +125,6 @@ public record GatewayProperties(
                     + Hello.MAX_ENDPOINTS + ", are " + endpoints.size());
         }
         return endpoints.stream().map(Endpoint::text).toList();
-    }
-
-    private static void port(String key, int value, int least) {
-        if (value < least || value > 65_535) {
-            throw new IllegalArgumentException("mesh.gateway." + key + " must be " + least + " to 65535, is " + value);
-        }
-    }
-
-    private static InetAddress address(String key, String text) {
-        try {
-            return InetAddress.ofLiteral(text);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "mesh.gateway." + key + " must be an IP address, is \"" + text + "\"", e);
-        }
     }
 
     private static void group(String key, String text) {

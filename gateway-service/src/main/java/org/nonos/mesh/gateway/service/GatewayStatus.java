@@ -58,12 +58,6 @@ final class GatewayStatus {
                         "Links without a post-quantum key exchange are allowed, so what is recorded today may be read"
                                 + " later.",
                         "Set mesh.gateway.require-post-quantum to true."));
-        findings.when(
-                properties.adminBeyondLoopback(),
-                Finding.warning(
-                        "GATEWAY-ADMIN-BEYOND-LOOPBACK",
-                        "The admin API listens beyond this machine, without TLS of its own.",
-                        "Let only a trusted network reach it. In a container, publish its port on 127.0.0.1 alone, as docker-compose.yml does; elsewhere set mesh.gateway.admin-address to 127.0.0.1."));
     }
 
     static Finding quotedRealm(String realm) {

@@ -1,7 +1,6 @@
 package org.nonos.mesh.gateway.service;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -15,7 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
-import org.nonos.mesh.gateway.service.socks.SocksServer;
+import org.nonos.mesh.gateway.service.feature.FeatureSettings;
+import org.nonos.mesh.gateway.service.feature.ListeningPort;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.local.LocalTransport;
 
@@ -29,38 +29,21 @@ final class PortCheck {
     private static final int LEAST_FREE_FOR_ALL = 1_024;
     private static final int MAX_ADDRESSES_TOLD = 12;
 
-    private final List<Listener> listeners;
+    private final List<ListeningPort> listeners;
     private final int beaconPort;
-
-    /**
-     * A TCP socket that is about to listen.
-     *
-     * @param needed whether the process ends without it
-     */
-    record Listener(String addressKey, String portKey, InetSocketAddress bind, boolean needed) {
-
-        boolean overlaps(Listener other) {
-            InetAddress here = bind.getAddress();
-            InetAddress there = other.bind.getAddress();
-            return bind.getPort() != 0
-                    && bind.getPort() == other.bind.getPort()
-                    && (here.isAnyLocalAddress() || there.isAnyLocalAddress() || here.equals(there));
-        }
-    }
 
     /**
      * @param listeners in the order in which they will listen: of two with one port the second has none
      * @param beaconPort UDP; 0 for none
      */
-    PortCheck(List<Listener> listeners, int beaconPort) {
+    PortCheck(List<ListeningPort> listeners, int beaconPort) {
         this.listeners = List.copyOf(listeners);
         this.beaconPort = beaconPort;
     }
 
-    /** @param adminHere whether this process answers people */
-    static PortCheck of(GatewayProperties properties, boolean adminHere, LocalTransport local) {
-        List<Listener> listeners = new ArrayList<>();
-        listeners.add(new Listener(
+    static PortCheck of(GatewayProperties properties, List<FeatureSettings> features, LocalTransport local) {
+        List<ListeningPort> listeners = new ArrayList<>();
+        listeners.add(new ListeningPort(
                 "mesh.gateway.link-address",
                 "mesh.gateway.link-port",
                 properties.linkSettings().bind(),
@@ -68,26 +51,19 @@ final class PortCheck {
         if (local instanceof LocalTransport.Network network) {
             InetSocketAddress bind = new InetSocketAddress(network.properties().host(), network.port());
             if (!bind.isUnresolved()) {
-                listeners.add(new Listener("mesh.local.host", "mesh.local.port", bind, true));
+                listeners.add(new ListeningPort("mesh.local.host", "mesh.local.port", bind, true));
             }
         }
-        if (properties.socksEnabled()) {
-            InetSocketAddress bind = new InetSocketAddress(SocksServer.ADDRESS, properties.socksPort());
-            listeners.add(new Listener("", "mesh.gateway.socks-port", bind, false));
-        }
-        if (adminHere) {
-            InetSocketAddress bind = new InetSocketAddress(properties.adminBind(), properties.adminPort());
-            listeners.add(new Listener("mesh.gateway.admin-address", "mesh.gateway.admin-port", bind, true));
-        }
+        features.forEach(feature -> listeners.addAll(feature.listeningPorts()));
         return new PortCheck(listeners, properties.beaconEnabled() ? properties.beaconPort() : 0);
     }
 
     /** @throws OperatorError when something is missing without which the node cannot run; it tells all that is */
     void run() {
         List<Trouble> troubles = new ArrayList<>();
-        List<Listener> refused =
+        List<ListeningPort> refused =
                 listeners.stream().filter(l -> !canBind(l.bind())).toList();
-        List<Listener> taken =
+        List<ListeningPort> taken =
                 refused.stream().filter(l -> hasAddress(l.bind())).toList();
         refused.stream().filter(l -> !taken.contains(l)).forEach(l -> troubles.add(addressMissing(l)));
         if (!taken.isEmpty()) {
@@ -106,14 +82,14 @@ final class PortCheck {
     /** @param stops whether the process cannot run so */
     private record Trouble(String clause, boolean stops) {}
 
-    private static Trouble addressMissing(Listener listener) {
+    private static Trouble addressMissing(ListeningPort listener) {
         return new Trouble(
                 listener.addressKey() + " is " + listener.bind().getAddress().getHostAddress()
                         + ", which this machine does not have; it has " + String.join(", ", ownAddresses()),
                 listener.needed());
     }
 
-    private static Trouble portsTaken(List<Listener> taken) {
+    private static Trouble portsTaken(List<ListeningPort> taken) {
         boolean one = taken.size() == 1;
         boolean low = taken.stream().anyMatch(l -> l.bind().getPort() < LEAST_FREE_FOR_ALL);
         String settings = taken.stream()
@@ -124,14 +100,14 @@ final class PortCheck {
                         + (low ? " (those below " + LEAST_FREE_FOR_ALL + " may also need a privilege)" : "")
                         + (one ? ": end what holds it" : ": end what holds them") + ", or set " + settings
                         + (one ? " to a free one" : " to free ones"),
-                taken.stream().anyMatch(Listener::needed));
+                taken.stream().anyMatch(ListeningPort::needed));
     }
 
     private List<Trouble> portsGivenTwice() {
         List<Trouble> troubles = new ArrayList<>();
         for (int i = 0; i < listeners.size(); i++) {
-            Listener first = listeners.get(i);
-            for (Listener second : listeners.subList(i + 1, listeners.size())) {
+            ListeningPort first = listeners.get(i);
+            for (ListeningPort second : listeners.subList(i + 1, listeners.size())) {
                 if (first.overlaps(second)) {
                     String clause = first.portKey() + " and " + second.portKey() + " are both "
                             + first.bind().getPort() + ", and each needs a port of its own";

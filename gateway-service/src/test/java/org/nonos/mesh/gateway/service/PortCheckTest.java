@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.gateway.service.PortCheck.Listener;
+import org.nonos.mesh.gateway.service.feature.ListeningPort;
 import org.nonos.mesh.kit.health.OperatorError;
 
 class PortCheckTest {
@@ -19,11 +19,11 @@ class PortCheckTest {
     /** Of the block for documentation, so no machine has it. */
     private static final InetAddress NOWHERE = InetAddress.ofLiteral("192.0.2.7");
 
-    private static Listener listener(String name, InetAddress address, int port, boolean needed) {
-        return new Listener(name + "-address", name + "-port", new InetSocketAddress(address, port), needed);
+    private static ListeningPort listener(String name, InetAddress address, int port, boolean needed) {
+        return new ListeningPort(name + "-address", name + "-port", new InetSocketAddress(address, port), needed);
     }
 
-    private static void check(Listener... listeners) {
+    private static void check(ListeningPort... listeners) {
         new PortCheck(List.of(listeners), 0).run();
     }
 
@@ -51,7 +51,7 @@ class PortCheckTest {
     @Test
     void aPortWithoutWhichTheNodeRunsDoesNotStopIt() throws IOException {
         try (ServerSocket socks = taken()) {
-            Listener listener = listener("socks", LOOPBACK, socks.getLocalPort(), false);
+            ListeningPort listener = listener("socks", LOOPBACK, socks.getLocalPort(), false);
             assertThatCode(() -> check(listener)).doesNotThrowAnyException();
         }
     }
@@ -71,7 +71,7 @@ class PortCheckTest {
         try (ServerSocket socket = taken()) {
             free = socket.getLocalPort();
         }
-        Listener link = listener("link", InetAddress.ofLiteral("0.0.0.0"), free, true);
+        ListeningPort link = listener("link", InetAddress.ofLiteral("0.0.0.0"), free, true);
         assertThatThrownBy(() -> check(link, listener("admin", LOOPBACK, free, true)))
                 .hasMessage("link-port and admin-port are both " + free + ", and each needs a port of its own");
         // The second has none then, and the node does without it.

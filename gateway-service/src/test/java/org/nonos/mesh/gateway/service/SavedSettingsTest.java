@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.gateway.service.expose.ServicesProperties;
 import org.nonos.mesh.kit.boot.DataFolderSettings;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
@@ -21,13 +22,17 @@ import org.springframework.context.ConfigurableApplicationContext;
 class SavedSettingsTest {
 
     @SpringBootConfiguration
-    @EnableConfigurationProperties(GatewayProperties.class)
+    @EnableConfigurationProperties({GatewayProperties.class, ServicesProperties.class})
     static class Settings {}
 
     @TempDir
     Path home;
 
     private GatewayProperties start(String form) throws IOException {
+        return start(form, GatewayProperties.class);
+    }
+
+    private <T> T start(String form, Class<T> properties) throws IOException {
         try (InputStream file = getClass().getResourceAsStream("/settings/" + form + ".properties")) {
             Files.copy(file, home.resolve("mesh.properties"), StandardCopyOption.REPLACE_EXISTING);
         }
@@ -37,13 +42,13 @@ class SavedSettingsTest {
                 "spring.main.web-application-type", "none",
                 "spring.main.banner-mode", "off"));
         try (ConfigurableApplicationContext context = application.run("--mesh.data-dir=" + home)) {
-            return context.getBean(GatewayProperties.class);
+            return context.getBean(properties);
         }
     }
 
     @Test
     void aNameWithoutValueHasTheDefault() throws IOException {
-        assertThat(start("empty-port").socksPort()).isEqualTo(40_513);
+        assertThat(start("empty-port", ServicesProperties.class).socksPort()).isEqualTo(40_513);
     }
 
     @Test

@@ -28,7 +28,7 @@ class ServicesLifecycleTest {
                     .singleElement()
                     .satisfies(finding -> assertThat(finding.sentence()).contains("port " + port));
             other.close();
-            gateway.context.getBean(ServicesLifecycle.class).sweep();
+            TestGateway.await("the port is bound", () -> !socks.address().isEmpty());
             assertThat(socks.address()).isEqualTo("127.0.0.1:" + port);
             TestGateway.await("the finding is gone", () -> unavailable(findings).isEmpty());
         } finally {

@@ -1,61 +1,72 @@
 package org.nonos.mesh.gateway.service.call;
 
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.util.function.Function;
-import org.springframework.http.HttpStatus;
+import org.nonos.mesh.kit.store.StoreException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** An answer of RFC 9457: a status, a stable code and a sentence. */
+/** Why a request to the node failed: a kind, a stable code and a sentence. The server that took the request renders it. */
 public final class CallFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
-
+    private static final Logger LOG = LoggerFactory.getLogger(CallFailure.class);
     private static final String BUSY = "layer-busy";
 
     /** For whatever is asked of a capsule that this node has not heard of. */
     public static final Function<Throwable, Throwable> UNKNOWN_CAPSULE =
             unknown("no-such-capsule", "This node knows no capsule of that id.");
 
-    private final HttpStatus status;
-    private final String code;
-    private final int retryAfterSeconds;
-
-    /** @param detail a sentence for people */
-    public CallFailure(HttpStatus status, String code, String detail) {
-        this(status, code, detail, 0);
+    /** What a caller can tell without knowing the code. */
+    public enum Kind {
+        INVALID,
+        UNAUTHENTICATED,
+        FORBIDDEN,
+        NOT_FOUND,
+        CONFLICT,
+        TOO_LARGE,
+        UNPROCESSABLE,
+        NO_ROOM,
+        UNAVAILABLE,
+        UPSTREAM_FAILED,
+        INTERNAL
     }
 
-    /** @param retryAfterSeconds when the same request may do better; 0: not said */
-    private CallFailure(HttpStatus status, String code, String detail, int retryAfterSeconds) {
+    private final Kind kind;
+    private final String code;
+
+    /** @param detail a sentence for people */
+    public CallFailure(Kind kind, String code, String detail) {
         super(detail, null, false, false);
-        this.status = status;
+        this.kind = kind;
         this.code = code;
-        this.retryAfterSeconds = retryAfterSeconds;
     }
 
     /** A layer is there, but did not get to it. */
     public static CallFailure busy(String detail) {
-        return new CallFailure(HttpStatus.SERVICE_UNAVAILABLE, BUSY, detail, 1);
+        return new CallFailure(Kind.UNAVAILABLE, BUSY, detail);
     }
 
     /** A layer cannot be reached, or it ended while it was asked. */
     public static CallFailure away(String detail) {
-        return new CallFailure(HttpStatus.SERVICE_UNAVAILABLE, "layer-unavailable", detail);
+        return new CallFailure(Kind.UNAVAILABLE, "layer-unavailable", detail);
     }
 
-    /** The caller's mistake: 400. */
+    /** The caller's mistake. */
     public static CallFailure badRequest(String code, String detail) {
-        return new CallFailure(HttpStatus.BAD_REQUEST, code, detail);
+        return new CallFailure(Kind.INVALID, code, detail);
     }
 
-    /** It cannot be done as things stand: 409. */
+    /** It cannot be done as things stand. */
     public static CallFailure conflict(String code, String detail) {
-        return new CallFailure(HttpStatus.CONFLICT, code, detail);
+        return new CallFailure(Kind.CONFLICT, code, detail);
     }
 
-    /** There is no such thing: 404. */
+    /** There is no such thing. */
     public static CallFailure notFound(String code, String detail) {
-        return new CallFailure(HttpStatus.NOT_FOUND, code, detail);
+        return new CallFailure(Kind.NOT_FOUND, code, detail);
     }
 
     /** What a layer does not know, under the code of that thing; another failure stays as it is. */
@@ -66,9 +77,44 @@ public final class CallFailure extends RuntimeException {
                 : failure;
     }
 
-    /** Of HTTP. */
-    public HttpStatus status() {
-        return status;
+    /** What a failure of an endpoint, or of a layer that it asked, is to the caller. */
+    public static CallFailure of(Throwable failure) {
+        return switch (failure) {
+            case CallFailure known -> known;
+            case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
+            case StatusException grpc -> ofStatus(grpc.getStatus());
+            case StoreException store ->
+                new CallFailure(
+                        Kind.NO_ROOM,
+                        "resource-exhausted",
+                        "The node " + store.getMessage() + ". "
+                                + store.trouble().remedy());
+            default -> {
+                LOG.error("an admin call failed", failure);
+                yield new CallFailure(Kind.INTERNAL, "internal", "The node failed on this call; its log says more.");
+            }
+        };
+    }
+
+    private static CallFailure ofStatus(Status status) {
+        if (status.getCause() instanceof CallFailure known) {
+            return known;
+        }
+        String text = status.getDescription();
+        String detail = text == null || text.isBlank() ? status.getCode().name() : text;
+        return switch (status.getCode()) {
+            case NOT_FOUND -> notFound("not-found", detail);
+            case INVALID_ARGUMENT, OUT_OF_RANGE -> badRequest("bad-request", detail);
+            case FAILED_PRECONDITION, ALREADY_EXISTS, ABORTED -> conflict("conflict", detail);
+            case RESOURCE_EXHAUSTED -> new CallFailure(Kind.NO_ROOM, "resource-exhausted", detail);
+            case DEADLINE_EXCEEDED -> busy("The layer that this call needs is busy; try again.");
+            case UNAVAILABLE, UNIMPLEMENTED, CANCELLED -> away("The layer that this call needs does not answer.");
+            default -> new CallFailure(Kind.UPSTREAM_FAILED, "layer-failed", "A layer failed on this call: " + detail);
+        };
+    }
+
+    public Kind kind() {
+        return kind;
     }
 
     public String code() {
@@ -78,10 +124,6 @@ public final class CallFailure extends RuntimeException {
     /** Whether a layer is there, but did not get to it. */
     public boolean isBusy() {
         return code.equals(BUSY);
-    }
-
-    public int retryAfterSeconds() {
-        return retryAfterSeconds;
     }
 
     public String detail() {

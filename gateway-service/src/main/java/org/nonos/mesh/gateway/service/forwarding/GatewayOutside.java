@@ -1,6 +1,8 @@
 package org.nonos.mesh.gateway.service.forwarding;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
@@ -20,7 +22,7 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
     private final Consumer<FareCount> trust;
     private @Nullable ForwardingLoop loop;
     private volatile @Nullable RoutingHandler routing;
-    private volatile @Nullable StreamServices services;
+    private final List<StreamServices> services = new CopyOnWriteArrayList<>();
 
     public GatewayOutside(Links links, LocalChannels channels, Consumer<FareCount> trust) {
         this.trust = trust;
@@ -37,8 +39,9 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
         routing = lines;
     }
 
+    /** The first that knows a service serves it. */
     public void connect(StreamServices own) {
-        services = own;
+        services.add(own);
     }
 
     @Override
@@ -60,14 +63,15 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
         if (service.equals(STATE_SERVICE)) {
             return StateStream.open(stream, plane, channels.to(Layer.STATE));
         }
-        StreamServices own = services;
-        Consumer<MeshStream> server = own == null ? null : own.find(service);
-        if (server == null) {
-            return null;
+        for (StreamServices own : services) {
+            Consumer<MeshStream> server = own.find(service);
+            if (server != null) {
+                MeshStream served = MeshStream.served(stream, plane);
+                Thread.ofVirtual().name("mesh-gateway-" + service).start(() -> server.accept(served));
+                return served;
+            }
         }
-        MeshStream served = MeshStream.served(stream, plane);
-        Thread.ofVirtual().name("mesh-gateway-" + service).start(() -> server.accept(served));
-        return served;
+        return null;
     }
 
     @Override

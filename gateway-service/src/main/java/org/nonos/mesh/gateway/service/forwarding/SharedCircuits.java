@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import org.nonos.mesh.gateway.ServiceLimits;
+import org.nonos.mesh.gateway.SharedCircuitLimits;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.routing.AcquireResponse;
 import org.nonos.mesh.local.routing.AcquireSetRequest;
@@ -38,7 +38,7 @@ public final class SharedCircuits {
 
     private final ForwardingLoop loop;
     private final LocalChannels channels;
-    private final ServiceLimits limits;
+    private final SharedCircuitLimits limits;
     private final int maxStreams;
     private final LongSupplier clock;
     private final Map<Key, Share> current = new HashMap<>();
@@ -70,7 +70,7 @@ public final class SharedCircuits {
     public SharedCircuits(
             ForwardingLoop loop,
             LocalChannels channels,
-            ServiceLimits limits,
+            SharedCircuitLimits limits,
             int maxStreamsPerCircuit,
             LongSupplier clock) {
         this.clock = clock;

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.overlay.TransportMethod;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.feature.InvitationFilter;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.link.Detour;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -25,7 +26,7 @@ import org.nonos.mesh.protocol.link.Carrier;
 import org.springframework.context.SmartLifecycle;
 
 /** Links in the disguise of obfs4: this node's own bridge, which its invitations name, and those of the nodes that have invited it. */
-public final class BridgeService implements SmartLifecycle, Detour.Source, FindingSource {
+public final class BridgeService implements SmartLifecycle, Detour.Source, FindingSource, InvitationFilter {
 
     private static final int MAX_BRIDGES = 64;
     private static final String OBFS4 = Carrier.OBFS4.id();
@@ -92,6 +93,7 @@ public final class BridgeService implements SmartLifecycle, Detour.Source, Findi
     }
 
     /** The invitation that discovery has made, with this node's bridge if it is to run one. */
+    @Override
     public String inviting(String uri) {
         return server.map(transport -> {
                     TransportMethod method = transport
@@ -107,6 +109,7 @@ public final class BridgeService implements SmartLifecycle, Detour.Source, Findi
      * Has discovery take an invitation. Its bridge is known before, so that not even the first dial is a plain one; a later invitation
      * without one ends that.
      */
+    @Override
     public <T> T accepting(String pasted, Supplier<T> discovery) {
         Invitation invitation = Invitation.parse(pasted).asOptional().orElse(null);
         if (invitation == null

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.nonos.mesh.gateway.service.feature.HiddenMode;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.store.DataFolder;
@@ -12,9 +13,9 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /** Keeps an identity either hidden or not: peers remember where they have seen it, so one start of the other kind gives it away for good. */
-public final class Hiding {
+final class Hiding implements HiddenMode {
 
-    private static final String MARK = "hidden";
+    static final String MARK = "hidden";
 
     /** Each would tell where the node is. */
     private static final List<String> TELLTALES = List.of(
@@ -23,14 +24,26 @@ public final class Hiding {
             "mesh.gateway.radio.ports",
             "mesh.gateway.radio.endpoints");
 
-    private Hiding() {}
+    private final boolean only;
+    private final Environment settings;
+
+    Hiding(boolean only, Environment settings) {
+        this.only = only;
+        this.settings = settings;
+    }
+
+    @Override
+    public boolean isOn() {
+        return only;
+    }
 
     /**
      * Before the identity is opened.
      *
      * @throws OperatorError where the start would give it away
      */
-    public static void check(Path gatewayFolder, boolean only, Environment settings) {
+    @Override
+    public void check(Path gatewayFolder) {
         Path mark = gatewayFolder.resolve(MARK);
         if (!only && Files.exists(mark)) {
             throw new OperatorError(
@@ -56,9 +69,12 @@ public final class Hiding {
     }
 
     /** Once the folder is there. */
-    public static void mark(Path gatewayFolder) {
-        DataFolder.replacePrivateFile(
-                gatewayFolder.resolve(MARK),
-                "This identity starts only with --overlay-only.\n".getBytes(StandardCharsets.US_ASCII));
+    @Override
+    public void mark(Path gatewayFolder) {
+        if (only) {
+            DataFolder.replacePrivateFile(
+                    gatewayFolder.resolve(MARK),
+                    "This identity starts only with --overlay-only.\n".getBytes(StandardCharsets.US_ASCII));
+        }
     }
 }

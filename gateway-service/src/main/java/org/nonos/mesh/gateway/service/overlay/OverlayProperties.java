@@ -6,9 +6,13 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.link.Endpoints;
+import org.nonos.mesh.protocol.backup.BackupRules;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.text.TypedText;
@@ -36,7 +40,8 @@ public record OverlayProperties(
         @Nullable Path passwordFile,
 
         @DefaultValue("") String bridge,
-        @DefaultValue("obfs4proxy") String bridgeProgram) {
+        @DefaultValue("obfs4proxy") String bridgeProgram)
+        implements FeatureSettings {
 
     public OverlayProperties {
         network = word(network).replaceFirst("^anon$", "anyone");
@@ -92,5 +97,15 @@ public record OverlayProperties(
 
     Optional<Endpoint> bridgeEndpoint() {
         return address(bridge);
+    }
+
+    @Override
+    public Map<Path, String> secretFiles() {
+        return passwordFile == null ? Map.of() : Map.of(passwordFile, "this node's control port password");
+    }
+
+    @Override
+    public BackupRules backupRules() {
+        return new BackupRules(Set.of(Hiding.MARK, OverlayServices.FILE), Set.of());
     }
 }

@@ -10,13 +10,15 @@ import org.nonos.mesh.rendezvous.ExposedService;
 /** Which exposed services are also for people who have only a client of Tor or Anyone. */
 public final class OverlayServices {
 
+    static final String FILE = "overlay-services";
+
     private final ExposeHandler exposed;
     private final WordFile file;
     private volatile List<String> ids;
 
     OverlayServices(IdentityCustody identity, ExposeHandler exposed) {
         this.exposed = exposed;
-        this.file = new WordFile(identity.folder().path().resolve("overlay-services"));
+        this.file = new WordFile(identity.folder().path().resolve(FILE));
         this.ids = file.read();
     }
 

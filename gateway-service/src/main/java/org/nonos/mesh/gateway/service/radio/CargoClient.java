@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
-import org.nonos.mesh.gateway.service.overlay.BridgeService;
+import org.nonos.mesh.gateway.service.feature.InvitationFilter;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.HeardRecords;
@@ -41,13 +41,13 @@ public final class CargoClient {
     private static final int PART_BYTES = 65_536;
 
     private final LayerCalls layers;
-    private final BridgeService bridges;
+    private final InvitationFilter invitations;
 
     /** @param capsuleId of a capsule; otherwise empty */
     public record Delivered(String sentence, String capsuleId) {}
 
-    CargoClient(LayerCalls layers, BridgeService bridges) {
-        this.bridges = bridges;
+    CargoClient(LayerCalls layers, InvitationFilter invitations) {
+        this.invitations = invitations;
         this.layers = layers;
     }
 
@@ -69,7 +69,7 @@ public final class CargoClient {
         return switch (what) {
             case RECORDS -> records();
             case INVITATION ->
-                Cargo.ofInvitation(bridges.inviting(
+                Cargo.ofInvitation(invitations.inviting(
                         discovery().invite(Empty.getDefaultInstance()).getUri()));
             default -> capsule(Params.id(what, "capsule"));
         };
@@ -144,7 +144,7 @@ public final class CargoClient {
                         "");
             }
             case Cargo.Invite(String uri) -> {
-                NodeRecordView inviter = bridges.accepting(
+                NodeRecordView inviter = invitations.accepting(
                         uri,
                         () -> discovery()
                                 .acceptInvitation(

@@ -2,24 +2,24 @@ package org.nonos.mesh.gateway.service.radio;
 
 import java.security.SecureRandom;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.feature.InvitationFilter;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.Links;
-import org.nonos.mesh.gateway.service.overlay.BridgeService;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 
 /** Wires the radio station. Without ports it has no thread, and serves files alone. */
-@Configuration(proxyBeanMethods = false)
+@GatewayFeature
 @EnableConfigurationProperties(RadioProperties.class)
 public class RadioConfiguration {
 
     @Bean
-    CargoClient gatewayCargo(LocalChannels channels, BridgeService gatewayBridges) {
-        return new CargoClient(new LayerCalls(channels), gatewayBridges);
+    CargoClient gatewayCargo(LayerCalls layers, InvitationFilter invitations) {
+        return new CargoClient(layers, invitations);
     }
 
     @Bean

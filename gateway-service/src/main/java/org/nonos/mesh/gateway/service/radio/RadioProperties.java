@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.nonos.mesh.gateway.radio.PortAddress;
 import org.nonos.mesh.gateway.radio.RadioSettings;
 import org.nonos.mesh.gateway.radio.Region;
+import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.protocol.discovery.TypedEndpoints;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -37,7 +38,8 @@ public record RadioProperties(
         @DefaultValue("14") int powerDbm,
         @DefaultValue("1200") int bitsPerSecond,
         @DefaultValue("115200") int serialSpeed,
-        @DefaultValue List<String> endpoints) {
+        @DefaultValue List<String> endpoints)
+        implements FeatureSettings {
 
     public RadioProperties {
         settings(ports, region, transmit, callSign, spreadingFactor, powerDbm, bitsPerSecond, endpoints);

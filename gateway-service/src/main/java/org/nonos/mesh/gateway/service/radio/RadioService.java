@@ -46,7 +46,6 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.http.HttpStatus;
 
 /** The station behind one lock: its ports' threads and the admin API take turns at receiver and transmitters. */
 public final class RadioService implements SmartLifecycle, RadioPort.Station, FindingSource {
@@ -286,7 +285,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
             store.sync(head);
         } catch (IOException e) {
             throw new CallFailure(
-                    HttpStatus.INSUFFICIENT_STORAGE,
+                    CallFailure.Kind.NO_ROOM,
                     "disk-refuses",
                     "The symbols cannot be kept in the data folder: " + e.getMessage());
         }

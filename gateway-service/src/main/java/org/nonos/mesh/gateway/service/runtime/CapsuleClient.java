@@ -30,7 +30,6 @@ import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
 
 /** The state layer, as the runtime needs it. Calls block, and fail with a gRPC status or a {@link CallFailure}. */
@@ -83,7 +82,7 @@ final class CapsuleClient {
             fetch = transfer(fetch.getTransferId());
         }
         if (!fetch.getState().equals("done")) {
-            throw new CallFailure(HttpStatus.CONFLICT, "capsule-not-held", fetch.getFailure());
+            throw CallFailure.conflict("capsule-not-held", fetch.getFailure());
         }
         return state().capsule(about(id));
     }

@@ -17,9 +17,8 @@ import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.gateway.service.web.ProblemHandler;
+import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
@@ -74,10 +73,10 @@ final class CapsuleServer {
                                                 running))
                                         .flatMap(answer -> send(answer, response, log))),
                 problem -> {
-                    if (problem.status() != HttpStatus.NOT_FOUND) {
+                    if (problem.kind() != CallFailure.Kind.NOT_FOUND) {
                         log.add(("mesh: " + problem.getMessage() + "\n").getBytes(UTF_8));
                     }
-                    return problem.status().getReasonPhrase();
+                    return Problem.of(problem).status().getReasonPhrase();
                 });
     }
 
@@ -134,9 +133,9 @@ final class CapsuleServer {
             return Mono.empty();
         }
         CallFailure problem = failure instanceof CallFailure || failure instanceof StatusRuntimeException
-                ? ProblemHandler.of(failure)
+                ? CallFailure.of(failure)
                 : CallFailure.badRequest("bad-request", "The request cannot be read.");
-        return response.status(problem.status().value())
+        return response.status(Problem.of(problem).status().value())
                 .keepAlive(false)
                 .header("Content-Type", "text/plain; charset=utf-8")
                 .sendString(Mono.just(words.apply(problem) + "\n"), UTF_8)
@@ -153,7 +152,7 @@ final class CapsuleServer {
                 .collect(ByteArrayOutputStream::new, (all, more) -> {
                     if (all.size() + more.length > Cgi.MOST_BYTES) {
                         throw new CallFailure(
-                                HttpStatus.CONTENT_TOO_LARGE, "too-large", "A request had more than 1 MiB.");
+                                CallFailure.Kind.TOO_LARGE, "too-large", "A request had more than 1 MiB.");
                     }
                     all.writeBytes(more);
                 })
@@ -183,6 +182,6 @@ final class CapsuleServer {
     }
 
     private static CallFailure failed(String why) {
-        return new CallFailure(HttpStatus.BAD_GATEWAY, "layer-failed", "A request failed: " + why + ".");
+        return new CallFailure(CallFailure.Kind.UPSTREAM_FAILED, "layer-failed", "A request failed: " + why + ".");
     }
 }

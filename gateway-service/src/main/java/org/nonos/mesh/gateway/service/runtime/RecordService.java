@@ -11,8 +11,8 @@ import org.nonos.mesh.capsule.RunDigest;
 import org.nonos.mesh.capsule.RunRecord;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.feature.ReceiptCheck;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
-import org.nonos.mesh.gateway.service.web.ProblemHandler;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.ReceiptRequest;
@@ -21,9 +21,9 @@ import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Publishes the records of this node's runs, and checks those of others by running them again. Calls block. */
-public final class RecordService {
+public final class RecordService implements ReceiptCheck {
     /** The kind of receipt that names a run record. */
-    public static final String EXECUTED = "executed";
+    private static final String EXECUTED = "executed";
 
     private static final int MOST_REMEMBERED = 1_024;
 
@@ -81,9 +81,10 @@ public final class RecordService {
                 : run.failure();
     }
 
-    /** @throws CallFailure unless this node has made that record, or has come to the same, since its start */
-    public void requireRun(Bytes32 recordId) {
-        if (!ranHere.contains(recordId)) {
+    /** A run is attested only if this node has made that record, or has come to the same, since its start. */
+    @Override
+    public void require(String kind, Bytes32 capsuleId) {
+        if (kind.equals(EXECUTED) && !ranHere.contains(capsuleId)) {
             throw CallFailure.conflict(
                     "not-run",
                     "This node attests only a run record that it has run: use mesh capsule run --receipt, or mesh capsule check first.");
@@ -106,7 +107,7 @@ public final class RecordService {
                                     id,
                                     "The receipt names no run record that this release reads; those of earlier releases name a capsule alone."));
         } catch (CallFailure | StatusRuntimeException e) {
-            return cannotTell(id, String.valueOf(ProblemHandler.of(e).getMessage()));
+            return cannotTell(id, CallFailure.of(e).detail());
         }
     }
 

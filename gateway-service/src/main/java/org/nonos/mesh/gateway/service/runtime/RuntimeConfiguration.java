@@ -2,27 +2,39 @@ package org.nonos.mesh.gateway.service.runtime;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.capsule.sandbox.ChildProcesses;
 import org.nonos.mesh.capsule.sandbox.RunnerPipe;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
+import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import reactor.core.Disposable;
 
 /** Wires the running of capsules. No process starts before one is asked for. */
-@Configuration(proxyBeanMethods = false)
+@GatewayFeature
+@EnableConfigurationProperties(RuntimeProperties.class)
 public class RuntimeConfiguration {
 
     @Bean
-    CapsuleClient gatewayCapsules(LocalChannels channels) {
-        return new CapsuleClient(new LayerCalls(channels));
+    RunnerPipe.Origin gatewayRunners(RuntimeProperties properties, IdentityCustody gatewayIdentity) {
+        Path socket = properties.runtimeSocket();
+        return socket == null
+                ? new ChildProcesses(gatewayIdentity.folder().path().resolve(RuntimeProperties.SCRATCH_FOLDER))
+                : () -> RunnerPipe.connect(socket);
+    }
+
+    @Bean
+    CapsuleClient gatewayCapsules(LayerCalls layers) {
+        return new CapsuleClient(layers);
     }
 
     @Bean

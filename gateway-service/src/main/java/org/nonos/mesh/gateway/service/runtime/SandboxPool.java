@@ -18,7 +18,6 @@ import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Mono;
 
 /** A sandbox for each capsule in use. One is kept for a while, since starting and compiling take far longer than most runs. */
@@ -67,7 +66,7 @@ public final class SandboxPool implements AutoCloseable {
 
     static CallFailure notRunnable(String why) {
         return new CallFailure(
-                HttpStatus.UNPROCESSABLE_CONTENT, "not-runnable", "The capsule cannot be run: " + why + ".");
+                CallFailure.Kind.UNPROCESSABLE, "not-runnable", "The capsule cannot be run: " + why + ".");
     }
 
     /** What it is and asks for; fetches it if need be, and runs none of it. */

@@ -12,7 +12,6 @@ import org.springframework.core.Ordered;
 import org.springframework.http.HttpCookie;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -66,7 +65,7 @@ public final class AdminGuard implements WebFilter, Ordered {
         CallFailure refusal = judge(request, path);
         if (refusal != null) {
             refusals.accept("admin-" + refusal.code());
-            return ProblemHandler.write(exchange, refusal);
+            return ProblemHandler.write(exchange, Problem.of(refusal));
         }
         return chain.filter(exchange);
     }
@@ -83,7 +82,7 @@ public final class AdminGuard implements WebFilter, Ordered {
         String host = host(request.getHeaders().getFirst(HttpHeaders.HOST));
         if (!hosts.contains(host)) {
             return new CallFailure(
-                    HttpStatus.FORBIDDEN,
+                    CallFailure.Kind.FORBIDDEN,
                     "unknown-host",
                     "This node does not answer to that host name; use 127.0.0.1, or list the name in"
                             + " mesh.gateway.admin-hosts.");
@@ -104,18 +103,19 @@ public final class AdminGuard implements WebFilter, Ordered {
         }
         if (!token.matches(shown) && !SAFE.contains(request.getMethod())) {
             return new CallFailure(
-                    HttpStatus.FORBIDDEN,
+                    CallFailure.Kind.FORBIDDEN,
                     "read-only-token",
                     "This token may only look; a change takes the one in admin-token.");
         }
         return bearer == null && isForeign(request)
-                ? new CallFailure(HttpStatus.FORBIDDEN, "other-origin", "Another web site may not change this node.")
+                ? new CallFailure(
+                        CallFailure.Kind.FORBIDDEN, "other-origin", "Another web site may not change this node.")
                 : null;
     }
 
     private static CallFailure unauthorised() {
         return new CallFailure(
-                HttpStatus.UNAUTHORIZED,
+                CallFailure.Kind.UNAUTHENTICATED,
                 "token-missing-or-wrong",
                 "Show the token of the file admin-token in the node's data folder: Authorization: Bearer TOKEN.");
     }

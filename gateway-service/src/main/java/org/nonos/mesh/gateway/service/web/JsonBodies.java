@@ -14,7 +14,6 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ReactiveHttpInputMessage;
 import org.springframework.http.codec.HttpMessageReader;
@@ -81,7 +80,7 @@ public final class JsonBodies implements HttpMessageReader<Object> {
                 })
                 .onErrorMap(
                         DataBufferLimitException.class,
-                        e -> new CallFailure(HttpStatus.CONTENT_TOO_LARGE, "too-large", tooLong));
+                        e -> new CallFailure(CallFailure.Kind.TOO_LARGE, "too-large", tooLong));
     }
 
     private static String text(byte[] body) {

@@ -31,7 +31,7 @@ public class LoginController {
         String plain = shown.strip();
         if (!token.mayRead(plain)) {
             throw new CallFailure(
-                    HttpStatus.UNAUTHORIZED, "token-missing-or-wrong", "That is not this node's admin token.");
+                    CallFailure.Kind.UNAUTHENTICATED, "token-missing-or-wrong", "That is not this node's admin token.");
         }
         // No path, and a relative location: behind a proxy the page may be in a sub-path.
         ResponseCookie cookie = ResponseCookie.from(AdminGuard.cookieName(request), plain)

@@ -1,8 +1,5 @@
 package org.nonos.mesh.gateway.service.web;
 
-import io.grpc.Status;
-import io.grpc.StatusException;
-import io.grpc.StatusRuntimeException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,9 +7,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.call.CallFailure;
-import org.nonos.mesh.kit.store.StoreException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
@@ -35,7 +29,6 @@ import tools.jackson.databind.ObjectMapper;
 /** Turns every failure into problem+json with a code; what is our own fault shows no inside. */
 public final class ProblemHandler implements WebExceptionHandler, Ordered {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProblemHandler.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
@@ -48,10 +41,12 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
         if (failure instanceof MethodNotAllowedException method) {
             exchange.getResponse().getHeaders().setAllow(Set.copyOf(method.getSupportedMethods()));
         }
-        return write(exchange, of(failure));
+        return write(
+                exchange,
+                failure instanceof ResponseStatusException web ? ofWeb(web) : Problem.of(CallFailure.of(failure)));
     }
 
-    static Mono<Void> write(ServerWebExchange exchange, CallFailure problem) {
+    static Mono<Void> write(ServerWebExchange exchange, Problem problem) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("type", "urn:nonos-mesh:problem:" + problem.code());
         body.put("title", problem.status().getReasonPhrase());
@@ -76,30 +71,7 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
                 Mono.fromSupplier(() -> response.bufferFactory().wrap(JSON.writeValueAsBytes(body))));
     }
 
-    /** What a failure of an endpoint, or of a layer that it asked, is to the caller. */
-    public static CallFailure of(Throwable failure) {
-        return switch (failure) {
-            case CallFailure problem -> problem;
-            case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
-            case StatusException grpc -> ofStatus(grpc.getStatus());
-            case ResponseStatusException web -> ofWeb(web);
-            case StoreException store ->
-                new CallFailure(
-                        HttpStatus.INSUFFICIENT_STORAGE,
-                        "resource-exhausted",
-                        "The node " + store.getMessage() + ". "
-                                + store.trouble().remedy());
-            default -> {
-                LOG.error("an admin call failed", failure);
-                yield new CallFailure(
-                        HttpStatus.INTERNAL_SERVER_ERROR,
-                        "internal",
-                        "The node failed on this call; its log says more.");
-            }
-        };
-    }
-
-    private static CallFailure ofWeb(ResponseStatusException web) {
+    private static Problem ofWeb(ResponseStatusException web) {
         HttpStatus status = HttpStatus.resolve(web.getStatusCode().value());
         String reason = reason(web);
         HttpStatus known = status == null ? HttpStatus.BAD_REQUEST : status;
@@ -111,7 +83,7 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
             case CONTENT_TOO_LARGE -> "too-large";
             default -> "bad-request";
         };
-        return new CallFailure(known, code, reason == null ? known.getReasonPhrase() : reason);
+        return new Problem(known, code, reason == null ? known.getReasonPhrase() : reason, 0);
     }
 
     /** Spring's own words only where they are meant for callers. */
@@ -144,26 +116,6 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
 
     private static String words(Collection<?> all) {
         return all.stream().map(String::valueOf).sorted().collect(Collectors.joining(" or "));
-    }
-
-    private static CallFailure ofStatus(Status status) {
-        if (status.getCause() instanceof CallFailure problem) {
-            return problem;
-        }
-        String text = status.getDescription();
-        String detail = text == null || text.isBlank() ? status.getCode().name() : text;
-        return switch (status.getCode()) {
-            case NOT_FOUND -> CallFailure.notFound("not-found", detail);
-            case INVALID_ARGUMENT, OUT_OF_RANGE -> CallFailure.badRequest("bad-request", detail);
-            case FAILED_PRECONDITION, ALREADY_EXISTS, ABORTED ->
-                new CallFailure(HttpStatus.CONFLICT, "conflict", detail);
-            case RESOURCE_EXHAUSTED -> new CallFailure(HttpStatus.INSUFFICIENT_STORAGE, "resource-exhausted", detail);
-            case DEADLINE_EXCEEDED -> CallFailure.busy("The layer that this call needs is busy; try again.");
-            case UNAVAILABLE, UNIMPLEMENTED, CANCELLED ->
-                CallFailure.away("The layer that this call needs does not answer.");
-            default ->
-                new CallFailure(HttpStatus.BAD_GATEWAY, "layer-failed", "A layer failed on this call: " + detail);
-        };
     }
 
     /** Before Spring's own. */

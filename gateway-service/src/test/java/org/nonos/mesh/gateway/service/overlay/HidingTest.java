@@ -20,14 +20,14 @@ class HidingTest {
 
     @Test
     void anIdentityThatWasSeenCannotHideAndAHiddenOneIsNotShownByMistake() throws IOException {
-        Hiding.check(folder, true, settings);
+        new Hiding(true, settings).check(folder);
         Files.createFile(folder.resolve("identity.key"));
-        Hiding.check(folder, false, settings);
-        assertThatThrownBy(() -> Hiding.check(folder, true, settings))
+        new Hiding(false, settings).check(folder);
+        assertThatThrownBy(() -> new Hiding(true, settings).check(folder))
                 .hasMessageContaining("has run without --overlay-only");
-        Hiding.mark(folder);
-        Hiding.check(folder, true, settings);
-        assertThatThrownBy(() -> Hiding.check(folder, false, settings))
+        new Hiding(true, new MockEnvironment()).mark(folder);
+        new Hiding(true, settings).check(folder);
+        assertThatThrownBy(() -> new Hiding(false, settings).check(folder))
                 .hasMessageContaining("has run with --overlay-only");
     }
 
@@ -37,9 +37,10 @@ class HidingTest {
                 "mesh.discovery.advertised-endpoints",
                 "mesh.gateway.advertised-endpoints",
                 "mesh.gateway.radio.ports")) {
-            assertThatThrownBy(() -> Hiding.check(folder, true, new MockEnvironment().withProperty(key + "[0]", "x")))
+            assertThatThrownBy(() ->
+                            new Hiding(true, new MockEnvironment().withProperty(key + "[0]", "x")).check(folder))
                     .hasMessageContaining(key);
-            Hiding.check(folder, true, new MockEnvironment().withProperty(key, ""));
+            new Hiding(true, new MockEnvironment().withProperty(key, "")).check(folder);
         }
     }
 

@@ -16,12 +16,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -30,22 +28,6 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 public final class Backup {
     private static final String SQLITE_FOLDER = "org.sqlite.tmpdir";
     private static final String KEY = "gateway/identity.key";
-
-    /** Who the node is, and from what its services' addresses follow. */
-    private static final Set<String> IDENTITY = Set.of(
-            "mesh.properties",
-            "passphrase",
-            "gateway",
-            KEY,
-            "gateway/passphrase",
-            "gateway/realm",
-            "gateway/services.json",
-            "gateway/overlay-services",
-            "gateway/hidden",
-            "state");
-
-    private static final Pattern PASSING = Pattern.compile(
-            "node\\.log|local-token|gateway/(admin-url|runner.*)|.*(/lock|\\.db-wal|\\.db-shm|\\.part|\\.new|\\.damaged-.*)");
 
     private Backup() {}
 
@@ -64,14 +46,12 @@ public final class Backup {
         if (beside.startsWith(data.toRealPath())) {
             throw new CtlFailure(ExitCode.USAGE, "put the backup outside the data folder");
         }
+        Predicate<String> wanted = identityOnly ? new BackupSelection(data)::isIdentity : _ -> true;
         try (ScratchFolder scratch = ScratchFolder.in(beside)) {
             Path part = Files.createTempFile(scratch.path(), "backup", "");
             try (Archive archive = new Archive(part, progress)) {
-                if (!identityOnly) {
-                    loadSqlite();
-                    addDatabases(data, archive, scratch.path().resolve("copy"));
-                }
-                addFiles(data, archive, name -> identityOnly ? IDENTITY.contains(name) : !name.endsWith(".db"));
+                addDatabases(data, archive, wanted, scratch.path().resolve("copy"));
+                addFiles(data, archive, wanted.and(name -> !name.endsWith(".db")));
             }
             try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
                 written.force(true);
@@ -96,9 +76,11 @@ public final class Backup {
         }
     }
 
-    private static void addDatabases(Path data, Archive archive, Path copy) throws IOException {
+    private static void addDatabases(Path data, Archive archive, Predicate<String> wanted, Path copy)
+            throws IOException {
         for (Map.Entry<String, Path> each : contents(data).entrySet()) {
-            if (each.getKey().endsWith(".db")) {
+            if (each.getKey().endsWith(".db") && wanted.test(each.getKey())) {
+                loadSqlite();
                 try (Connection database = DriverManager.getConnection(
                                 "jdbc:sqlite:" + each.getValue().toUri());
                         PreparedStatement vacuum = database.prepareStatement("VACUUM INTO ?")) {
@@ -127,14 +109,13 @@ public final class Backup {
 
     /** Follows links, by which content may lie on another disk, and passes over what goes while it looks. */
     private static SortedMap<String, Path> contents(Path data) throws IOException {
+        BackupSelection selection = new BackupSelection(data);
         SortedMap<String, Path> all = new TreeMap<>();
         for (Deque<Path> folders = new ArrayDeque<>(List.of(data)); !folders.isEmpty(); ) {
             try (Stream<Path> paths = Files.list(folders.pop())) {
                 paths.forEach(path -> {
                     String name = data.relativize(path).toString();
-                    if (!PASSING.matcher(name).matches()
-                            && !name.equals("lost+found")
-                            && !name.startsWith(ScratchFolder.PREFIX)) {
+                    if (!selection.isSkipped(name)) {
                         all.put(name, path);
                         if (Files.isDirectory(path)) {
                             folders.push(path);

@@ -10,7 +10,6 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,10 +40,8 @@ final class ReadContent {
         return ShowCapsule.find(layers, capsuleId).flatMap(capsule -> {
             long readable = capsule.getReadableBytes();
             if (!capsule.getHeld() && (!partial || readable == 0)) {
-                return Mono.error(new CallFailure(
-                        HttpStatus.CONFLICT,
-                        "capsule-not-held",
-                        "This node has not all of the capsule; fetch it first."));
+                return Mono.error(CallFailure.conflict(
+                        "capsule-not-held", "This node has not all of the capsule; fetch it first."));
             }
             HttpHeaders headers = response.getHeaders();
             headers.setContentType(MediaType.APPLICATION_OCTET_STREAM);

@@ -44,8 +44,7 @@ final class SendOperatorEvent {
 
     private OperatorEventJson sent(OperatorEvent event, PublishResponse answer) {
         if (!answer.getRefused().isEmpty()) {
-            throw new CallFailure(
-                    HttpStatus.CONFLICT, "conflict", "Gossip did not take the event: " + answer.getRefused() + ".");
+            throw CallFailure.conflict("conflict", "Gossip did not take the event: " + answer.getRefused() + ".");
         }
         // Gossip brings it too, but perhaps not before the caller lists the events.
         events.keep(event);

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
-import org.nonos.mesh.gateway.service.web.ProblemHandler;
+import org.nonos.mesh.gateway.service.web.Problem;
 import org.nonos.mesh.local.fees.BillRequest;
 import org.nonos.mesh.local.fees.BillView;
 import reactor.core.publisher.Mono;
@@ -39,9 +39,9 @@ final class Bills {
     private static Throwable refusal(StatusRuntimeException failure) {
         Matcher said =
                 REFUSAL.matcher(Objects.requireNonNullElse(failure.getStatus().getDescription(), ""));
-        CallFailure general = ProblemHandler.of(failure);
-        return general.status().is4xxClientError() && said.matches()
-                ? new CallFailure(general.status(), said.group(1), said.group(2))
+        CallFailure general = CallFailure.of(failure);
+        return Problem.of(general).status().is4xxClientError() && said.matches()
+                ? new CallFailure(general.kind(), said.group(1), said.group(2))
                 : general;
     }
 }

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
-import org.nonos.mesh.gateway.service.overlay.BridgeService;
+import org.nonos.mesh.gateway.service.feature.InvitationFilter;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
@@ -23,10 +23,10 @@ final class AcceptInvitation {
     private static final int MAX_INVITATION_CHARS = InvitationText.MAX_CHARS;
 
     private final LayerCalls layers;
-    private final BridgeService bridges;
+    private final InvitationFilter invitations;
 
-    AcceptInvitation(LayerCalls layers, BridgeService bridges) {
-        this.bridges = bridges;
+    AcceptInvitation(LayerCalls layers, InvitationFilter invitations) {
+        this.invitations = invitations;
         this.layers = layers;
     }
 
@@ -43,8 +43,8 @@ final class AcceptInvitation {
                 DiscoveryGrpc.DiscoveryStub::acceptInvitation,
                 Invitation.newBuilder().setUri(uri).build(),
                 LayerCalls.LONG);
-        return Blocking.call(
-                        () -> bridges.accepting(uri, () -> taken.blockOptional().orElseThrow()))
+        return Blocking.call(() ->
+                        invitations.accepting(uri, () -> taken.blockOptional().orElseThrow()))
                 .map(record -> new InvitedJson(
                         Params.onion(record.getNodeId()),
                         List.copyOf(record.getEndpointsList()),

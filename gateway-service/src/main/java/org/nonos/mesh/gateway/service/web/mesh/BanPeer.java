@@ -26,7 +26,7 @@ final class BanPeer {
         return Blocking.run(() -> {
             if (!bans.ban(Params.node(node))) {
                 throw new CallFailure(
-                        HttpStatus.INSUFFICIENT_STORAGE,
+                        CallFailure.Kind.NO_ROOM,
                         "resource-exhausted",
                         "At most " + BanStore.MOST + " nodes can be banned; unban some.");
             }

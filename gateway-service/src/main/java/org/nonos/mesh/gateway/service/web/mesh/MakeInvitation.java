@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
-import org.nonos.mesh.gateway.service.overlay.BridgeService;
+import org.nonos.mesh.gateway.service.feature.InvitationFilter;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.shared.Empty;
@@ -22,10 +22,10 @@ import reactor.core.publisher.Mono;
 final class MakeInvitation {
 
     private final LayerCalls layers;
-    private final BridgeService bridges;
+    private final InvitationFilter invitations;
 
-    MakeInvitation(LayerCalls layers, BridgeService bridges) {
-        this.bridges = bridges;
+    MakeInvitation(LayerCalls layers, InvitationFilter invitations) {
+        this.invitations = invitations;
         this.layers = layers;
     }
 
@@ -33,7 +33,7 @@ final class MakeInvitation {
     @ResponseStatus(HttpStatus.CREATED)
     Mono<InvitationJson> invite() {
         return layers.discovery(DiscoveryGrpc.DiscoveryStub::invite, Empty.getDefaultInstance(), LayerCalls.LONG)
-                .map(invitation -> bridges.inviting(invitation.getUri()))
+                .map(invitation -> invitations.inviting(invitation.getUri()))
                 .map(uri -> new InvitationJson(uri, warning(uri), qrCode(uri)));
     }
 

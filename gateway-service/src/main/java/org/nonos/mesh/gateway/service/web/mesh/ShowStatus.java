@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.ProblemHandler;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.gateway.service.web.state.RootsJson;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
@@ -89,7 +89,7 @@ final class ShowStatus {
     }
 
     private static LayerJson missing(Layer layer, Throwable failure) {
-        return ProblemHandler.of(failure).isBusy() ? LayerJson.busy(layer) : LayerJson.down(layer);
+        return CallFailure.of(failure).isBusy() ? LayerJson.busy(layer) : LayerJson.down(layer);
     }
 
     /** In routing's words: those of the weakest circuit that stands, or what one would be like. */

@@ -1,11 +1,12 @@
 package org.nonos.mesh.gateway.service.web.receipt;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
-import org.nonos.mesh.gateway.service.runtime.RecordService;
+import org.nonos.mesh.gateway.service.feature.ReceiptCheck;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
@@ -26,10 +27,10 @@ final class MakeReceipt {
     private static final double MICROS_PER_MILLI = 1_000;
 
     private final LayerCalls layers;
-    private final RecordService records;
+    private final List<ReceiptCheck> checks;
 
-    MakeReceipt(LayerCalls layers, RecordService records) {
-        this.records = records;
+    MakeReceipt(LayerCalls layers, List<ReceiptCheck> checks) {
+        this.checks = checks;
         this.layers = layers;
     }
 
@@ -49,9 +50,8 @@ final class MakeReceipt {
                 .setCapsuleId(Params.id(Objects.requireNonNullElse(asked.capsuleId(), ""), "capsule"))
                 .setKind(Objects.requireNonNullElse(asked.kind(), ""))
                 .build();
-        if (request.getKind().equals(RecordService.EXECUTED)) {
-            records.requireRun(Bytes32.of(request.getCapsuleId().toByteArray()));
-        }
+        checks.forEach(check -> check.require(
+                request.getKind(), Bytes32.of(request.getCapsuleId().toByteArray())));
         return layers.state(StateGrpc.StateStub::makeReceipt, request, LayerCalls.LONG)
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(MadeReceiptJson::of);

@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway;
+package org.nonos.mesh.gateway.stream;
 
 /**
  * Every bound of exposed services and of the SOCKS listener. Exposed as {@code mesh.gateway.service-limits.*}; zero or
@@ -9,8 +9,6 @@ package org.nonos.mesh.gateway;
  * @param maxSocksConnections local programs' connections at a time
  * @param socksHandshakeMillis for a program to say where it wants to go
  * @param reachMillis from then on until it is connected or told why not
- * @param maxSharedCircuits circuits held for SOCKS connections at a time
- * @param sharedCircuitIdleMillis how long such a circuit waits for the next connection of the same program
  * @param maxDescriptors of other nodes' services kept here; 8 KiB each at most
  * @param maxIntroductions services for which this node is an introduction point
  * @param maxRendezvous rendezvous that wait or run at this node
@@ -21,8 +19,6 @@ public record ServiceLimits(
         int maxSocksConnections,
         int socksHandshakeMillis,
         int reachMillis,
-        int maxSharedCircuits,
-        int sharedCircuitIdleMillis,
         int maxDescriptors,
         int maxIntroductions,
         int maxRendezvous) {
@@ -33,15 +29,13 @@ public record ServiceLimits(
         maxSocksConnections = orDefault(maxSocksConnections, 256);
         socksHandshakeMillis = orDefault(socksHandshakeMillis, 10_000);
         reachMillis = orDefault(reachMillis, 30_000);
-        maxSharedCircuits = orDefault(maxSharedCircuits, 128);
-        sharedCircuitIdleMillis = orDefault(sharedCircuitIdleMillis, 60_000);
         maxDescriptors = orDefault(maxDescriptors, 2_048);
         maxIntroductions = orDefault(maxIntroductions, 512);
         maxRendezvous = orDefault(maxRendezvous, 512);
     }
 
     public static ServiceLimits defaults() {
-        return new ServiceLimits(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new ServiceLimits(0, 0, 0, 0, 0, 0, 0, 0);
     }
 
     private static int orDefault(int value, int standard) {

@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.service;
+package org.nonos.mesh.gateway.service.expose;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

@@ -1,12 +1,10 @@
-package org.nonos.mesh.gateway.service;
+package org.nonos.mesh.gateway.service.expose;
 
 import java.io.IOException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.service.expose.OnionServices;
-import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
@@ -24,22 +22,15 @@ final class ServicesLifecycle implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(ServicesLifecycle.class);
     private static final long SWEEP_SECONDS = 2;
 
-    private final GatewayProperties properties;
-    private final SharedCircuits circuits;
+    private final ServicesProperties properties;
     private final OnionServices services;
     private final SocksServer socks;
     private final Findings findings;
     private @Nullable ScheduledExecutorService timer;
     private volatile boolean running;
 
-    ServicesLifecycle(
-            GatewayProperties properties,
-            SharedCircuits circuits,
-            OnionServices services,
-            SocksServer socks,
-            Findings findings) {
+    ServicesLifecycle(ServicesProperties properties, OnionServices services, SocksServer socks, Findings findings) {
         this.properties = properties;
-        this.circuits = circuits;
         this.services = services;
         this.socks = socks;
         this.findings = findings;
@@ -57,7 +48,7 @@ final class ServicesLifecycle implements SmartLifecycle {
         running = true;
     }
 
-    void sweep() {
+    private void sweep() {
         if (properties.socksEnabled() && socks.address().isEmpty()) {
             listen();
         }
@@ -69,7 +60,6 @@ final class ServicesLifecycle implements SmartLifecycle {
                                 + " last ten minutes, and was refused.",
                         "Let only names that end in .mesh go through the proxy, and let the proxy look them up"
                                 + " (socks5h://). The log names what was asked for."));
-        circuits.sweep();
         services.maintain();
         findings.when(
                 services.needsIntroductionPoints(),

@@ -1,23 +1,16 @@
-package org.nonos.mesh.gateway.service;
+package org.nonos.mesh.gateway.service.expose;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.nio.file.Path;
 import java.security.SecureRandom;
-import org.nonos.mesh.capsule.sandbox.ChildProcesses;
-import org.nonos.mesh.capsule.sandbox.RunnerPipe;
-import org.nonos.mesh.gateway.service.attach.Attachments;
-import org.nonos.mesh.gateway.service.attach.CircuitConversations;
-import org.nonos.mesh.gateway.service.expose.CoreRunner;
-import org.nonos.mesh.gateway.service.expose.ExposeHandler;
-import org.nonos.mesh.gateway.service.expose.MeshReach;
-import org.nonos.mesh.gateway.service.expose.OnionServices;
+import java.util.List;
+import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
-import org.nonos.mesh.gateway.service.runtime.SiteViewer;
+import org.nonos.mesh.gateway.service.socks.LocalNames;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.socks.StrayRequests;
 import org.nonos.mesh.gateway.service.stream.BondedStreams;
@@ -26,46 +19,28 @@ import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 
 /** Wires exposed services and the SOCKS listener. */
-@Configuration(proxyBeanMethods = false)
-class GatewayServicesConfiguration {
+@GatewayFeature
+@EnableConfigurationProperties(ServicesProperties.class)
+public class ServicesConfiguration {
 
     /** After the identity: the folder is then locked and checked. */
     @Bean
     ExposeHandler gatewayExposeHandler(
             IdentityCustody gatewayIdentity,
             OnionServices gatewayOnionServices,
-            GatewayProperties properties,
+            ServicesProperties properties,
             SecureRandom gatewayRandom) {
         return ExposeHandler.open(
                 gatewayIdentity.folder().path(), gatewayOnionServices, properties.serviceLimits(), gatewayRandom);
     }
 
     @Bean
-    RunnerPipe.Origin gatewayRunners(GatewayProperties properties, IdentityCustody gatewayIdentity) {
-        Path socket = properties.runtimeSocket();
-        return socket == null
-                ? new ChildProcesses(gatewayIdentity.folder().path().resolve("runner"))
-                : () -> RunnerPipe.connect(socket);
-    }
-
-    @Bean
-    SharedCircuits gatewaySharedCircuits(
-            ForwardingLoop gatewayForwarding, LocalChannels channels, GatewayProperties properties) {
-        return new SharedCircuits(
-                gatewayForwarding,
-                channels,
-                properties.serviceLimits(),
-                properties.limits().maxStreamsPerCircuit(),
-                channels.clock());
-    }
-
-    @Bean
     BondedStreams gatewayBondedStreams(
-            GatewayProperties properties,
+            ServicesProperties properties,
             SecureRandom gatewayRandom,
             Refusals gatewayRefusals,
             MeterRegistry registry) {
@@ -78,7 +53,7 @@ class GatewayServicesConfiguration {
     OnionServices gatewayOnionServices(
             IdentityCustody gatewayIdentity,
             MeshProperties mesh,
-            GatewayProperties properties,
+            ServicesProperties properties,
             SharedCircuits gatewaySharedCircuits,
             BondedStreams gatewayBondedStreams,
             ForwardingLoop gatewayForwarding,
@@ -100,8 +75,8 @@ class GatewayServicesConfiguration {
 
     @Bean(destroyMethod = "")
     SocksServer gatewaySocks(
-            SiteViewer gatewayViewer,
-            GatewayProperties properties,
+            List<LocalNames> localNames,
+            ServicesProperties properties,
             SharedCircuits gatewaySharedCircuits,
             OnionServices gatewayOnionServices,
             BondedStreams gatewayBondedStreams,
@@ -111,31 +86,24 @@ class GatewayServicesConfiguration {
                 properties.socksPort(),
                 properties.serviceLimits(),
                 new MeshReach(gatewaySharedCircuits, gatewayOnionServices, gatewayBondedStreams),
-                gatewayViewer::portOf,
+                host -> localNames.stream()
+                        .flatMapToInt(names -> names.portOf(host).stream())
+                        .findFirst(),
                 gatewayForwarding.eventLoop(),
                 gatewayRefusals::count,
                 new StrayRequests(System::currentTimeMillis, LoggerFactory.getLogger(SocksServer.class)::warn));
     }
 
     @Bean
-    CircuitConversations gatewayConversations(SharedCircuits gatewaySharedCircuits, Attachments gatewayAttachments) {
-        return new CircuitConversations(gatewaySharedCircuits, gatewayAttachments);
-    }
-
-    @Bean
     ServicesLifecycle gatewayServicesLifecycle(
-            CircuitConversations gatewayConversations,
-            GatewayProperties properties,
+            ServicesProperties properties,
             GatewayOutside gatewayOutside,
             ExposeHandler gatewayExposeHandler,
-            SharedCircuits gatewaySharedCircuits,
             OnionServices gatewayOnionServices,
             SocksServer gatewaySocks,
             Findings gatewayFindings,
             MeterRegistry registry) {
-        gatewayOutside.connect(service -> service.equals(CircuitConversations.SERVICE)
-                ? gatewayConversations::accept
-                : gatewayExposeHandler.find(service));
+        gatewayOutside.connect(gatewayExposeHandler::find);
         Gauge.builder(
                         "mesh.gateway.services",
                         gatewayExposeHandler,
@@ -163,7 +131,6 @@ class GatewayServicesConfiguration {
         Gauge.builder("mesh.gateway.meetings", gatewayOnionServices, OnionServices::rendezvous)
                 .description("Deprecated name of mesh_gateway_rendezvous")
                 .register(registry);
-        return new ServicesLifecycle(
-                properties, gatewaySharedCircuits, gatewayOnionServices, gatewaySocks, gatewayFindings);
+        return new ServicesLifecycle(properties, gatewayOnionServices, gatewaySocks, gatewayFindings);
     }
 }

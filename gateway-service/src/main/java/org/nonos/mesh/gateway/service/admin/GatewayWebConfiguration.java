@@ -1,11 +1,10 @@
-package org.nonos.mesh.gateway.service;
+package org.nonos.mesh.gateway.service.admin;
 
 import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
@@ -48,17 +47,17 @@ class GatewayWebConfiguration {
     private static final String UNPACKAGED = "development";
 
     @Bean
-    AdminServer gatewayAdminServer(GatewayProperties properties) {
+    AdminServer gatewayAdminServer(AdminProperties properties) {
         return new AdminServer(properties.adminBind(), properties.adminPort());
     }
 
     @Bean
-    AdminUrlFile gatewayAdminUrl(MeshProperties mesh, GatewayProperties properties) {
+    AdminUrlFile gatewayAdminUrl(MeshProperties mesh, AdminProperties properties) {
         return new AdminUrlFile(mesh.folder(Layer.GATEWAY), properties.adminBind());
     }
 
     @Bean
-    AdminGuard gatewayAdminGuard(GatewayProperties properties, AdminToken gatewayAdminToken, Refusals gatewayRefusals) {
+    AdminGuard gatewayAdminGuard(AdminProperties properties, AdminToken gatewayAdminToken, Refusals gatewayRefusals) {
         Set<String> hosts = new HashSet<>(Set.of("127.0.0.1", "localhost", "::1", "0:0:0:0:0:0:0:1"));
         InetAddress bind = properties.adminBind();
         if (!bind.isAnyLocalAddress()) {
@@ -92,11 +91,6 @@ class GatewayWebConfiguration {
     @Bean
     static LateDescription gatewayLateDescription() {
         return new LateDescription();
-    }
-
-    @Bean
-    LayerCalls gatewayLayerCalls(LocalChannels channels) {
-        return new LayerCalls(channels);
     }
 
     @Bean

@@ -1,0 +1,63 @@
+package org.nonos.mesh.gateway.service.admin;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.nonos.mesh.gateway.service.GatewayProperties;
+import org.nonos.mesh.gateway.service.feature.FeatureSettings;
+import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.health.FindingSource;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.key.SecretGuard;
+import org.nonos.mesh.gateway.service.web.AdminToken;
+import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.kit.health.Finding;
+import org.nonos.mesh.kit.local.LocalProperties;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+
+/** The admin API as a feature: its settings and tokens, and its server where the process has one. */
+@GatewayFeature
+@EnableConfigurationProperties(AdminProperties.class)
+@Import(GatewayWebConfiguration.class)
+public class AdminConfiguration {
+
+    /** After the identity: the folder is then locked and checked. */
+    @Bean
+    AdminToken gatewayAdminToken(IdentityCustody gatewayIdentity, SecureRandom gatewayRandom) {
+        return AdminToken.open(gatewayIdentity.folder().path(), gatewayRandom);
+    }
+
+    /** After the tokens, which are then on the disk. */
+    @Bean
+    SecretGuard gatewaySecretGuard(
+            AdminToken gatewayAdminToken,
+            MeshProperties mesh,
+            GatewayProperties properties,
+            LocalProperties local,
+            List<FeatureSettings> features,
+            SecureRandom gatewayRandom) {
+        Map<Path, String> files = new HashMap<>();
+        KnownSecrets.DATA_FOLDER_FILES.forEach(
+                (name, kind) -> files.put(mesh.home().resolve(name), kind));
+        Optional.ofNullable(properties.passphraseFile()).ifPresent(it -> files.put(it, "this node's passphrase"));
+        Optional.ofNullable(local.tokenFile()).ifPresent(it -> files.put(it, "this node's local token"));
+        features.forEach(feature -> files.putAll(feature.secretFiles()));
+        return SecretGuard.of(files, gatewayRandom);
+    }
+
+    @Bean
+    FindingSource gatewayAdminFindings(AdminProperties properties) {
+        return findings -> findings.when(
+                properties.adminBeyondLoopback(),
+                Finding.warning(
+                        "GATEWAY-ADMIN-BEYOND-LOOPBACK",
+                        "The admin API listens beyond this machine, without TLS of its own.",
+                        "Let only a trusted network reach it. In a container, publish its port on 127.0.0.1 alone, as docker-compose.yml does; elsewhere set mesh.gateway.admin-address to 127.0.0.1."));
+    }
+}

@@ -1,0 +1,50 @@
+package org.nonos.mesh.gateway.service.expose;
+
+import static org.nonos.mesh.gateway.service.feature.SettingChecks.port;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Set;
+import org.nonos.mesh.gateway.service.feature.FeatureSettings;
+import org.nonos.mesh.gateway.service.feature.ListeningPort;
+import org.nonos.mesh.gateway.service.socks.SocksServer;
+import org.nonos.mesh.gateway.stream.ServiceLimits;
+import org.nonos.mesh.gateway.stream.StreamLimits;
+import org.nonos.mesh.protocol.backup.BackupRules;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.NestedConfigurationProperty;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.annotation.Order;
+
+/**
+ * The configuration of exposed services and of the SOCKS listener.
+ *
+ * @param socksEnabled whether programs of this machine find a SOCKS5 listener on 127.0.0.1
+ * @param socksPort its TCP port; 0 takes a free port
+ * @param serviceLimits bounds of exposed services and of the SOCKS listener
+ * @param streamLimits bounds of the streams between them
+ */
+@ConfigurationProperties("mesh.gateway")
+@Order(1)
+public record ServicesProperties(
+        @DefaultValue("true") boolean socksEnabled,
+        @DefaultValue("40513") int socksPort,
+        @NestedConfigurationProperty @DefaultValue ServiceLimits serviceLimits,
+        @NestedConfigurationProperty @DefaultValue StreamLimits streamLimits)
+        implements FeatureSettings {
+
+    public ServicesProperties {
+        port("socks-port", socksPort, 0);
+    }
+
+    @Override
+    public List<ListeningPort> listeningPorts() {
+        InetSocketAddress bind = new InetSocketAddress(SocksServer.ADDRESS, socksPort);
+        return socksEnabled ? List.of(new ListeningPort("", "mesh.gateway.socks-port", bind, false)) : List.of();
+    }
+
+    @Override
+    public BackupRules backupRules() {
+        return new BackupRules(Set.of(ExposedServiceStore.FILE), Set.of());
+    }
+}

@@ -1,0 +1,32 @@
+package org.nonos.mesh.gateway.service.web;
+
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.springframework.http.HttpStatus;
+
+/**
+ * A failure as HTTP states it (RFC 9457).
+ *
+ * @param retryAfterSeconds when the same request may do better; 0: not said
+ */
+public record Problem(HttpStatus status, String code, String detail, int retryAfterSeconds) {
+
+    public static Problem of(CallFailure failure) {
+        return new Problem(statusOf(failure.kind()), failure.code(), failure.detail(), failure.isBusy() ? 1 : 0);
+    }
+
+    private static HttpStatus statusOf(CallFailure.Kind kind) {
+        return switch (kind) {
+            case UPSTREAM_FAILED -> HttpStatus.BAD_GATEWAY;
+            case INVALID -> HttpStatus.BAD_REQUEST;
+            case CONFLICT -> HttpStatus.CONFLICT;
+            case TOO_LARGE -> HttpStatus.CONTENT_TOO_LARGE;
+            case FORBIDDEN -> HttpStatus.FORBIDDEN;
+            case NO_ROOM -> HttpStatus.INSUFFICIENT_STORAGE;
+            case INTERNAL -> HttpStatus.INTERNAL_SERVER_ERROR;
+            case NOT_FOUND -> HttpStatus.NOT_FOUND;
+            case UNAVAILABLE -> HttpStatus.SERVICE_UNAVAILABLE;
+            case UNAUTHENTICATED -> HttpStatus.UNAUTHORIZED;
+            case UNPROCESSABLE -> HttpStatus.UNPROCESSABLE_CONTENT;
+        };
+    }
+}

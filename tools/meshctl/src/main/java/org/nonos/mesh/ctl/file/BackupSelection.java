@@ -1,0 +1,66 @@
+package org.nonos.mesh.ctl.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.protocol.backup.BackupRules;
+import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.text.SavedText;
+
+/** Which files of a data folder go into a backup: by conventions that all layers share, and by the {@link BackupRules} in each layer's folder. */
+final class BackupSelection {
+
+    private static final Set<String> SETTINGS = Set.of("mesh.properties", "passphrase");
+    private static final Pattern TRANSIENT = Pattern.compile(
+            "node\\.log|local-token|lost\\+found|.*(/lock|\\.db-wal|\\.db-shm|\\.part|\\.new|\\.damaged-.*)");
+
+    /** For folders of release 0.1.0, which wrote no rules. Nothing is added here: a feature registers its own files. */
+    private static final Map<String, BackupRules> RELEASED = Map.of(
+            "gateway",
+            new BackupRules(
+                    Set.of("identity.key", "passphrase", "realm", "services.json", "overlay-services", "hidden"),
+                    Set.of("admin-url", "runner")),
+            "state",
+            BackupRules.NONE);
+
+    private final Map<String, BackupRules> byFolder = new HashMap<>(RELEASED);
+
+    BackupSelection(Path data) throws IOException {
+        for (Layer layer : Layer.values()) {
+            Path file = data.resolve(layer.id()).resolve(BackupRules.FILE);
+            if (Files.exists(file)) {
+                String text = SavedText.decode(Files.readAllBytes(file))
+                        .asOptional()
+                        .orElseThrow(() -> new CtlFailure(
+                                ExitCode.FAILED, file + " is damaged; the node writes it again when it starts"));
+                byFolder.merge(layer.id(), BackupRules.parse(text), BackupRules::and);
+            }
+        }
+    }
+
+    /** @param name relative to the data folder */
+    boolean isSkipped(String name) {
+        String[] parts = name.split("/");
+        return TRANSIENT.matcher(name).matches()
+                || name.startsWith(ScratchFolder.PREFIX)
+                || (parts.length > 1 && rulesOf(parts[0]).skips(parts[1]));
+    }
+
+    /** Whether an identity export holds it. */
+    boolean isIdentity(String name) {
+        String[] parts = name.split("/");
+        return parts.length > 1
+                ? rulesOf(parts[0]).identity().contains(parts[1])
+                : SETTINGS.contains(name) || byFolder.containsKey(name);
+    }
+
+    private BackupRules rulesOf(String folder) {
+        return byFolder.getOrDefault(folder, BackupRules.NONE);
+    }
+}
