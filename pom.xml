@@ -36,6 +36,12 @@
     <module>routing-service</module>
     <module>gossip-service</module>
     <module>state-service</module>
+    <module>gateway-service/core</module>
+    <module>gateway-service/rest</module>
+    <module>gateway-service/services</module>
+    <module>gateway-service/overlay</module>
+    <module>gateway-service/radio</module>
+    <module>gateway-service/runtime</module>
     <module>gateway-service</module>
     <module>node</module>
     <module>tools/meshctl</module>
@@ -156,6 +162,36 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>state-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-rest</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-services</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-overlay</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-radio</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

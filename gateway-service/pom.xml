@@ -15,74 +15,32 @@
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-protocol</artifactId>
+      <artifactId>gateway-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-onion</artifactId>
+      <artifactId>gateway-rest</artifactId>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-rendezvous</artifactId>
+      <artifactId>gateway-services</artifactId>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-service-kit</artifactId>
+      <artifactId>gateway-overlay</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-radio</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
-    <!-- The library itself; on other platforms the JDK's selector serves. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springdoc</groupId>
-      <artifactId>springdoc-openapi-starter-webflux-api</artifactId>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-simulation</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-capsule</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.zxing</groupId>
-      <artifactId>core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fazecast</groupId>
-      <artifactId>jSerialComm</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler-proxy</artifactId>
     </dependency>
   </dependencies>
 

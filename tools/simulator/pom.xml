@@ -38,7 +38,7 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-service</artifactId>
+      <artifactId>gateway-radio</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
