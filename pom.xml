@@ -35,6 +35,7 @@
     <module>trust-service</module>
     <module>routing-service</module>
     <module>gossip-service</module>
+    <module>state-service/core</module>
     <module>state-service</module>
     <module>gateway-service/core</module>
     <module>gateway-service/rest</module>
@@ -157,6 +158,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>gossip-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>state-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

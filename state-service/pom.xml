@@ -15,15 +15,15 @@
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-proof</artifactId>
+      <artifactId>state-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-service-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-proof</artifactId>
     </dependency>
     <!-- Keys that are worth nothing. -->
     <dependency>
@@ -36,11 +36,6 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-simulation</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -68,13 +68,7 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>state-service</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>state-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

@@ -1,4 +1,4 @@
-/** The state layer's Spring shell: storage, streams, the local API, metrics. No protocol decisions. */
+/** The state layer's Spring shell: its beans and main class. Neither it nor the packages below make protocol decisions. */
 @NullMarked
 package org.nonos.mesh.state.service;
 

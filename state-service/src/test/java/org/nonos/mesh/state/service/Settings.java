@@ -1,16 +1,17 @@
 package org.nonos.mesh.state.service;
 
 import java.util.Map;
+import org.nonos.mesh.state.service.runtime.StateProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** The layer's properties as Spring binds them. */
-final class Settings {
+public final class Settings {
 
     private Settings() {}
 
-    static StateProperties bind(Map<String, String> values) {
+    public static StateProperties bind(Map<String, String> values) {
         return new Binder(new MapConfigurationPropertySource(values))
                 .bindOrCreate("mesh.state", Bindable.of(StateProperties.class));
     }

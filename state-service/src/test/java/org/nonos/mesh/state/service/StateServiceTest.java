@@ -41,8 +41,9 @@ import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.service.storage.ContentRecovery;
 
-class StateServiceTest {
+public class StateServiceTest {
 
     @TempDir
     Path folder;
@@ -422,7 +423,7 @@ class StateServiceTest {
         return answer.get(20, TimeUnit.SECONDS);
     }
 
-    static void await(BooleanSupplier condition) {
+    public static void await(BooleanSupplier condition) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("waited 20 s in vain").isLessThan(deadline);

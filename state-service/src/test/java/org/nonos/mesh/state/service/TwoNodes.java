@@ -54,35 +54,42 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.state.ceremony.NamedCircuit;
+import org.nonos.mesh.state.service.ceremony.CeremonyMesh;
+import org.nonos.mesh.state.service.ceremony.CeremonyRpc;
+import org.nonos.mesh.state.service.ceremony.CeremonyService;
+import org.nonos.mesh.state.service.ceremony.KeyPublisher;
+import org.nonos.mesh.state.service.rpc.StateRpc;
+import org.nonos.mesh.state.service.runtime.StateRuntime;
+import org.nonos.mesh.state.service.storage.StateStorage;
 
 /** Two or more real state services in one JVM, with stand-ins for the other layers: links and circuits are method calls. */
-final class TwoNodes implements AutoCloseable {
+public final class TwoNodes implements AutoCloseable {
 
-    final List<Node> nodes = new ArrayList<>();
+    public final List<Node> nodes = new ArrayList<>();
 
-    TwoNodes(Path folder) {
+    public TwoNodes(Path folder) {
         this(folder, 2);
     }
 
-    TwoNodes(Path folder, int count) {
+    public TwoNodes(Path folder, int count) {
         for (int i = 0; i < count; i++) {
             nodes.add(new Node(i, folder.resolve("node" + i)));
         }
     }
 
-    final class Node {
-        final IdentityKey key;
+    public final class Node {
+        public final IdentityKey key;
         final Path folder;
-        final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        public final SimpleMeterRegistry registry = new SimpleMeterRegistry();
         final List<SelfFacts> advertised = new CopyOnWriteArrayList<>();
         final List<Observation> observed = new CopyOnWriteArrayList<>();
-        final List<ByteString> trusted = new CopyOnWriteArrayList<>();
-        final List<StreamObserver<GossipItem>> subscribers = new CopyOnWriteArrayList<>();
+        public final List<ByteString> trusted = new CopyOnWriteArrayList<>();
+        public final List<StreamObserver<GossipItem>> subscribers = new CopyOnWriteArrayList<>();
         final List<byte[]> servedBytes = Collections.synchronizedList(new ArrayList<>());
         volatile @Nullable StreamObserver<LayerDown> attachment;
-        LocalChannels channels;
+        public LocalChannels channels;
         LocalServer server;
-        StateRuntime runtime;
+        public StateRuntime runtime;
         CeremonyService ceremonies;
 
         Node(int number, Path folder) {
@@ -93,7 +100,7 @@ final class TwoNodes implements AutoCloseable {
             start();
         }
 
-        void start() {
+        public void start() {
             LocalTransport transport = LocalTransport.InProcess.create();
             channels = new LocalChannels(transport);
             MeshProperties mesh = new MeshProperties(folder, "two-nodes", 60);
@@ -129,7 +136,7 @@ final class TwoNodes implements AutoCloseable {
             runtime.gossip().start();
         }
 
-        void stop() {
+        public void stop() {
             attachment = null;
             subscribers.clear();
             ceremonies.close();
@@ -140,15 +147,15 @@ final class TwoNodes implements AutoCloseable {
             server.stop();
         }
 
-        StateGrpc.StateBlockingStub state() {
+        public StateGrpc.StateBlockingStub state() {
             return StateGrpc.newBlockingStub(channels.to(Layer.STATE));
         }
 
-        StateGrpc.StateStub stateAsync() {
+        public StateGrpc.StateStub stateAsync() {
             return StateGrpc.newStub(channels.to(Layer.STATE));
         }
 
-        Node other() {
+        public Node other() {
             return nodes.get(0) == this ? nodes.get(1) : nodes.get(0);
         }
 
@@ -164,7 +171,7 @@ final class TwoNodes implements AutoCloseable {
                     .orElseGet(this::other);
         }
 
-        ByteString id() {
+        public ByteString id() {
             return ByteString.copyFrom(key.nodeId().toArray());
         }
 
@@ -177,7 +184,7 @@ final class TwoNodes implements AutoCloseable {
             }
         }
 
-        void linkToOther() {
+        public void linkToOther() {
             others().forEach(far -> down(LayerDown.newBuilder()
                     .setLinkUp(LinkUp.newBuilder().setNodeId(far.id()))
                     .build()));

@@ -7,8 +7,8 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
-import org.nonos.mesh.state.ReceiptChecker;
-import org.nonos.mesh.state.ReceiptFacts;
+import org.nonos.mesh.state.receipt.ReceiptChecker;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
 
 /** Receipts that are a number and the length of a real one, about 4,096 capsules; all of them verify, at no cost. */
 final class NumberedReceipts implements ReceiptChecker {

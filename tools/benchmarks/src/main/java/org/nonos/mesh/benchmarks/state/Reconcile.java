@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 import org.nonos.mesh.benchmarks.Report;
 import org.nonos.mesh.kit.store.Store;
 import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.state.StateEffect;
-import org.nonos.mesh.state.StateInput;
-import org.nonos.mesh.state.Way;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.message.RootsFrame;
 
 /**

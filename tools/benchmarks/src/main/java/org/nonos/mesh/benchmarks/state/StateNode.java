@@ -11,14 +11,14 @@ import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
-import org.nonos.mesh.state.Limits;
-import org.nonos.mesh.state.ReceiptFacts;
-import org.nonos.mesh.state.RootsInfo;
 import org.nonos.mesh.state.StateCore;
-import org.nonos.mesh.state.StateEffect;
-import org.nonos.mesh.state.StateInput;
-import org.nonos.mesh.state.Tables;
-import org.nonos.mesh.state.Timing;
+import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.RootsInfo;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.Timing;
+import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
 
 /** A state layer's core with many receipts, under a clock that stands still unless told. */
 final class StateNode {

@@ -6,8 +6,8 @@ import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.simulation.VirtualTime;
-import org.nonos.mesh.state.CapsuleInfo;
-import org.nonos.mesh.state.Reply;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.trust.TrustScore;
 
 /** Looks into the honest nodes of a mesh for what must hold between them. */

@@ -57,7 +57,7 @@ import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
-import org.nonos.mesh.state.StateInput;
+import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.trust.Observation;
 import org.nonos.mesh.trust.TrustCore;
 import org.nonos.mesh.trust.TrustEffect;

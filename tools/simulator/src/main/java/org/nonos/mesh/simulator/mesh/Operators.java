@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.simulation.VirtualTime;
-import org.nonos.mesh.state.CapsuleInfo;
-import org.nonos.mesh.state.Reply;
-import org.nonos.mesh.state.StateInput;
-import org.nonos.mesh.state.TransferInfo;
-import org.nonos.mesh.state.TransferState;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.TransferInfo;
+import org.nonos.mesh.state.api.TransferState;
 
 /** What people do with their nodes: they publish, and fetch what others have published. */
 final class Operators {

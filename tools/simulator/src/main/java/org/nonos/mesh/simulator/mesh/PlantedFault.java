@@ -2,9 +2,9 @@ package org.nonos.mesh.simulator.mesh;
 
 import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.LayerCore;
-import org.nonos.mesh.state.StateEffect;
-import org.nonos.mesh.state.StateInput;
-import org.nonos.mesh.state.Tables;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.Tables;
 
 /** A fault that the simulator must find: what a layer would do that has a mistake in it. */
 enum PlantedFault {

@@ -35,9 +35,9 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.ReceiptChecker;
-import org.nonos.mesh.state.ReceiptFacts;
-import org.nonos.mesh.state.ReceiptProofs;
+import org.nonos.mesh.state.receipt.ReceiptChecker;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.receipt.ReceiptProofs;
 import org.nonos.mesh.trust.ring.RingView;
 
 /** A node's receipts: made and verified over the rings that its trust layer accepts. */

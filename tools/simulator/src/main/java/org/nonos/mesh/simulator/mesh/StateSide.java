@@ -31,20 +31,20 @@ import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
-import org.nonos.mesh.state.CapsuleInfo;
-import org.nonos.mesh.state.FetchOptions;
-import org.nonos.mesh.state.Limits;
-import org.nonos.mesh.state.ReceiptFacts;
-import org.nonos.mesh.state.Reply;
 import org.nonos.mesh.state.StateCore;
-import org.nonos.mesh.state.StateEffect;
-import org.nonos.mesh.state.StateInput;
-import org.nonos.mesh.state.Tables;
-import org.nonos.mesh.state.Timing;
-import org.nonos.mesh.state.TransferInfo;
-import org.nonos.mesh.state.Way;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.Timing;
+import org.nonos.mesh.state.api.TransferInfo;
+import org.nonos.mesh.state.api.Way;
+import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
 
 /** A node's state layer with what surrounds it: content, receipts, and streams over circuits to other nodes. */
 final class StateSide {

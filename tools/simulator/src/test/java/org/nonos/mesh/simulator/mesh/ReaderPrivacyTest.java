@@ -16,14 +16,14 @@ import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.simulation.VirtualTime;
-import org.nonos.mesh.state.CapsuleInfo;
-import org.nonos.mesh.state.FetchOptions;
-import org.nonos.mesh.state.LegInfo;
-import org.nonos.mesh.state.Reply;
-import org.nonos.mesh.state.RootsInfo;
-import org.nonos.mesh.state.StateInput;
-import org.nonos.mesh.state.TransferInfo;
-import org.nonos.mesh.state.TransferState;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.LegInfo;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.RootsInfo;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.TransferInfo;
+import org.nonos.mesh.state.api.TransferState;
 
 /** Whole nodes: one reads a capsule without listing it, meets a lying holder, and is compared with those that read nothing. */
 class ReaderPrivacyTest {

@@ -1,0 +1,353 @@
+package org.nonos.mesh.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.LayerCore;
+import org.nonos.mesh.protocol.core.Question;
+import org.nonos.mesh.protocol.core.Rows;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.topology.Storers;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.Advertise;
+import org.nonos.mesh.state.api.StateEffect.Answer;
+import org.nonos.mesh.state.api.StateEffect.Condition;
+import org.nonos.mesh.state.api.StateEffect.Counted;
+import org.nonos.mesh.state.api.StateEffect.Happening;
+import org.nonos.mesh.state.api.StateEffect.Penalise;
+import org.nonos.mesh.state.api.StateEffect.Persist;
+import org.nonos.mesh.state.api.StateEffect.Trouble;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.Timing;
+import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.Tables.ClosedCycle;
+import org.nonos.mesh.state.catalogue.WriteBuffer;
+import org.nonos.mesh.state.fetch.Lookups;
+import org.nonos.mesh.state.fetch.Transfer;
+import org.nonos.mesh.state.fetch.TransferSlots;
+import org.nonos.mesh.state.fetch.Transfers;
+import org.nonos.mesh.state.holding.DamagedCapsules;
+import org.nonos.mesh.state.holding.Imports;
+import org.nonos.mesh.state.holding.Publications;
+import org.nonos.mesh.state.holding.Retention;
+import org.nonos.mesh.state.holding.RunningReports;
+import org.nonos.mesh.state.holding.StateQuestions;
+import org.nonos.mesh.state.intake.FoundContent;
+import org.nonos.mesh.state.intake.RecordIntake;
+import org.nonos.mesh.state.intake.RecordIntake.Result;
+import org.nonos.mesh.state.offer.Handovers;
+import org.nonos.mesh.state.offer.HolderOffers;
+import org.nonos.mesh.state.offer.OwnReceipts;
+import org.nonos.mesh.state.receipt.ReceiptChecker;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.reconcile.Neighbourhood;
+import org.nonos.mesh.state.reconcile.RootExchange;
+import org.nonos.mesh.state.remote.Sessions;
+import org.nonos.mesh.state.remote.SourceRanking;
+import org.nonos.mesh.state.serve.OfferIntake;
+import org.nonos.mesh.state.serve.Responder;
+import org.nonos.mesh.state.time.AnchorChain;
+import org.nonos.mesh.state.time.TimeOfDay;
+
+/**
+ * The state layer's protocol. Restore what the store holds, then step.
+ *
+ * <p>What it keeps to: a record comes into a tree only after it was verified and together with its being written; an
+ * answer or a gossip comes after the {@link Persist} it rests on; the same set of records gives the same roots.
+ */
+public final class StateCore implements LayerCore<StateInput, StateEffect> {
+
+    private static final int SEEDED_PER_CYCLE = 16;
+    private static final int FORGERY_WEIGHT = 20;
+
+    private final Timing timing;
+    private final TimeOfDay time;
+    private final OwnReceipts ownReceipts;
+    private final WriteBuffer rows;
+    private final Catalogue catalogue;
+    private final AnchorChain cycles;
+    private final RecordIntake intake;
+    private final Sessions sessions = new Sessions();
+    private final SourceRanking ranking;
+    private final RootExchange exchange;
+    private final Neighbourhood neighbourhood;
+    private final Lookups lookups;
+    private final Handovers handovers;
+    private final FoundContent foundContent;
+    private final Transfers transfers;
+    private final Responder responder;
+    private final StateQuestions questions;
+    private final Publications publications;
+    private final Imports imports;
+    private final HolderOffers offers;
+    private final RunningReports running;
+    private final DamagedCapsules damaged;
+    private final Retention retention;
+    private final Restorer restorer;
+    private boolean hasBegun;
+
+    /**
+     * @param store where what this core persists is committed
+     * @param random decides jitter, the order of holders, and the keys of sketches, which peers must not foresee
+     * @param nowMillis the time of day, which says what cycle it is
+     */
+    public StateCore(
+            NodeId self,
+            Limits limits,
+            Timing timing,
+            ProofCycles proofCycles,
+            ReceiptChecker checker,
+            Rows store,
+            RandomGenerator random,
+            long nowMillis) {
+        this.timing = timing;
+        this.time = new TimeOfDay(Clocks.at(nowMillis));
+        this.rows = new WriteBuffer(store);
+        this.catalogue = new Catalogue(self, limits, AnchorChain.perDay(proofCycles), rows, checker);
+        this.cycles = new AnchorChain(proofCycles, nowMillis);
+        this.intake = new RecordIntake(catalogue, cycles, checker, time);
+        this.handovers = new Handovers(self, catalogue, sessions, random);
+        this.ownReceipts = new OwnReceipts(catalogue.receipts(), cycles, intake, checker, handovers);
+        this.ranking = new SourceRanking(random);
+        this.exchange = new RootExchange(catalogue, intake, sessions, limits, timing, time, cycles, ranking, random);
+        this.neighbourhood = new Neighbourhood(self, catalogue, exchange);
+        this.lookups = new Lookups(self, catalogue, intake, sessions, cycles, random);
+        this.foundContent = new FoundContent(catalogue, intake, time, limits);
+        this.transfers = new Transfers(
+                new Transfer.Parts(
+                        self,
+                        catalogue,
+                        intake,
+                        sessions,
+                        cycles,
+                        limits,
+                        timing,
+                        time,
+                        neighbourhood,
+                        lookups,
+                        ranking,
+                        new TransferSlots(limits.maxTransfers()),
+                        random),
+                foundContent);
+        this.responder = new Responder(catalogue, new OfferIntake(intake));
+        this.questions = new StateQuestions(catalogue, cycles, transfers, exchange);
+        this.publications = new Publications(catalogue, cycles, intake, time, questions);
+        this.imports = new Imports(catalogue, intake, transfers, questions);
+        this.offers = new HolderOffers(self, timing.holderLeaseCycles(), catalogue, cycles, handovers);
+        this.running = new RunningReports(catalogue.running());
+        this.damaged = new DamagedCapsules(catalogue, transfers);
+        this.retention = new Retention(self, catalogue, transfers, cycles, random);
+        this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent);
+    }
+
+    /**
+     * Takes back one entry of the store, before the first step; tables in the order of {@link Tables#RESTORED}.
+     *
+     * @return the reason why the entry was left out, empty when it was taken
+     */
+    public String restore(String table, byte[] key, byte[] value) {
+        return restorer.restore(table, key, value);
+    }
+
+    @Override
+    public void step(StateInput input, Clocks clocks, Effects<StateEffect> out) {
+        if (!(input instanceof Question)) {
+            rows.forgetCommitted();
+        }
+        // One transaction, before all else: a publication is its manifest and its receipt, or nothing.
+        List<Write> writes = new ArrayList<>();
+        List<StateEffect> effects = new ArrayList<>();
+        take(input, clocks, effect -> {
+            if (effect instanceof Persist persist) {
+                writes.addAll(persist.writes());
+            } else {
+                effects.add(effect);
+            }
+        });
+        writes.addAll(rows.take());
+        if (!writes.isEmpty()) {
+            out.add(new Persist(writes));
+        }
+        out.addAll(effects);
+    }
+
+    private void take(StateInput input, Clocks clocks, Effects<StateEffect> out) {
+        time.turnTo(clocks);
+        begin(out);
+        turnCycle(out);
+        long nowMillis = clocks.steadyMillis();
+        switch (input) {
+            case StateInput.Tick() -> tick(nowMillis, out);
+            case StateInput.LinkUp(NodeId peer) -> neighbourhood.linkUp(peer, nowMillis, out);
+            case StateInput.LinkDown(NodeId peer) -> neighbourhood.linkDown(peer);
+            case StateInput.LinksLost() -> neighbourhood.linksLost();
+            case StateInput.StorersChanged(Storers storers) ->
+                neighbourhood.changed(storers, cycles.current(), nowMillis, out);
+            case StateInput.TrustChanged score -> ranking.scored(score);
+            case StateInput.TallyChanged(var score) -> ranking.tallied(score);
+            case StateInput.FrameIn(NodeId peer, int message, byte[] payload) ->
+                exchange.frame(peer, message, payload, nowMillis, out);
+            case StateInput.Gossiped gossiped -> gossiped(gossiped, out);
+            case StateInput.Publish publish -> {
+                if (publications.publish(publish, out)) {
+                    handovers.holding(publish.holder());
+                    handovers.receipt(publish.receipt());
+                    intake.declined().tick(nowMillis);
+                    exchange.tick(nowMillis, out);
+                }
+            }
+            case StateInput.ExpectImport expected -> imports.expect(expected, out);
+            case StateInput.Import imported -> imports.take(imported, nowMillis, out);
+            case StateInput.Fetch fetch
+            when lookups.mayFind(fetch.capsuleId()) -> lookups.findManifest(fetch, nowMillis, out);
+            case StateInput.Fetch fetch -> fetch(fetch, nowMillis, out);
+            case StateInput.CancelFetch(Bytes32 id, var ask) ->
+                out.add(new Answer<>(ask, transfers.cancel(id, nowMillis, out)));
+            case StateInput.OfRetention it -> retention.take(it, nowMillis, out);
+            case StateInput.ReportRunning report -> running.report(report, out);
+            case StateInput.RemoveRunning remove -> running.remove(remove, out);
+            case StateInput.Asked question -> out.add(questions.answer(question));
+            case StateInput.SessionOpened opened -> sessions.opened(opened, nowMillis, out);
+            case StateInput.SessionReply reply -> sessions.reply(reply, nowMillis, out);
+            case StateInput.SessionEnded ended -> sessions.ended(ended, nowMillis, out);
+            case StateInput.GenerationsFound(String id, var present) ->
+                transfers.with(id, out, transfer -> transfer.found(present, nowMillis, out));
+            case StateInput.RoomAnswered answer -> transfers.roomAnswered(answer, nowMillis, out);
+            case StateInput.GenerationsStored(String id, List<Integer> generations) -> {
+                transfers.stored(id, generations, nowMillis, out);
+                damaged.tick(out);
+            }
+            case StateInput.StoringFailed(String id, String sentence) ->
+                transfers.with(id, out, transfer -> transfer.fail(sentence, nowMillis, out));
+            case StateInput.ChunkDamaged(Bytes32 capsuleId, int ignoredIndex) ->
+                damaged.found(capsuleId, nowMillis, out);
+            case StateInput.ContentFound(var files) -> foundContent.found(files, out);
+            case StateInput.ContentListed(boolean recordsLost) -> foundContent.listed(recordsLost, out);
+            case StateInput.ContentChecked(Bytes32 capsuleId, var generations) -> {
+                if (foundContent.checked(capsuleId, generations, out)) {
+                    transfers.repair(capsuleId, nowMillis, out);
+                }
+            }
+            case StateInput.HolderSigned(Holder holder) -> offers.signed(holder, out);
+            case StateInput.HolderUnsigned(Bytes32 ignored) -> {
+                // Asked for again with all that is, after a while.
+            }
+            case StateInput.MoreVerifies() -> intake.declined().forgetAll();
+            case StateInput.ReceiptIssued(ReceiptFacts receipt) -> ownReceipts.issued(receipt, out);
+            case StateInput.Attest(ReceiptFacts receipt, var ask) ->
+                out.add(new Answer<>(ask, ownReceipts.attest(receipt, out)));
+            case StateInput.ImportReceipt(byte[] encoded, var ask) ->
+                out.add(new Answer<>(ask, ownReceipts.bring(encoded, out)));
+            case StateInput.ServeRequest(long stream, byte[] message) ->
+                responder.request(stream, message, nowMillis, out);
+        }
+        transfers.settle(out);
+        intake.privately().publishServed(out);
+    }
+
+    @Override
+    public long idleMillis(Clocks clocks) {
+        boolean idle = hasBegun
+                && sessions.open() == 0
+                && foundContent.isIdle()
+                && lookups.isIdle()
+                && transfers.isIdle()
+                && damaged.isIdle()
+                && offers.isIdle()
+                && ownReceipts.isIdle();
+        long nowMillis = clocks.steadyMillis();
+        long dueMillis = idle
+                ? Math.min(
+                        Math.min(exchange.dueMillis(), handovers.dueMillis()),
+                        intake.declined().dueMillis())
+                : nowMillis;
+        return Math.clamp(dueMillis, nowMillis, nowMillis + cycles.millisLeft(clocks.wallMillis())) - nowMillis;
+    }
+
+    /** Much may have ended while the node did not run. */
+    private void begin(Effects<StateEffect> out) {
+        if (!hasBegun) {
+            hasBegun = true;
+            List<Write> writes = new ArrayList<>(restorer.takeDeletions());
+            catalogue.expire(cycles.current(), writes);
+            if (!writes.isEmpty()) {
+                out.add(new Persist(writes));
+            }
+        }
+    }
+
+    private void turnCycle(Effects<StateEffect> out) {
+        long nowMillis = time.nowMillis();
+        Optional<ClosedCycle> closed =
+                cycles.isOver(nowMillis) ? cycles.turn(catalogue.roots(cycles.current()), nowMillis) : Optional.empty();
+        closed.ifPresent(cycle -> {
+            if (cycles.current() != cycle.cycle() + 1) {
+                // The clock was set, or the node slept: what was too old or too new may be right now.
+                intake.declined().forgetAll();
+            }
+            List<Write> writes = new ArrayList<>();
+            writes.add(Tables.anchor(cycle));
+            catalogue.expire(cycles.current(), writes);
+            out.add(new Persist(writes));
+            out.add(new Advertise(cycle.cycle(), cycle.anchor()));
+            out.add(new Counted(Happening.CYCLE_CLOSED, 1));
+            out.add(new Condition(Trouble.RECEIPTS_FULL, catalogue.receipts().isFull()));
+            Set<Bytes32> served = responder.takeServed();
+            if (timing.seededReceipts() && !served.isEmpty()) {
+                served.stream()
+                        .sorted()
+                        .limit(SEEDED_PER_CYCLE)
+                        .forEach(capsule ->
+                                out.add(new StateEffect.IssueSeeded(capsule, cycles.current(), cycle.anchor())));
+            }
+        });
+    }
+
+    private void tick(long nowMillis, Effects<StateEffect> out) {
+        sessions.tick(nowMillis, out);
+        foundContent.tick(out);
+        lookups.tick(nowMillis, out).forEach(fetch -> fetch(fetch, nowMillis, out));
+        handovers.tick(nowMillis, out);
+        transfers.tick(nowMillis, out);
+        damaged.tick(out);
+        intake.declined().tick(nowMillis);
+        exchange.tick(nowMillis, out);
+        offers.tick(nowMillis, out);
+        ownReceipts.tick(nowMillis, out);
+    }
+
+    private void fetch(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
+        retention.fetching(fetch, transfers.isFetching(fetch.capsuleId()), out);
+        out.add(new Answer<>(fetch.ask(), transfers.fetch(fetch.capsuleId(), fetch.options(), nowMillis, out)));
+        // Somebody waits for it: it begins now, if it is its turn.
+        transfers.tick(nowMillis, out);
+    }
+
+    private void gossiped(StateInput.Gossiped item, Effects<StateEffect> out) {
+        Result result = switch (item.kind()) {
+            case MANIFEST -> intake.manifest(item.payload(), out);
+            case RECEIPT ->
+                item.verified()
+                        ? intake.verifiedReceipt(item.payload(), out)
+                        : intake.receipt(item.payload(), false, out);
+            case HOLDER -> intake.holder(item.payload(), out);
+            case EVIDENCE, OPERATOR_EVENT, LINK_STATE, ROLL_LINE, RING, SLASHING -> Result.LEFT;
+        };
+        if (result == Result.FALSE) {
+            item.source().ifPresent(source -> {
+                out.add(new StateEffect.Accuse(source, "gossiped-forgery"));
+                out.add(new Penalise(source, "state-gossiped-forgery", FORGERY_WEIGHT));
+            });
+        }
+    }
+}

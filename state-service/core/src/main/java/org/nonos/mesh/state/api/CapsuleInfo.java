@@ -1,0 +1,25 @@
+package org.nonos.mesh.state.api;
+
+import java.util.List;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.identity.NodeId;
+
+/**
+ * A capsule as this node knows it.
+ *
+ * @param held all chunks are here
+ * @param readableBytes content that is here from the beginning without a gap
+ * @param holders who offers it now, this node included when it does
+ */
+public record CapsuleInfo(
+        Manifest manifest,
+        boolean held,
+        long readableBytes,
+        List<NodeId> holders,
+        long storedAtMillis,
+        boolean pinned) {
+
+    public CapsuleInfo {
+        holders = List.copyOf(holders);
+    }
+}

@@ -1,0 +1,170 @@
+package org.nonos.mesh.state.api;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.core.Answered;
+import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.core.Durable;
+import org.nonos.mesh.protocol.core.Signing;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** What the state layer's core wants done, in order. */
+public sealed interface StateEffect {
+
+    /** Durable before anything after it happens; all of it or nothing. */
+    record Persist(List<Write> writes) implements StateEffect, Durable {
+        public Persist {
+            writes = List.copyOf(writes);
+        }
+    }
+
+    /** To who asked. */
+    record Answer<A>(Ask<A> to, A answer) implements StateEffect, Answered<A> {}
+
+    /** To one linked peer, or to all when empty. */
+    record SendFrame(Optional<NodeId> peer, int message, byte[] payload) implements StateEffect {}
+
+    record Gossip(GossipKind kind, byte[] payload) implements StateEffect {}
+
+    /** Opens a stream over a circuit that ends at the peer. */
+    record OpenSession(long session, NodeId peer) implements StateEffect {}
+
+    /** Opens streams for one transfer, over circuits that have as little in common as can be. */
+    record OpenLegs(List<LegOpening> legs, List<NodeId> avoid, FareOrder fare) implements StateEffect {
+        public OpenLegs {
+            legs = List.copyOf(legs);
+            avoid = List.copyOf(avoid);
+        }
+    }
+
+    /** One of them: its session, and where it ends. */
+    record LegOpening(long session, NodeId holder) {}
+
+    record SendRequest(long session, byte[] message) implements StateEffect {}
+
+    record CloseSession(long session) implements StateEffect {}
+
+    record ServeReply(long stream, byte[] message) implements StateEffect {}
+
+    /** Replies with a shard of a held capsule, after checking it. */
+    record ServeShard(long stream, int request, Bytes32 capsuleId, ShardLayout layout, int generation, int shard)
+            implements StateEffect {}
+
+    /** Finds out which generations of a capsule are on the disk, content checked. */
+    record FindGenerations(String transferId, Bytes32 capsuleId, ShardLayout layout) implements StateEffect {}
+
+    /** Keeps room for the whole capsule from others, evicting if need be, until {@link ReleaseRoom}. */
+    record ReserveRoom(String transferId, Bytes32 capsuleId, long bytes) implements StateEffect {}
+
+    record ReleaseRoom(String transferId) implements StateEffect {}
+
+    /** Writes the chunks of a generation; together with others it is made durable, and {@link StateInput} told. */
+    record StoreGeneration(
+            String transferId, Bytes32 capsuleId, ShardLayout layout, int generation, List<byte[]> chunks)
+            implements StateEffect {}
+
+    /** Finds out what the content hashes to that lies on the disk for a capsule. There is time. */
+    record CheckContent(Manifest manifest) implements StateEffect {}
+
+    record DeleteContent(Bytes32 capsuleId) implements StateEffect {}
+
+    /** Keeps a manifest beside the content of its capsule, for the day on which the records are lost. */
+    record KeepManifest(Manifest manifest) implements StateEffect {}
+
+    /** Records were lost; the content of so many capsules lies there and does not count yet. */
+    record ContentWaits(int capsules) implements StateEffect {}
+
+    /** An offer of this node's to serve the capsule. */
+    record SignHolder(Bytes32 capsuleId, long sinceCycle, long untilCycle) implements StateEffect, Signing<StateInput> {
+        @Override
+        public StateInput signedBy(Signer signer) {
+            return new StateInput.HolderSigned(Holder.sign(capsuleId, sinceCycle, untilCycle, signer));
+        }
+
+        @Override
+        public StateInput unsigned() {
+            return new StateInput.HolderUnsigned(capsuleId);
+        }
+    }
+
+    /** Makes a receipt that this node served the capsule. */
+    record IssueSeeded(Bytes32 capsuleId, long cycle, Bytes32 anchor) implements StateEffect {}
+
+    /** Makes a receipt, under this node's name, that it published the capsule. */
+    record IssuePublished(Bytes32 capsuleId, long cycle, Bytes32 anchor) implements StateEffect {}
+
+    /** What a node did at the far end of one of this node's circuits: for trust's private tally, never for evidence. */
+    record Observe(NodeId peer, Behaviour behaviour, String reason) implements StateEffect {}
+
+    /** A linked peer sent a forged record over its link: for trust's signed evidence. */
+    record Accuse(NodeId peer, String reason) implements StateEffect {}
+
+    /** Kinds of behaviour that this layer can vouch for. */
+    enum Behaviour {
+        /** A record or shard that does not prove what it says. */
+        FALSE_CONTENT,
+        /** Asked over a standing stream, and silent. */
+        SILENT
+    }
+
+    /**
+     * A key said two things in one slot.
+     *
+     * @param record convicts it anywhere: for whoever else should know
+     * @param owner whose key it is, where this node knows
+     */
+    record DoubleSignalled(byte[] record, Optional<NodeId> owner) implements StateEffect {}
+
+    record Penalise(NodeId peer, String reason, int weight) implements StateEffect {}
+
+    record Advertise(long cycle, Bytes32 anchor) implements StateEffect {}
+
+    /** For the operator's page. */
+    record Notify(String type, Map<String, String> attributes) implements StateEffect {
+        public Notify {
+            attributes = Map.copyOf(attributes);
+        }
+    }
+
+    /** Counted by reason. */
+    record Refused(String reason) implements StateEffect {}
+
+    /** Counted: something happened that the metrics tell. */
+    record Counted(Happening happening, long amount) implements StateEffect {}
+
+    /** What the metrics count. */
+    enum Happening {
+        CAPSULE_PUBLISHED,
+        CAPSULE_FETCHED,
+        FETCH_FAILED,
+        SHARD_VERIFIED,
+        SHARD_REFUSED,
+        SHARD_SERVED,
+        CHUNK_REBUILT,
+        LEG_OPENED,
+        LEG_LOST,
+        RECONCILED,
+        RECONCILE_FAILED,
+        RECORD_RECONCILED,
+        CYCLE_CLOSED
+    }
+
+    /** A condition that the operator should know of begins or ends. */
+    record Condition(Trouble trouble, boolean stands) implements StateEffect {}
+
+    /** Conditions that the core notices. */
+    enum Trouble {
+        MANIFESTS_FULL,
+        RECEIPTS_FULL,
+        CHUNK_DAMAGED
+    }
+}

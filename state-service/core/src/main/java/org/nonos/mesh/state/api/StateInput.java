@@ -1,0 +1,216 @@
+package org.nonos.mesh.state.api;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.core.FromAfar;
+import org.nonos.mesh.protocol.core.Question;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.topology.Storers;
+import org.nonos.mesh.protocol.trust.PrivateScore;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
+
+/**
+ * What the state layer's core takes in. Sessions and streams are numbers that tie the messages of far nodes together.
+ *
+ * <p>Only frames are {@link FromAfar}. What far nodes send on streams, and what this node's gossip passes on, waits for room
+ * instead: so whoever sends it waits too, and nothing is lost.
+ */
+public sealed interface StateInput {
+
+    /** Time has passed; several times a second. */
+    record Tick() implements StateInput {}
+
+    record LinkUp(NodeId peer) implements StateInput {}
+
+    record LinkDown(NodeId peer) implements StateInput {}
+
+    /** The gateway is away, and all links with it. */
+    record LinksLost() implements StateInput {}
+
+    /** What trust thinks of a node; the score is from 0 to 1. */
+    record TrustChanged(NodeId node, boolean distrusted, double score) implements StateInput {}
+
+    /** What trust's private tally says of a node: for the choice of holders alone. */
+    record TallyChanged(PrivateScore score) implements StateInput {}
+
+    /** Who keeps records for others, as routing knows from the roll. */
+    record StorersChanged(Storers storers) implements StateInput {}
+
+    /** A frame of this layer from a linked peer. */
+    record FrameIn(NodeId peer, int message, byte[] payload) implements StateInput, FromAfar {}
+
+    /**
+     * Something that gossip brought; the source is empty when it is this node's own.
+     *
+     * @param verified whether this node's own gossip layer says that it has verified it
+     */
+    record Gossiped(GossipKind kind, byte[] payload, Optional<NodeId> source, boolean verified) implements StateInput {}
+
+    /** A capsule whose content is on the disk, with the shard hashes of each generation, signed and with its receipt. */
+    record Publish(
+            Manifest manifest,
+            List<List<Bytes32>> generations,
+            ReceiptFacts receipt,
+            Holder holder,
+            Ask<Reply<CapsuleInfo>> ask)
+            implements StateInput {
+        public Publish {
+            generations = List.copyOf(generations);
+        }
+    }
+
+    /** The records of a capsule whose content follows from outside the mesh; of unknown origin. */
+    record ExpectImport(byte[] manifest, List<byte[]> receipts, Ask<Reply<CapsuleInfo>> ask) implements StateInput {}
+
+    /** Its content is on the disk, and these shard hashes are the manifest's. */
+    record Import(Manifest manifest, List<List<Bytes32>> generations, Ask<Reply<CapsuleInfo>> ask)
+            implements StateInput {}
+
+    /** Answered as soon as the transfer has begun; asked for again, it is the same one. An unknown capsule is looked up first. */
+    record Fetch(Bytes32 capsuleId, FetchOptions options, boolean unlisted, Ask<Reply<TransferInfo>> ask)
+            implements StateInput {
+
+        /** Of a copy that is offered to others. */
+        public Fetch(Bytes32 capsuleId, FetchOptions options, Ask<Reply<TransferInfo>> ask) {
+            this(capsuleId, options, false, ask);
+        }
+    }
+
+    record CancelFetch(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements StateInput {}
+
+    /** About what stays on the disk, and for whom. */
+    sealed interface OfRetention extends StateInput {}
+
+    record Pin(Bytes32 capsuleId, boolean pinned, Ask<Reply<Bytes32>> ask) implements OfRetention {}
+
+    record Remove(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements OfRetention {}
+
+    /**
+     * @param anyCopy false: only unlisted copies may go, since the operator has set no limit
+     * @param files those with a reservation at their final length
+     */
+    record MakeRoom(long bytes, boolean anyCopy, List<StoredContent> files, Ask<Eviction> ask) implements OfRetention {}
+
+    /** Keeps a capsule from eviction until the lease of this number is closed. Stores nothing, so reading works on a full disk. */
+    record OpenLease(long lease, Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements OfRetention, Question {}
+
+    /** @param delivered whether its reader got all of the content */
+    record CloseLease(long lease, boolean delivered) implements OfRetention, Question {}
+
+    /** Whether this node serves what others have published. */
+    record Seeding(boolean seeds) implements OfRetention {}
+
+    /** The local runtime runs a capsule. */
+    record ReportRunning(Running capsule, Ask<Reply<Running>> ask) implements StateInput {}
+
+    /** It does so no more; answered with what was reported. */
+    record RemoveRunning(Bytes32 capsuleId, Ask<Reply<Running>> ask) implements StateInput {}
+
+    /** A question about the state, answered at once. */
+    sealed interface Asked extends StateInput, Question {}
+
+    record AskCapsules(Optional<Bytes32> after, int limit, Ask<RecordPage<CapsuleInfo>> ask) implements Asked {}
+
+    /** Those whose name begins so; for the state layer itself. */
+    record AskManifestsNamed(String prefix, Optional<Bytes32> after, int limit, Ask<RecordPage<Manifest>> ask)
+            implements Asked {}
+
+    record AskCapsule(Bytes32 capsuleId, Ask<Reply<CapsuleInfo>> ask) implements Asked {}
+
+    record AskReceipts(Optional<Bytes32> after, int limit, Ask<RecordPage<ReceiptFacts>> ask) implements Asked {}
+
+    /** Those that the capsule's manifest requires. */
+    record AskRequiredReceipts(Bytes32 capsuleId, Ask<List<ReceiptFacts>> ask) implements Asked {}
+
+    record AskReceipt(Bytes32 receiptId, Ask<Reply<ReceiptFacts>> ask) implements Asked {}
+
+    /** The newest first. */
+    record AskTransfers(Ask<List<TransferInfo>> ask) implements Asked {}
+
+    record AskTransfer(String transferId, Ask<Reply<TransferInfo>> ask) implements Asked {}
+
+    record AskRoots(Ask<RootsInfo> ask) implements Asked {}
+
+    record AskRunning(Ask<List<Running>> ask) implements Asked {}
+
+    /** Requests may be sent to the far node; comes again when it becomes known by which relays. */
+    record SessionOpened(long session, Way way) implements StateInput {}
+
+    /** One whole message from the far node. */
+    record SessionReply(long session, byte[] message) implements StateInput {}
+
+    /** The stream is gone. The reason is for the operator. */
+    record SessionEnded(long session, String reason) implements StateInput {}
+
+    /** Which of a transfer's generations are on the disk already. */
+    record GenerationsFound(String transferId, BitSet present) implements StateInput {}
+
+    /** @param reserved false: the room is taken by content that is in use, so asking again may help */
+    record RoomAnswered(String transferId, boolean reserved) implements StateInput {}
+
+    /** These generations of a transfer are durable. */
+    record GenerationsStored(String transferId, List<Integer> generations) implements StateInput {
+        public GenerationsStored {
+            generations = List.copyOf(generations);
+        }
+    }
+
+    /** A generation could not be written, or there will be no room for it. */
+    record StoringFailed(String transferId, String sentence) implements StateInput {}
+
+    /** A chunk of a held capsule is missing or damaged on this node's own disk. */
+    record ChunkDamaged(Bytes32 capsuleId, int index) implements StateInput {}
+
+    /** Some of the files with content that lay on the disk at the start. */
+    record ContentFound(List<ContentFile> files) implements StateInput {
+        public ContentFound {
+            files = List.copyOf(files);
+        }
+    }
+
+    /**
+     * One file of content.
+     *
+     * @param manifest what lies beside it as its manifest, of unknown origin
+     * @param isRecorded whether this node's records tell of any part of it
+     */
+    record ContentFile(Bytes32 capsuleId, Optional<byte[]> manifest, boolean isRecorded) {}
+
+    /**
+     * All of them were named.
+     *
+     * @param recordsLost whether the records knew of no capsule at all
+     */
+    record ContentListed(boolean recordsLost) implements StateInput {}
+
+    /** The shard hashes of the content that lies there for a capsule; none where it cannot be the capsule's. */
+    record ContentChecked(Bytes32 capsuleId, List<List<Bytes32>> generations) implements StateInput {
+        public ContentChecked {
+            generations = List.copyOf(generations);
+        }
+    }
+
+    /** Receipts may verify now that did not before: another ring or key is known. */
+    record MoreVerifies() implements StateInput {}
+
+    record HolderSigned(Holder holder) implements StateInput {}
+
+    record HolderUnsigned(Bytes32 capsuleId) implements StateInput {}
+
+    record ReceiptIssued(ReceiptFacts receipt) implements StateInput {}
+
+    /** The same at the operator's wish, who is told what became of it. */
+    record Attest(ReceiptFacts receipt, Ask<Reply<ReceiptFacts>> ask) implements StateInput {}
+
+    /** A receipt that was made elsewhere and did not come over the mesh. */
+    record ImportReceipt(byte[] encoded, Ask<Reply<ReceiptFacts>> ask) implements StateInput {}
+
+    /** One whole message on a stream that a far node opened to this one. */
+    record ServeRequest(long stream, byte[] message) implements StateInput {}
+}

@@ -1,0 +1,18 @@
+package org.nonos.mesh.state.api;
+
+/**
+ * How far a fetch is.
+ *
+ * @param doneBytes content on the disk
+ * @param readableBytes content on the disk from the beginning without a gap: may be read already
+ * @param verifiedChunks chunks of content that came or were rebuilt, each checked against the manifest
+ * @param rebuiltChunks those of them that were computed from parities
+ * @param refusedShards answers that did not prove what they should have
+ */
+public record TransferProgress(
+        long doneBytes,
+        long totalBytes,
+        long readableBytes,
+        int verifiedChunks,
+        int rebuiltChunks,
+        int refusedShards) {}

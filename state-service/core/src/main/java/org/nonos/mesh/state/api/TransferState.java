@@ -1,0 +1,8 @@
+package org.nonos.mesh.state.api;
+
+/** How a transfer stands. */
+public enum TransferState {
+    RUNNING,
+    DONE,
+    FAILED
+}

@@ -1,0 +1,473 @@
+package org.nonos.mesh.state.catalogue;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.Storers;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
+import org.nonos.mesh.state.message.RootsFrame;
+import org.nonos.mesh.state.message.StreamMessage.Tree;
+import org.nonos.mesh.state.receipt.ReceiptChecker;
+import org.nonos.mesh.state.tree.PrefixTree;
+
+/**
+ * What this node knows: manifests and what it holds of them, with the tables of receipts, holders and what it runs, and the
+ * three trees over it. Only verified records come in; each change names what must be written for it.
+ *
+ * <p>A manifest ends {@value #MANIFEST_DAYS} days after the last cycle in which its capsule was offered. What this node has
+ * published or serves it keeps beyond that, and however many manifests there are. What it only reads has no effect on these
+ * tables, which other nodes can query: those records lie in {@link PrivateRecords}.
+ */
+public final class Catalogue {
+
+    public static final int MANIFEST_DAYS = 30;
+
+    private final NodeId self;
+    private final long manifestCycles;
+    private final ManifestTable manifests;
+    private final ReceiptTable receipts;
+    private final HolderTable holders;
+    private final RunningTable running;
+    private final PrivateRecords privateRecords;
+    private final TreeMap<Bytes32, Long> held = new TreeMap<>();
+    private final CapsuleMarks marks = new CapsuleMarks();
+    private final OfferReviews reviews = new OfferReviews();
+    private final ContentLeases leases = new ContentLeases();
+    private final long maxCapsuleBytes;
+    private long seenMarks;
+    private long holdChanges;
+    private Storers storers = Storers.NONE;
+
+    /** No manifest in the tree was last offered before this cycle, unless a capsule has lost its last offer since. */
+    private long oldestOfferCycle = Long.MAX_VALUE;
+
+    private long seenOffersLost;
+
+    /** No offer of this node's ends before this cycle. */
+    private long firstOfferEndCycle = Long.MAX_VALUE;
+
+    /** Capsules that somebody works on, and how many do. */
+    private final Map<Bytes32, Integer> inUse = new HashMap<>();
+
+    /** @param cyclesPerDay how many proof cycles a day has */
+    public Catalogue(NodeId self, Limits limits, long cyclesPerDay, WriteBuffer rows, ReceiptChecker checker) {
+        this.self = self;
+        this.maxCapsuleBytes = limits.maxCapsuleBytes();
+        this.manifestCycles = MANIFEST_DAYS * cyclesPerDay;
+        this.manifests = new ManifestTable(limits.maxManifests());
+        this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps, rows, checker);
+        this.holders = new HolderTable(limits, cyclesPerDay);
+        this.running = new RunningTable(limits.maxRunning());
+        this.privateRecords = new PrivateRecords(limits, cyclesPerDay);
+    }
+
+    /** At the start its last offer is not known yet: {@code currentCycle} is 0 then, and the next {@link #expire} decides. */
+    public Outcome add(StoredManifest stored, long currentCycle, List<Write> writes) {
+        Manifest manifest = stored.manifest();
+        Bytes32 id = manifest.capsuleId();
+        if (manifests.contains(id)) {
+            return Outcome.KNOWN;
+        }
+        boolean isOver = isOver(manifest, currentCycle);
+        if (isOver && !isNeededHere(manifest)) {
+            return Outcome.OVER;
+        }
+        manifests.put(stored);
+        writes.add(Tables.manifest(stored));
+        if (!isOver) {
+            share(manifest, writes);
+        }
+        if (!manifests.contains(id)) {
+            return Outcome.GIVES_WAY;
+        }
+        privateRecords.removeManifest(id, writes);
+        receipts.learned(manifest);
+        holders.manifestKnown(id, true);
+        return Outcome.NEW;
+    }
+
+    private boolean isOver(Manifest manifest, long currentCycle) {
+        return lastOffered(manifest) < currentCycle - manifestCycles || !keeps(manifest.capsuleId());
+    }
+
+    /** Whether this node keeps the capsule's records for others. */
+    public boolean keeps(Bytes32 capsuleId) {
+        return storers.keeps(self, capsuleId);
+    }
+
+    public Storers storers() {
+        return storers;
+    }
+
+    /** What others keep from now on leaves the trees. */
+    public void storers(Storers now, long currentCycle, List<Write> writes) {
+        boolean moved = now.radius() != storers.radius() || !now.find(self).equals(storers.find(self));
+        storers = now;
+        if (moved && now.radius() > 0) {
+            endManifests(currentCycle, writes);
+            receipts.narrowTree();
+        }
+    }
+
+    private long lastOffered(Manifest manifest) {
+        return Math.max(manifest.description().publishedCycle(), holders.offeredUntil(manifest.capsuleId()));
+    }
+
+    public boolean isOwn(Manifest manifest) {
+        return manifest.description().publisher().equals(self);
+    }
+
+    private boolean isNeededHere(Manifest manifest) {
+        return isOwn(manifest) || serves(manifest.capsuleId());
+    }
+
+    private boolean isNeededPrivately(Bytes32 capsuleId) {
+        return holds(capsuleId) || isInUse(capsuleId);
+    }
+
+    private void end(Manifest manifest, List<Write> writes) {
+        if (manifests.unshare(manifest)) {
+            receipts.count(manifest);
+        }
+        if (!isNeededHere(manifest)) {
+            forget(manifest, writes);
+        }
+    }
+
+    private void share(Manifest manifest, List<Write> writes) {
+        oldestOfferCycle = Math.min(oldestOfferCycle, lastOffered(manifest));
+        Optional<Manifest> next = manifests.share(manifest);
+        receipts.count(manifest);
+        next.ifPresent(other -> {
+            receipts.count(other);
+            if (!isNeededHere(other)) {
+                forget(other, writes);
+            }
+        });
+    }
+
+    private void forget(Manifest manifest, List<Write> writes) {
+        Bytes32 id = manifest.capsuleId();
+        StoredManifest stored = manifests.get(id);
+        if (stored != null && isNeededPrivately(id)) {
+            privateRecords.add(stored, writes);
+            receipts.settling(id).forEach(proof -> privateRecords.add(proof, writes));
+        } else if (privateRecords.manifest(id) == null) {
+            forgetPrivate(id, writes);
+        }
+        manifests.remove(manifest);
+        writes.add(Tables.noManifest(manifest.capsuleId()));
+        receipts.forgotten(manifest);
+        holders.manifestKnown(manifest.capsuleId(), false);
+    }
+
+    private void forgetPrivate(Bytes32 capsuleId, List<Write> writes) {
+        privateRecords.remove(capsuleId, writes);
+        writes.addAll(marks.clear(capsuleId));
+    }
+
+    /** Ends what is over in this cycle. */
+    public void expire(long currentCycle, List<Write> writes) {
+        if (oldestOfferCycle < currentCycle - manifestCycles || seenOffersLost != holders.lastOffersLost()) {
+            endManifests(currentCycle, writes);
+        }
+        for (Manifest manifest : manifests.notShared()) {
+            if (!isOver(manifest, currentCycle)) {
+                share(manifest, writes);
+            }
+            if (!manifests.isShared(manifest) && !isNeededHere(manifest)) {
+                forget(manifest, writes);
+            }
+        }
+        receipts.expire(currentCycle);
+        holders.expire(currentCycle, writes);
+        privateRecords.holders().expire(currentCycle, new ArrayList<>());
+        privateRecords
+                .evictable(this::isNeededPrivately, currentCycle - manifestCycles)
+                .forEach(id -> forgetPrivate(id, writes));
+    }
+
+    private void endManifests(long currentCycle, List<Write> writes) {
+        oldestOfferCycle = Long.MAX_VALUE;
+        seenOffersLost = holders.lastOffersLost();
+        for (Manifest manifest : manifests.all()) {
+            if (isOver(manifest, currentCycle)) {
+                end(manifest, writes);
+            } else {
+                oldestOfferCycle = Math.min(oldestOfferCycle, lastOffered(manifest));
+            }
+        }
+    }
+
+    /** An offer of somebody who holds a capsule, or of this node. */
+    public Outcome offer(Holder offer, long currentCycle, List<Write> writes) {
+        StoredManifest known = manifests.get(offer.capsuleId());
+        Outcome outcome = holders.add(offer, known != null, currentCycle, writes);
+        if (offer.holder().equals(self)) {
+            reviews.add(offer.capsuleId());
+        }
+        if (outcome == Outcome.NEW
+                && known != null
+                && !manifests.isShared(known.manifest())
+                && !isOver(known.manifest(), currentCycle)) {
+            share(known.manifest(), writes);
+        }
+        return outcome;
+    }
+
+    public ReceiptTable receipts() {
+        return receipts;
+    }
+
+    public PrivateRecords privateRecords() {
+        return privateRecords;
+    }
+
+    /** The kinds of proof that the manifest requires and that no receipt here settles, public or private. */
+    public List<Integer> missingProofs(Manifest manifest) {
+        return receipts.missing(manifest).stream()
+                .filter(kind -> !privateRecords.hasProof(manifest.capsuleId(), kind))
+                .toList();
+    }
+
+    /** Whether the capsule may be used: nothing is missing but what its publisher's signature says as well. */
+    public boolean isProven(Manifest manifest) {
+        return missingProofs(manifest).stream().allMatch(RequiredProofs::isSignedFor);
+    }
+
+    /** Who offers the capsule, by public and private records: never for an answer to another node. */
+    public List<NodeId> offering(Bytes32 capsuleId, long cycle) {
+        return Stream.of(holders, privateRecords.holders())
+                .flatMap(table -> table.offering(capsuleId, cycle).stream())
+                .distinct()
+                .filter(holder -> !hasWithdrawn(capsuleId, holder))
+                .toList();
+    }
+
+    /** By the holder's last record, public or private. */
+    public boolean hasWithdrawn(Bytes32 capsuleId, NodeId holder) {
+        return Stream.of(holders, privateRecords.holders())
+                .flatMap(table -> table.latest(capsuleId, holder).stream())
+                .max(Comparator.comparingLong(Holder::untilCycle))
+                .filter(Holder::isWithdrawal)
+                .isPresent();
+    }
+
+    public RunningTable running() {
+        return running;
+    }
+
+    public HolderTable holders() {
+        return holders;
+    }
+
+    public void hold(Bytes32 capsuleId, long offeredUntilCycle, List<Write> writes) {
+        held.put(capsuleId, offeredUntilCycle);
+        holdChanges++;
+        firstOfferEndCycle = Math.min(firstOfferEndCycle, offeredUntilCycle);
+        writes.add(Tables.held(capsuleId, offeredUntilCycle));
+    }
+
+    public void loseHold(Bytes32 capsuleId, List<Write> writes) {
+        if (held.remove(capsuleId) != null) {
+            writes.add(Tables.notHeld(capsuleId));
+            reviews.add(capsuleId);
+        }
+    }
+
+    /** Grows with every capsule that comes to be held, and every offer. */
+    public long holdChanges() {
+        return holdChanges + marks.changes();
+    }
+
+    public boolean holds(Bytes32 capsuleId) {
+        return held.containsKey(capsuleId);
+    }
+
+    /** Whether others may know that it is here, and are served. */
+    public boolean serves(Bytes32 capsuleId) {
+        StoredManifest known = manifest(capsuleId);
+        boolean own = known != null && isOwn(known.manifest());
+        return holds(capsuleId) && !marks.isUnlisted(capsuleId) && (own || !marks.isUnlisted(CapsuleMarks.OF_OTHERS));
+    }
+
+    public CapsuleMarks marks() {
+        return marks;
+    }
+
+    /** Sets whether this node serves what others have published. */
+    public List<Write> seed(boolean seeds) {
+        List<Write> writes = marks.unlist(CapsuleMarks.OF_OTHERS, !seeds);
+        if (!writes.isEmpty()) {
+            held.keySet().forEach(reviews::add);
+        }
+        return writes;
+    }
+
+    public OfferReviews reviews() {
+        return reviews;
+    }
+
+    public ContentLeases leases() {
+        return leases;
+    }
+
+    public boolean isInUse(Bytes32 capsuleId) {
+        return inUse.containsKey(capsuleId);
+    }
+
+    /** Of a capsule that is too long to have been fetched there are none, whatever its manifest claims. */
+    public List<Write> noGenerations(Manifest manifest) {
+        int count = manifest.description().length() > maxCapsuleBytes
+                ? 0
+                : manifest.description().layout().generations();
+        return IntStream.range(0, count)
+                .mapToObj(at -> Write.delete(Tables.GENERATION, Tables.generationKey(manifest.capsuleId(), at)))
+                .toList();
+    }
+
+    /** Whether this node has offered it since it came to hold it. */
+    public boolean wasOffered(Bytes32 capsuleId) {
+        return held.getOrDefault(capsuleId, 0L) > 0;
+    }
+
+    /** While a capsule is fetched or its content checked, its manifest stays; until {@link #release}. */
+    public void use(Bytes32 capsuleId) {
+        inUse.merge(capsuleId, 1, Integer::sum);
+    }
+
+    public void release(Bytes32 capsuleId) {
+        inUse.computeIfPresent(capsuleId, (_, users) -> users == 1 ? null : users - 1);
+    }
+
+    /** Held capsules whose offer ends before the cycle, at most {@code most}. */
+    public List<Bytes32> offersEndingBefore(long cycle, int most) {
+        if (firstOfferEndCycle >= cycle && seenMarks == marks.changes()) {
+            return List.of();
+        }
+        List<Bytes32> ending = held.entrySet().stream()
+                .filter(entry -> entry.getValue() < cycle && serves(entry.getKey()))
+                .limit(most)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (ending.isEmpty()) {
+            seenMarks = marks.changes();
+            firstOfferEndCycle = held.entrySet().stream()
+                    .filter(entry -> serves(entry.getKey()))
+                    .map(Map.Entry::getValue)
+                    .min(Long::compare)
+                    .orElse(Long.MAX_VALUE);
+        }
+        return ending;
+    }
+
+    /** Public or private: answers to other nodes come from {@link #manifests}. */
+    public @Nullable StoredManifest manifest(Bytes32 capsuleId) {
+        StoredManifest known = manifests.get(capsuleId);
+        return known != null ? known : privateRecords.manifest(capsuleId);
+    }
+
+    /** Public and private ones. */
+    public int manifestCount() {
+        return manifests.size() + privateRecords.manifestCount();
+    }
+
+    /** Grows with each manifest that becomes known, public or private. */
+    public long manifestsLearned() {
+        return manifests.learned() + privateRecords.learned();
+    }
+
+    public PrefixTree tree(Tree tree) {
+        return switch (tree) {
+            case MANIFESTS -> manifests.tree();
+            case RECEIPTS -> receipts.tree();
+        };
+    }
+
+    /** Whether a record is here whose id begins so, in the tree or beside it. */
+    public boolean knows(Tree tree, long start) {
+        return switch (tree) {
+            case MANIFESTS -> manifests.contains(start);
+            case RECEIPTS -> receipts.contains(start);
+        };
+    }
+
+    /** Whether one of the keys begins with these bytes. */
+    static boolean hasStart(NavigableSet<Bytes32> keys, long start) {
+        byte[] first = ByteBuffer.allocate(Bytes32.LENGTH).putLong(start).array();
+        Bytes32 next = keys.ceiling(Bytes32.of(first));
+        return next != null && next.start() == start;
+    }
+
+    /** Grows with each change of a tree; costs no hash. */
+    public long changes() {
+        return running.changes() + manifests.tree().changes() + receipts.tree().changes();
+    }
+
+    public RootsFrame roots(long cycle) {
+        return new RootsFrame(
+                cycle, running.root(), manifests.tree().root(), receipts.tree().root());
+    }
+
+    public ManifestTable manifests() {
+        return manifests;
+    }
+
+    /** A page in the order of capsule ids. */
+    public List<CapsuleInfo> capsulesAfter(Optional<Bytes32> after, int limit, long cycle) {
+        return Stream.of(manifests.after(after), privateRecords.manifestsAfter(after))
+                .flatMap(table -> table.stream().limit(limit))
+                .sorted(Comparator.comparing(stored -> stored.manifest().capsuleId()))
+                .limit(limit)
+                .map(stored -> info(stored, cycle))
+                .toList();
+    }
+
+    /** The same of the public ones whose name begins so. */
+    public List<Manifest> manifestsNamed(String prefix, Optional<Bytes32> after, int limit) {
+        return manifests.after(after).stream()
+                .map(StoredManifest::manifest)
+                .filter(manifest -> manifest.description().name().startsWith(prefix))
+                .limit(limit)
+                .toList();
+    }
+
+    private CapsuleInfo info(StoredManifest stored, long cycle) {
+        long length = stored.manifest().description().length();
+        return info(stored, cycle, holds(stored.manifest().capsuleId()) ? length : 0);
+    }
+
+    public CapsuleInfo info(StoredManifest stored, long cycle, long readableBytes) {
+        Bytes32 id = stored.manifest().capsuleId();
+        Set<NodeId> offers = new LinkedHashSet<>();
+        if (serves(id)) {
+            offers.add(self);
+        }
+        offering(id, cycle).stream().filter(holder -> !holder.equals(self)).forEach(offers::add);
+        return new CapsuleInfo(
+                stored.manifest(),
+                holds(id),
+                readableBytes,
+                List.copyOf(offers),
+                stored.storedAtMillis(),
+                marks.isPinned(id));
+    }
+}

@@ -1,0 +1,59 @@
+package org.nonos.mesh.state.catalogue;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.Running;
+import org.nonos.mesh.state.tree.PrefixTree;
+
+/** The capsules that the local runtime says it runs, and the tree over them. */
+public final class RunningTable {
+
+    private final int most;
+    private final TreeMap<Bytes32, Running> capsules = new TreeMap<>();
+    private final PrefixTree tree = new PrefixTree("running");
+
+    RunningTable(int most) {
+        this.most = most;
+    }
+
+    /** False when there are too many. */
+    public boolean add(Running capsule, List<Write> writes) {
+        if (!capsules.containsKey(capsule.capsuleId()) && capsules.size() >= most) {
+            return false;
+        }
+        capsules.put(capsule.capsuleId(), capsule);
+        tree.put(capsule.capsuleId(), capsule.digest());
+        writes.add(Tables.running(capsule));
+        return true;
+    }
+
+    /** What was running; null where nothing was. */
+    public @Nullable Running remove(Bytes32 capsuleId, List<Write> writes) {
+        Running stopped = capsules.remove(capsuleId);
+        if (stopped != null) {
+            tree.remove(capsuleId);
+            writes.add(Tables.notRunning(capsuleId));
+        }
+        return stopped;
+    }
+
+    public boolean contains(Bytes32 capsuleId) {
+        return capsules.containsKey(capsuleId);
+    }
+
+    public Collection<Running> all() {
+        return capsules.values();
+    }
+
+    Bytes32 root() {
+        return tree.root();
+    }
+
+    long changes() {
+        return tree.changes();
+    }
+}

@@ -1,0 +1,100 @@
+package org.nonos.mesh.state.fetch;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.Behaviour;
+import org.nonos.mesh.state.api.StateEffect.Counted;
+import org.nonos.mesh.state.api.StateEffect.Happening;
+import org.nonos.mesh.state.api.StateEffect.Observe;
+import org.nonos.mesh.state.api.StateEffect.Refused;
+import org.nonos.mesh.state.api.StateEffect.StoreGeneration;
+import org.nonos.mesh.state.api.TransferProgress;
+import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.fetch.GenerationWindow.Complete;
+import org.nonos.mesh.state.fetch.GenerationWindow.Place;
+import org.nonos.mesh.state.fetch.GenerationWindow.Taken;
+import org.nonos.mesh.state.message.StreamMessage;
+
+/** The shards of one fetch as they come: each is verified, and each generation that is complete goes to the disk. */
+final class ArrivingContent {
+
+    private final String transferId;
+    private final Manifest manifest;
+    private final ShardLayout layout;
+    private final GenerationWindow window;
+    private final Set<NodeId> holders = new LinkedHashSet<>();
+    private int verifiedChunks;
+    private int rebuiltChunks;
+    private int refusedShards;
+
+    ArrivingContent(String transferId, Manifest manifest, GenerationWindow window) {
+        this.transferId = transferId;
+        this.manifest = manifest;
+        this.layout = manifest.description().layout();
+        this.window = window;
+    }
+
+    /** False where the shard does not prove that it is what was asked for. */
+    boolean take(NodeId holder, Place place, StreamMessage.Shard shard, Effects<StateEffect> out) {
+        Optional<List<Bytes32>> hashes = ShardProof.check(manifest.description(), place, shard);
+        if (hashes.isEmpty()) {
+            refusedShards++;
+            out.add(new Counted(Happening.SHARD_REFUSED, 1));
+            return false;
+        }
+        holders.add(holder);
+        out.add(new Counted(Happening.SHARD_VERIFIED, 1));
+        switch (window.take(place, shard.content(), hashes.get())) {
+            case Taken.Kept() -> {}
+            case Taken.Completed(Complete complete) -> store(complete, out);
+            case Taken.FalseParities() -> {
+                out.add(new Refused("false-parities"));
+                out.add(new Observe(manifest.description().publisher(), Behaviour.FALSE_CONTENT, "false-parities"));
+            }
+        }
+        return true;
+    }
+
+    private void store(Complete complete, Effects<StateEffect> out) {
+        verifiedChunks += complete.chunks().size();
+        rebuiltChunks += complete.rebuilt();
+        out.add(new Counted(Happening.CHUNK_REBUILT, complete.rebuilt()));
+        out.add(new StoreGeneration(
+                transferId, manifest.capsuleId(), layout, complete.generation(), complete.chunks()));
+    }
+
+    /** These generations are durable; the records that say so. */
+    List<Write> stored(List<Integer> generations) {
+        List<Write> writes = new ArrayList<>();
+        for (int generation : generations) {
+            window.stored(generation)
+                    .ifPresent(hashes -> writes.add(Tables.generation(manifest.capsuleId(), generation, hashes)));
+        }
+        return writes;
+    }
+
+    /** Those from whom shards came. */
+    List<NodeId> holders() {
+        return List.copyOf(holders);
+    }
+
+    TransferProgress progress() {
+        return new TransferProgress(
+                window.storedBytes(),
+                layout.length(),
+                window.readableBytes(),
+                verifiedChunks,
+                rebuiltChunks,
+                refusedShards);
+    }
+}

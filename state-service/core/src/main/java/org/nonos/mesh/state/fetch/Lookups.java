@@ -1,0 +1,148 @@
+package org.nonos.mesh.state.fetch;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.intake.RecordIntake;
+import org.nonos.mesh.state.remote.Sessions;
+import org.nonos.mesh.state.time.AnchorChain;
+
+/**
+ * The lookups that run, and the fetches that wait for one. They ask a capsule's storers, never a linked peer for being one: it
+ * could guess who is fetching.
+ */
+public final class Lookups {
+
+    static final int MOST = 16;
+
+    private static final int MOST_WAITING = 256;
+    private static final int HOLDERS_ASKED = 2;
+    private static final int MOST_DRAWS = 32;
+
+    private final NodeId self;
+    private final Catalogue catalogue;
+    private final RecordIntake intake;
+    private final Sessions sessions;
+    private final AnchorChain cycles;
+    private final RandomGenerator random;
+    private final Map<Bytes32, Lookup> running = new LinkedHashMap<>();
+    private final List<StateInput.Fetch> waiting = new ArrayList<>();
+
+    public Lookups(
+            NodeId self,
+            Catalogue catalogue,
+            RecordIntake intake,
+            Sessions sessions,
+            AnchorChain cycles,
+            RandomGenerator random) {
+        this.self = self;
+        this.catalogue = catalogue;
+        this.intake = intake;
+        this.sessions = sessions;
+        this.cycles = cycles;
+        this.random = random;
+    }
+
+    /** Whether the capsule is unknown here, and there is somebody to ask. */
+    public boolean mayFind(Bytes32 capsuleId) {
+        return catalogue.manifest(capsuleId) == null
+                && !catalogue.storers().all().isEmpty();
+    }
+
+    /** The fetch comes back out of {@link #tick}, unless it is refused here. */
+    public void findManifest(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
+        if (waiting.size() < MOST_WAITING
+                && start(fetch.capsuleId(), storersOf(fetch.capsuleId(), Set.of(self)), nowMillis)) {
+            waiting.add(fetch);
+        } else {
+            out.add(new StateEffect.Answer<>(
+                    fetch.ask(),
+                    Reply.refused(
+                            Reply.Why.TOO_MANY, "Too many capsules are being looked for; try again in ten seconds.")));
+        }
+    }
+
+    /**
+     * Offers are in no tree, so a node lacks those made while it was away. A small mesh has no storers; holders of other capsules
+     * are asked there.
+     *
+     * @return false where too many lookups run
+     */
+    boolean findHolders(Bytes32 capsuleId, Set<NodeId> failed, long nowMillis) {
+        Set<NodeId> without = new HashSet<>(failed);
+        without.add(self);
+        List<NodeId> storers = storersOf(capsuleId, without);
+        return start(capsuleId, storers.isEmpty() ? anyHolders(without) : storers, nowMillis);
+    }
+
+    private boolean start(Bytes32 capsuleId, List<NodeId> nodes, long nowMillis) {
+        if (running.size() < MOST && !running.containsKey(capsuleId)) {
+            catalogue.use(capsuleId);
+            running.put(capsuleId, new Lookup(capsuleId, nodes, sessions, intake.privately(), nowMillis));
+        }
+        return running.containsKey(capsuleId);
+    }
+
+    private List<NodeId> storersOf(Bytes32 capsuleId, Set<NodeId> without) {
+        return catalogue.storers().draw(capsuleId, without, Lookup.MOST_ASKED, random);
+    }
+
+    private List<NodeId> anyHolders(Set<NodeId> without) {
+        return Stream.generate(this::anyHolder)
+                .limit(MOST_DRAWS)
+                .flatMap(Optional::stream)
+                .filter(node -> !without.contains(node))
+                .distinct()
+                .limit(HOLDERS_ASKED)
+                .toList();
+    }
+
+    private Optional<NodeId> anyHolder() {
+        byte[] place = new byte[Bytes32.LENGTH];
+        random.nextBytes(place);
+        return catalogue.manifests().next(Bytes32.of(place)).map(manifest -> {
+            List<NodeId> holders = catalogue.holders().offering(manifest.capsuleId(), cycles.current());
+            return holders.isEmpty() ? manifest.description().publisher() : holders.get(random.nextInt(holders.size()));
+        });
+    }
+
+    /** @return the fetches whose manifest has come, or will not come */
+    public List<StateInput.Fetch> tick(long nowMillis, Effects<StateEffect> out) {
+        if (isIdle()) {
+            return List.of();
+        }
+        new LinkedHashMap<>(running).forEach((capsuleId, lookup) -> {
+            if (!lookup.advance(nowMillis, out)) {
+                running.remove(capsuleId);
+                catalogue.release(capsuleId);
+            }
+        });
+        List<StateInput.Fetch> decided = waiting.stream()
+                .filter(fetch ->
+                        !running.containsKey(fetch.capsuleId()) || catalogue.manifest(fetch.capsuleId()) != null)
+                .toList();
+        waiting.removeAll(decided);
+        return decided;
+    }
+
+    boolean isRunning(Bytes32 capsuleId) {
+        return running.containsKey(capsuleId);
+    }
+
+    public boolean isIdle() {
+        return running.isEmpty();
+    }
+}

@@ -1,0 +1,389 @@
+package org.nonos.mesh.state.fetch;
+
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.FetchOptions.Profile;
+import org.nonos.mesh.state.api.LegState;
+import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.Behaviour;
+import org.nonos.mesh.state.api.StateEffect.FindGenerations;
+import org.nonos.mesh.state.api.StateEffect.Observe;
+import org.nonos.mesh.state.api.StateEffect.Refused;
+import org.nonos.mesh.state.api.Timing;
+import org.nonos.mesh.state.api.TransferInfo;
+import org.nonos.mesh.state.api.TransferPhase;
+import org.nonos.mesh.state.api.TransferState;
+import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.fetch.GenerationWindow.Place;
+import org.nonos.mesh.state.fetch.Leg.Want;
+import org.nonos.mesh.state.intake.RecordIntake;
+import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.message.StreamMessage.GetAbout;
+import org.nonos.mesh.state.message.StreamMessage.GetPadding;
+import org.nonos.mesh.state.message.StreamMessage.GetShard;
+import org.nonos.mesh.state.message.StreamMessage.Records;
+import org.nonos.mesh.state.message.StreamMessage.RecordsReply;
+import org.nonos.mesh.state.message.TransferShape;
+import org.nonos.mesh.state.reconcile.Neighbourhood;
+import org.nonos.mesh.state.remote.Sessions;
+import org.nonos.mesh.state.remote.SourceRanking;
+import org.nonos.mesh.state.time.AnchorChain;
+import org.nonos.mesh.state.time.TimeOfDay;
+
+/**
+ * One fetch over several legs. In this order: what is on the disk already, the proofs that the manifest requires, then
+ * the shards, each checked against the manifest's root before anything is computed from it. A proof that says no more than
+ * the manifest's signature is asked for beside the shards, and not waited for. A holder that sends
+ * anything false is tallied privately and not asked again in this fetch; a leg that is slow, silent or gone is worked around by the
+ * others.
+ */
+public final class Transfer implements Leg.User {
+
+    private final String id;
+    private final Manifest manifest;
+    private final Bytes32 capsuleId;
+    private final ShardLayout layout;
+    private final FetchOptions options;
+    private final long startedAtMillis;
+    private final Parts parts;
+    private final GenerationWindow window;
+    private final ArrivingContent content;
+    private final ProofRequests proofs;
+    private final TransferLegs legs;
+    private final TransferTurn turn;
+    private final LegLoad load;
+    private final LegPatience patience;
+    private TransferState state = TransferState.RUNNING;
+    private String failure = "";
+    private boolean searching;
+    private boolean searched;
+    private int clients = 1;
+    private long paddingLeft;
+    private long endedAtMillis;
+
+    /** What a fetch needs of its node. */
+    public record Parts(
+            NodeId self,
+            Catalogue catalogue,
+            RecordIntake intake,
+            Sessions sessions,
+            AnchorChain cycles,
+            Limits limits,
+            Timing timing,
+            TimeOfDay time,
+            Neighbourhood links,
+            Lookups lookups,
+            SourceRanking ranking,
+            TransferSlots slots,
+            RandomGenerator random) {}
+
+    /** @param startedAtMillis by the steady clock, as all times here */
+    Transfer(String id, Manifest manifest, FetchOptions wanted, Parts parts, long startedAtMillis) {
+        this.id = id;
+        this.manifest = manifest;
+        this.capsuleId = manifest.capsuleId();
+        this.layout = manifest.description().layout();
+        this.options = wanted.legs() == 0 ? wanted.over(layout.coding().legs()) : wanted;
+        this.startedAtMillis = startedAtMillis;
+        this.parts = parts;
+        boolean ahead = options.profile() == Profile.FAST;
+        this.window = new GenerationWindow(layout, parts.limits().maxGenerations(), ahead, parts.random());
+        this.content = new ArrivingContent(id, manifest, window);
+        this.proofs =
+                new ProofRequests(manifest, parts.catalogue(), parts.intake().privately());
+        this.legs = new TransferLegs(
+                manifest,
+                options.legs(),
+                options.fare()
+                        .sharedBy(Hashes.sha256(id.getBytes(StandardCharsets.US_ASCII))
+                                .start()),
+                parts,
+                this);
+        this.patience = new LegPatience(legs, parts.timing(), this);
+        this.turn = new TransferTurn(id, manifest, parts.slots());
+        this.load = new LegLoad(parts.limits().legWindow(), parts.random());
+        this.paddingLeft = TransferShape.of(layout, options.profile()).padding();
+    }
+
+    /** Several times a second. */
+    void advance(long nowMillis, Effects<StateEffect> out) {
+        if (state == TransferState.RUNNING && !turn.tick(legs.knowsHolders(), nowMillis, out)) {
+            fail(
+                    "There is no room for the capsule while others are read, served or run. Remove one of them, or raise mesh.state.storage.quota-bytes.",
+                    nowMillis,
+                    out);
+        }
+        if (state == TransferState.RUNNING && !searching && turn.phase() != TransferPhase.WAITING_FOR_SLOT) {
+            searching = true;
+            out.add(new FindGenerations(id, capsuleId, layout));
+        }
+        patience.tick(nowMillis, out);
+        goOn(nowMillis, out);
+    }
+
+    private void goOn(long nowMillis, Effects<StateEffect> out) {
+        if (state == TransferState.RUNNING
+                && !(window.allArrived() && parts.catalogue().isProven(manifest))) {
+            keepConnected(nowMillis, out);
+        }
+        if (!searched || state == TransferState.FAILED || state == TransferState.RUNNING && !turn.mayAsk()) {
+            return;
+        }
+        proofs.next(legs.open()).ifPresent(leg -> ask(leg, new Want.Proofs(), nowMillis, out));
+        if (parts.catalogue().isProven(manifest)) {
+            load.fill(legs.open(), leg -> next(leg, nowMillis), (leg, want) -> ask(leg, want, nowMillis, out));
+        }
+        legs.live().stream()
+                .filter(leg -> !leg.waits() && (leg.isDraining() || state == TransferState.DONE))
+                .forEach(leg -> leg.close(LegState.CLOSED, out));
+    }
+
+    private void keepConnected(long nowMillis, Effects<StateEffect> out) {
+        // Until the disk is searched, it may turn out that no holder is needed.
+        if (turn.mayOpenLegs() && !legs.maintain(nowMillis, out) && searched) {
+            fail(legs.failure(), nowMillis, out);
+            return;
+        }
+        turn.follow(legs.live(), nowMillis, out);
+        if (turn.phase() != TransferPhase.ACTIVE) {
+            window.dropIncomplete();
+        }
+    }
+
+    void roomAnswered(boolean reserved, long nowMillis, Effects<StateEffect> out) {
+        turn.roomAnswered(reserved, nowMillis, out);
+        if (turn.phase() == TransferPhase.WAITING_FOR_ROOM) {
+            legs.suspend(out);
+        }
+        advance(nowMillis, out);
+    }
+
+    private Optional<Want> next(Leg leg, long nowMillis) {
+        int sharing = Math.max(1, legs.open().size());
+        Optional<Want> shard = window.substitute(leg.number(), nowMillis - load.lateMillis(leg))
+                .or(() -> window.fresh(leg.number(), sharing))
+                .map(Want.Shard::new);
+        return shard.isEmpty() && paddingLeft > 0 ? Optional.of(new Want.Padding()) : shard;
+    }
+
+    private void ask(Leg leg, Want want, long nowMillis, Effects<StateEffect> out) {
+        int request = leg.nextRequest();
+        StreamMessage message = switch (want) {
+            case Want.Proofs() -> {
+                proofs.asked();
+                yield new GetAbout(request, Records.RECEIPTS, capsuleId);
+            }
+            case Want.Shard(Place place) -> {
+                window.asked(place, leg.number(), nowMillis);
+                yield new GetShard(request, capsuleId, place.generation(), place.shard());
+            }
+            case Want.Padding() -> {
+                paddingLeft--;
+                yield new GetPadding(request, capsuleId);
+            }
+        };
+        leg.ask(want, message, nowMillis, out);
+    }
+
+    @Override
+    public void legOpened(Leg leg, long nowMillis, Effects<StateEffect> out) {
+        if (!legs.opened(leg, nowMillis, out)) {
+            takeBackAll(leg);
+        } else if (state == TransferState.RUNNING && !turn.connected(nowMillis, out)) {
+            legs.suspend(out);
+        }
+        goOn(nowMillis, out);
+    }
+
+    @Override
+    public void answered(Leg leg, Want want, StreamMessage answer, long nowMillis, Effects<StateEffect> out) {
+        settle(want);
+        switch (answer) {
+            case StreamMessage.Refused(int _, StreamMessage.Refusal why) -> {
+                takeBack(want);
+                if (why == StreamMessage.Refusal.NOT_HELD) {
+                    legs.denied(leg.holder());
+                }
+                leave(leg, "a holder does not have it after all", nowMillis, out);
+            }
+            case RecordsReply(int ignored, Records kind, List<byte[]> encoded)
+            when want instanceof Want.Proofs && kind == Records.RECEIPTS -> proven(leg, encoded, nowMillis, out);
+            case StreamMessage.Shard shard
+            when want instanceof Want.Shard(Place place) -> arrived(leg, place, shard, nowMillis, out);
+            case StreamMessage.Padding(int ignored, int bytes)
+            when want instanceof Want.Padding && bytes == TransferShape.ANSWER_BYTES -> {}
+            default -> lied(leg, "unasked-reply", nowMillis, out);
+        }
+        goOn(nowMillis, out);
+    }
+
+    private void proven(Leg leg, List<byte[]> encoded, long nowMillis, Effects<StateEffect> out) {
+        switch (proofs.take(leg.holder(), encoded, out)) {
+            case FALSE -> lied(leg, "forged-receipt", nowMillis, out);
+            case TOO_LITTLE -> leave(leg, "a holder lacks the proofs that the manifest requires", nowMillis, out);
+            case ENOUGH -> {}
+        }
+    }
+
+    private void arrived(Leg leg, Place place, StreamMessage.Shard shard, long nowMillis, Effects<StateEffect> out) {
+        if (content.take(leg.holder(), place, shard, out)) {
+            legs.brought(leg);
+        } else {
+            lied(leg, "shard-mismatch", nowMillis, out);
+        }
+    }
+
+    /** What the disk holds already is not asked for. */
+    public void found(BitSet present, long nowMillis, Effects<StateEffect> out) {
+        if (!searched && state == TransferState.RUNNING) {
+            searched = true;
+            window.restore(present);
+            goOn(nowMillis, out);
+        }
+    }
+
+    /** These generations are durable; the records that say so. */
+    List<Write> stored(List<Integer> generations, long nowMillis, Effects<StateEffect> out) {
+        List<Write> writes = content.stored(generations);
+        goOn(nowMillis, out);
+        return writes;
+    }
+
+    /** True once, when all content is durable and proven: this is the end of the fetch. */
+    boolean complete(long nowMillis, Effects<StateEffect> out) {
+        if (state != TransferState.RUNNING
+                || !searched
+                || !window.allStored()
+                || !parts.catalogue().isProven(manifest)) {
+            return false;
+        }
+        state = TransferState.DONE;
+        endedAtMillis = nowMillis;
+        turn.end(out);
+        parts.catalogue().leases().awaitPickup(capsuleId, clients, nowMillis);
+        return true;
+    }
+
+    /** Whether nothing is left to do, padding included. */
+    boolean isOver() {
+        return state != TransferState.RUNNING && legs.live().isEmpty();
+    }
+
+    @Override
+    public void lied(Leg leg, String reason, long nowMillis, Effects<StateEffect> out) {
+        NodeId holder = leg.holder();
+        out.add(new Refused(reason));
+        out.add(new Observe(holder, Behaviour.FALSE_CONTENT, reason));
+        out.add(new StateEffect.Notify(
+                "holder-refused",
+                Map.of("transferId", id, "holder", holder.onionAddress().text(), "reason", reason)));
+        leg.close(LegState.LIED, out);
+        takeBackAll(leg);
+        for (Leg other : legs.endingAt(holder)) {
+            other.close(LegState.CLOSED, out);
+            takeBackAll(other);
+        }
+        legs.exclude(holder, "a holder sent false content (" + reason + ")", nowMillis);
+        goOn(nowMillis, out);
+    }
+
+    @Override
+    public void lost(Leg leg, String reason, long nowMillis, Effects<StateEffect> out) {
+        takeBackAll(leg);
+        legs.lost(leg, reason, nowMillis, out);
+        goOn(nowMillis, out);
+    }
+
+    /** Leaves a holder that is honest, but of no use. */
+    private void leave(Leg leg, String trouble, long nowMillis, Effects<StateEffect> out) {
+        for (Leg useless : legs.endingAt(leg.holder())) {
+            lost(useless, trouble, nowMillis, out);
+        }
+    }
+
+    private void takeBackAll(Leg leg) {
+        leg.giveUp().forEach(want -> {
+            settle(want);
+            takeBack(want);
+        });
+    }
+
+    private void settle(Want want) {
+        switch (want) {
+            case Want.Proofs() -> proofs.settled();
+            case Want.Shard(Place place) -> window.settled(place);
+            case Want.Padding() -> {}
+        }
+    }
+
+    private void takeBack(Want want) {
+        paddingLeft += want instanceof Want.Padding ? 1 : 0;
+    }
+
+    public void fail(String sentence, long nowMillis, Effects<StateEffect> out) {
+        if (state == TransferState.RUNNING) {
+            state = TransferState.FAILED;
+            failure = sentence;
+            endedAtMillis = nowMillis;
+            turn.end(out);
+            legs.closeAll(out);
+        }
+    }
+
+    void end(Effects<StateEffect> out) {
+        legs.closeAll(out);
+    }
+
+    /** One more client waits for this fetch. */
+    void joined() {
+        clients++;
+    }
+
+    /** Whether it waits for room, and could begin anew. */
+    boolean isSuspended() {
+        return searched && turn.isSuspended();
+    }
+
+    /** What it had stored is gone. */
+    void evicted() {
+        window.clear();
+    }
+
+    TransferState state() {
+        return state;
+    }
+
+    Manifest manifest() {
+        return manifest;
+    }
+
+    TransferInfo info() {
+        return new TransferInfo(
+                id,
+                capsuleId,
+                options,
+                state,
+                content.progress(),
+                failure,
+                content.holders(),
+                parts.time().of(startedAtMillis),
+                state == TransferState.RUNNING ? 0 : parts.time().of(endedAtMillis),
+                legs.anonymity(),
+                legs.infos(),
+                legs.fare(),
+                state == TransferState.RUNNING ? turn.phase() : TransferPhase.ACTIVE);
+    }
+}

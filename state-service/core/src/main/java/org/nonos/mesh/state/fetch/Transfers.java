@@ -1,0 +1,308 @@
+package org.nonos.mesh.state.fetch;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.Reply.Why;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.Counted;
+import org.nonos.mesh.state.api.StateEffect.Happening;
+import org.nonos.mesh.state.api.StateEffect.Notify;
+import org.nonos.mesh.state.api.StateEffect.Persist;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.TransferInfo;
+import org.nonos.mesh.state.api.TransferState;
+import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
+import org.nonos.mesh.state.intake.FoundContent;
+
+/** All fetches: those that run, those that wait, and the last that ended. */
+public final class Transfers {
+
+    private final Transfer.Parts parts;
+    private final FoundContent foundContent;
+    private final LinkedHashMap<String, Transfer> live = new LinkedHashMap<>();
+    private final TransferHistory history;
+    private final List<TransferInfo> toResume = new ArrayList<>();
+    private final List<Transfer> padding = new ArrayList<>();
+
+    /** @param foundContent what may be here already, and need not be fetched */
+    public Transfers(Transfer.Parts parts, FoundContent foundContent) {
+        this.parts = parts;
+        this.foundContent = foundContent;
+        this.history = new TransferHistory(parts.limits().transferHistory());
+    }
+
+    /** From the store; those that ran go on with the first tick. */
+    public void restore(TransferInfo info) {
+        history.restore(info);
+        if (info.state() == TransferState.RUNNING) {
+            toResume.add(info);
+            parts.catalogue().use(info.capsuleId());
+        }
+    }
+
+    public Reply<TransferInfo> fetch(
+            Bytes32 capsuleId, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
+        StoredManifest stored = parts.catalogue().manifest(capsuleId);
+        if (stored == null) {
+            return Reply.refused(Why.NOT_FOUND, "No manifest of this capsule is known here.");
+        }
+        if (parts.catalogue().holds(capsuleId)) {
+            parts.catalogue().leases().awaitPickup(capsuleId, 1, nowMillis);
+            return Reply.refused(Why.BAD_REQUEST, "This node holds the capsule already.");
+        }
+        Manifest manifest = stored.manifest();
+        if (manifest.description().length() > parts.limits().maxCapsuleBytes()) {
+            return Reply.refused(
+                    Why.BAD_REQUEST,
+                    "The capsule has " + manifest.description().length() + " bytes; this node takes at most "
+                            + parts.limits().maxCapsuleBytes() + " (mesh.state.limits.max-capsule-bytes).");
+        }
+        Optional<Transfer> running = ofCapsule(capsuleId);
+        if (running.isPresent()) {
+            running.get().joined();
+            return Reply.given(running.get().info());
+        }
+        if (live.size() >= parts.limits().maxTransfers() + parts.limits().maxQueuedTransfers()) {
+            return Reply.refused(Why.TOO_MANY, live.size() + " fetches run or wait already; try again later.");
+        }
+        return Reply.given(begin(manifest, options, nowMillis, out));
+    }
+
+    public Reply<Bytes32> cancel(Bytes32 capsuleId, long nowMillis, Effects<StateEffect> out) {
+        Optional<Transfer> running = ofCapsule(capsuleId);
+        running.ifPresent(
+                it -> it.fail("The fetch was cancelled. What came is kept; fetch again to go on.", nowMillis, out));
+        return running.isPresent()
+                ? Reply.given(capsuleId)
+                : Reply.refused(Why.NOT_FOUND, "No fetch of this capsule runs.");
+    }
+
+    private TransferInfo begin(Manifest manifest, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
+        String id = newId(manifest.capsuleId());
+        Transfer transfer = new Transfer(id, manifest, options, parts, nowMillis);
+        live.put(id, transfer);
+        parts.catalogue().use(manifest.capsuleId());
+        history.began(id);
+        TransferInfo info = transfer.info();
+        out.add(new Persist(List.of(Tables.transfer(info))));
+        out.add(new Notify("transfer-started", about(info)));
+        return info;
+    }
+
+    /** Of capsule and time of day; a clock that was set back may come by the same time twice. */
+    private String newId(Bytes32 capsuleId) {
+        long start = parts.time().nowMillis();
+        String id = id(capsuleId, start);
+        while (history.knows(id)) {
+            start++;
+            id = id(capsuleId, start);
+        }
+        return id;
+    }
+
+    private static String id(Bytes32 capsuleId, long start) {
+        byte[] time = new ByteWriter(8).i64(start).toArray();
+        return Hashes.domain("transfer", capsuleId.toArray(), time).hex().substring(0, 16);
+    }
+
+    /** Fetches again what was held, without being asked; quietly does nothing when there is no room. */
+    public void repair(Bytes32 capsuleId, long nowMillis, Effects<StateEffect> out) {
+        Reply<TransferInfo> ignored = fetch(capsuleId, FetchOptions.DEFAULT, nowMillis, out);
+    }
+
+    public boolean isIdle() {
+        return live.isEmpty() && padding.isEmpty() && toResume.isEmpty();
+    }
+
+    public void tick(long nowMillis, Effects<StateEffect> out) {
+        if (isIdle()) {
+            return;
+        }
+        toResume.forEach(info -> resume(info, nowMillis));
+        toResume.clear();
+        List<Transfer> ready = live.values().stream()
+                .filter(transfer ->
+                        !foundContent.isBeingChecked(transfer.manifest().capsuleId()))
+                .toList();
+        for (Transfer transfer : ready) {
+            transfer.advance(nowMillis, out);
+            finish(transfer, nowMillis, out);
+        }
+        padding.forEach(transfer -> transfer.advance(nowMillis, out));
+        padding.removeIf(Transfer::isOver);
+        settle(out);
+    }
+
+    /** A start that lies ahead is of a clock that was wrong then, or is now. */
+    private void resume(TransferInfo info, long nowMillis) {
+        StoredManifest stored = parts.catalogue().manifest(info.capsuleId());
+        if (stored != null && !parts.catalogue().holds(info.capsuleId())) {
+            long startedAtMillis = Math.min(nowMillis, parts.time().steadyAt(info.startedAtMillis()));
+            live.put(
+                    info.transferId(),
+                    new Transfer(
+                            info.transferId(),
+                            stored.manifest(),
+                            info.options().paying(FareOrder.FREE),
+                            parts,
+                            startedAtMillis));
+        } else {
+            parts.catalogue().release(info.capsuleId());
+        }
+    }
+
+    /** Passes something to a running transfer, then sees whether it has ended. */
+    public void with(String transferId, Effects<StateEffect> out, Consumer<Transfer> action) {
+        Transfer transfer = live.get(transferId);
+        if (transfer != null) {
+            action.accept(transfer);
+            settle(out);
+        }
+    }
+
+    public void roomAnswered(StateInput.RoomAnswered answer, long nowMillis, Effects<StateEffect> out) {
+        Transfer transfer = live.get(answer.transferId());
+        if (transfer == null) {
+            out.add(new StateEffect.ReleaseRoom(answer.transferId()));
+        } else {
+            transfer.roomAnswered(answer.reserved(), nowMillis, out);
+        }
+    }
+
+    /** Capsules whose fetch waits for room, and begins anew if what it has is {@link #evicted}. */
+    public Set<Bytes32> suspended() {
+        return live.values().stream()
+                .filter(Transfer::isSuspended)
+                .map(transfer -> transfer.manifest().capsuleId())
+                .collect(Collectors.toSet());
+    }
+
+    public void evicted(Bytes32 capsuleId) {
+        ofCapsule(capsuleId).ifPresent(Transfer::evicted);
+    }
+
+    public boolean fetchesUnlisted() {
+        return live.values().stream()
+                .anyMatch(transfer ->
+                        parts.catalogue().marks().isUnlisted(transfer.manifest().capsuleId()));
+    }
+
+    /** Generations of a fetch are durable: from now on they may be read. */
+    public void stored(String transferId, List<Integer> generations, long nowMillis, Effects<StateEffect> out) {
+        Transfer transfer = live.get(transferId);
+        if (transfer == null) {
+            return;
+        }
+        List<Write> writes = transfer.stored(generations, nowMillis, out);
+        if (!writes.isEmpty()) {
+            out.add(new Persist(writes));
+        }
+        finish(transfer, nowMillis, out);
+    }
+
+    /** If a fetch has all: now the capsule is held, and only now does anyone hear of it. */
+    private void finish(Transfer transfer, long nowMillis, Effects<StateEffect> out) {
+        if (!transfer.complete(nowMillis, out)) {
+            return;
+        }
+        List<Write> writes = new ArrayList<>();
+        parts.catalogue().hold(transfer.manifest().capsuleId(), 0, writes);
+        writes.add(Tables.transfer(transfer.info()));
+        out.add(new Persist(writes));
+        if (!parts.catalogue().marks().isUnlisted(transfer.manifest().capsuleId())) {
+            out.add(new StateEffect.KeepManifest(transfer.manifest()));
+        }
+        out.add(new Counted(Happening.CAPSULE_FETCHED, 1));
+        out.add(new Notify("transfer-done", about(transfer.info())));
+        retire(transfer.info(), out);
+        padding.add(transfer);
+        if (padding.size() > parts.limits().maxTransfers()) {
+            padding.removeFirst().end(out);
+        }
+    }
+
+    /** Moves failed transfers to the history. */
+    public void settle(Effects<StateEffect> out) {
+        if (live.isEmpty()) {
+            return;
+        }
+        for (Transfer transfer : List.copyOf(live.values())) {
+            if (transfer.state() == TransferState.FAILED) {
+                TransferInfo info = transfer.info();
+                out.add(new Persist(List.of(Tables.transfer(info))));
+                out.add(new Counted(Happening.FETCH_FAILED, 1));
+                out.add(new Notify("transfer-failed", about(info)));
+                retire(info, out);
+            }
+        }
+    }
+
+    private void retire(TransferInfo info, Effects<StateEffect> out) {
+        live.remove(info.transferId());
+        parts.catalogue().release(info.capsuleId());
+        history.ended(info).forEach(oldest -> out.add(new Persist(List.of(Tables.noTransfer(oldest)))));
+    }
+
+    public boolean isFetching(Bytes32 capsuleId) {
+        return ofCapsule(capsuleId).isPresent();
+    }
+
+    private Optional<Transfer> ofCapsule(Bytes32 capsuleId) {
+        return live.values().stream()
+                .filter(transfer -> transfer.manifest().capsuleId().equals(capsuleId))
+                .findFirst();
+    }
+
+    private static Map<String, String> about(TransferInfo info) {
+        return Map.of(
+                "transferId", info.transferId(),
+                "capsuleId", info.capsuleId().hex(),
+                "totalBytes", Long.toString(info.progress().totalBytes()),
+                "failure", info.failure());
+    }
+
+    /** Newest first. */
+    public List<TransferInfo> list() {
+        return history.newestFirst(this::liveInfo);
+    }
+
+    public Reply<TransferInfo> one(String transferId) {
+        return history.find(transferId, this::liveInfo)
+                .map(Reply::given)
+                .orElseGet(() -> Reply.refused(Why.NOT_FOUND, "This node remembers no transfer of that id."));
+    }
+
+    private Optional<TransferInfo> liveInfo(String transferId) {
+        return Optional.ofNullable(live.get(transferId)).map(Transfer::info);
+    }
+
+    /** How much of a capsule that is not held can be read already, from its beginning. */
+    public long readableBytes(Bytes32 capsuleId) {
+        return list().stream()
+                .filter(info -> info.capsuleId().equals(capsuleId))
+                .findFirst()
+                .filter(info -> info.state() != TransferState.DONE)
+                .map(info -> info.progress().readableBytes())
+                .orElse(0L);
+    }
+
+    int running() {
+        return live.size();
+    }
+}

@@ -1,0 +1,69 @@
+package org.nonos.mesh.state.holding;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.fetch.Transfers;
+import org.nonos.mesh.state.intake.RecordIntake;
+
+/**
+ * Takes in a capsule that came by radio, by satellite or in a file. It needs what a fetch needs: its manifest, the proofs that this
+ * requires, and content that hashes to it. Then it is held, and offered like any other.
+ */
+public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transfers, StateQuestions questions) {
+
+    public void expect(StateInput.ExpectImport expected, Effects<StateEffect> out) {
+        Reply<CapsuleInfo> reply = switch (Manifest.decode(expected.manifest())) {
+            case Decoded.Ok<Manifest>(Manifest manifest) -> learn(manifest, expected.receipts(), out);
+            case Decoded.Refused<Manifest>(String _, String detail) ->
+                Reply.refused(Reply.Why.BAD_REQUEST, "Its manifest is not usable: " + detail + ".");
+        };
+        out.add(new StateEffect.Answer<>(expected.ask(), reply));
+    }
+
+    private Reply<CapsuleInfo> learn(Manifest manifest, List<byte[]> receipts, Effects<StateEffect> out) {
+        Bytes32 id = manifest.capsuleId();
+        intake.manifest(manifest, out);
+        // What is too old for the public tables is kept privately until the content is held.
+        intake.privately().manifest(manifest, out);
+        receipts.forEach(receipt -> intake.receipt(receipt, true, out));
+        for (byte[] receipt : receipts) {
+            if (!catalogue.missingProofs(manifest).isEmpty()) {
+                intake.privately().proof(manifest, receipt, out);
+            }
+        }
+        return catalogue.isProven(manifest)
+                ? questions.capsule(id)
+                : Reply.refused(Reply.Why.BAD_REQUEST, "Its manifest requires proofs that did not come with it.");
+    }
+
+    public void take(StateInput.Import imported, long nowMillis, Effects<StateEffect> out) {
+        Manifest manifest = imported.manifest();
+        Bytes32 id = manifest.capsuleId();
+        if (!catalogue.holds(id)) {
+            transfers.cancel(id, nowMillis, out);
+            List<Write> writes = new ArrayList<>();
+            for (int generation = 0; generation < imported.generations().size(); generation++) {
+                writes.add(
+                        Tables.generation(id, generation, imported.generations().get(generation)));
+            }
+            catalogue.hold(id, 0, writes);
+            intake.manifest(manifest, out);
+            intake.privately().manifest(manifest, out);
+            out.add(new StateEffect.Persist(writes));
+            out.add(new StateEffect.KeepManifest(manifest));
+            out.add(new StateEffect.Notify("capsule-received", RecordIntake.about(manifest)));
+        }
+        out.add(new StateEffect.Answer<>(imported.ask(), questions.capsule(id)));
+    }
+}

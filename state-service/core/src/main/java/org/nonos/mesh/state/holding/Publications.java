@@ -1,0 +1,78 @@
+package org.nonos.mesh.state.holding;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.Reply.Why;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.Answer;
+import org.nonos.mesh.state.api.StateEffect.Counted;
+import org.nonos.mesh.state.api.StateEffect.Gossip;
+import org.nonos.mesh.state.api.StateEffect.Happening;
+import org.nonos.mesh.state.api.StateEffect.Notify;
+import org.nonos.mesh.state.api.StateEffect.Persist;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
+import org.nonos.mesh.state.intake.RecordIntake;
+import org.nonos.mesh.state.time.AnchorChain;
+import org.nonos.mesh.state.time.TimeOfDay;
+
+/** Takes in what this node publishes, whole or not at all: then it is acknowledged, and everyone hears of it. */
+public final class Publications {
+
+    private final Catalogue catalogue;
+    private final AnchorChain cycles;
+    private final RecordIntake intake;
+    private final TimeOfDay time;
+    private final StateQuestions questions;
+
+    public Publications(
+            Catalogue catalogue, AnchorChain cycles, RecordIntake intake, TimeOfDay time, StateQuestions questions) {
+        this.catalogue = catalogue;
+        this.cycles = cycles;
+        this.intake = intake;
+        this.time = time;
+        this.questions = questions;
+    }
+
+    /** Whether it was taken. */
+    public boolean publish(StateInput.Publish publish, Effects<StateEffect> out) {
+        Manifest manifest = publish.manifest();
+        Bytes32 id = manifest.capsuleId();
+        List<Write> writes = new ArrayList<>();
+        if (!intake.mayPublish(publish.receipt())) {
+            refuse(
+                    publish,
+                    "This node has attested another thing in the receipt's slot; publish again in the next cycle.",
+                    out);
+            return false;
+        }
+        catalogue.hold(id, publish.holder().untilCycle(), writes);
+        catalogue.add(new StoredManifest(manifest, time.nowMillis()), cycles.current(), writes);
+        catalogue.receipts().add(publish.receipt(), cycles.current());
+        for (int generation = 0; generation < publish.generations().size(); generation++) {
+            writes.add(Tables.generation(id, generation, publish.generations().get(generation)));
+        }
+        catalogue.offer(publish.holder(), cycles.current(), writes);
+        out.add(new Persist(writes));
+        out.add(new Answer<>(publish.ask(), questions.capsule(id)));
+        out.add(new Gossip(GossipKind.MANIFEST, manifest.encode()));
+        out.add(new Gossip(GossipKind.RECEIPT, publish.receipt().encoded()));
+        out.add(new Gossip(GossipKind.HOLDER, publish.holder().encode()));
+        out.add(new StateEffect.KeepManifest(manifest));
+        out.add(new Counted(Happening.CAPSULE_PUBLISHED, 1));
+        out.add(new Notify("capsule-published", RecordIntake.about(manifest)));
+        return true;
+    }
+
+    private static void refuse(StateInput.Publish publish, String sentence, Effects<StateEffect> out) {
+        out.add(new Answer<>(publish.ask(), Reply.refused(Why.TOO_MANY, sentence)));
+    }
+}

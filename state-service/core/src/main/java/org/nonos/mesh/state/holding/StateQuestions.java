@@ -1,0 +1,108 @@
+package org.nonos.mesh.state.holding;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.RecordPage;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.Reply.Why;
+import org.nonos.mesh.state.api.RootsInfo;
+import org.nonos.mesh.state.api.StateEffect.Answer;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.StateInput.Asked;
+import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
+import org.nonos.mesh.state.fetch.Transfers;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.reconcile.RootExchange;
+import org.nonos.mesh.state.time.AnchorChain;
+
+/** Answers what is asked about the state; changes nothing. */
+public final class StateQuestions {
+
+    private final Catalogue catalogue;
+    private final AnchorChain cycles;
+    private final Transfers transfers;
+    private final RootExchange exchange;
+
+    public StateQuestions(Catalogue catalogue, AnchorChain cycles, Transfers transfers, RootExchange exchange) {
+        this.catalogue = catalogue;
+        this.cycles = cycles;
+        this.transfers = transfers;
+        this.exchange = exchange;
+    }
+
+    public Answer<?> answer(Asked question) {
+        return switch (question) {
+            case StateInput.AskCapsules(var after, int limit, var ask) -> {
+                List<CapsuleInfo> capsules = catalogue.capsulesAfter(after, limit, cycles.current());
+                yield new Answer<>(
+                        ask,
+                        RecordPage.of(
+                                capsules,
+                                limit,
+                                catalogue.manifestCount(),
+                                info -> info.manifest().capsuleId()));
+            }
+            case StateInput.AskManifestsNamed(String prefix, var after, int limit, var ask) -> {
+                List<Manifest> manifests = catalogue.manifestsNamed(prefix, after, limit);
+                yield new Answer<>(
+                        ask,
+                        RecordPage.of(manifests, limit, catalogue.manifests().size(), Manifest::capsuleId));
+            }
+            case StateInput.AskCapsule(Bytes32 id, var ask) -> new Answer<>(ask, capsule(id));
+            case StateInput.AskReceipts(var after, int limit, var ask) -> {
+                List<ReceiptFacts> receipts = catalogue.receipts().after(after, limit);
+                yield new Answer<>(
+                        ask, RecordPage.of(receipts, limit, catalogue.receipts().size(), ReceiptFacts::id));
+            }
+            case StateInput.AskReceipt(Bytes32 id, var ask) -> new Answer<>(ask, receipt(id));
+            case StateInput.AskRequiredReceipts(Bytes32 id, var ask) ->
+                new Answer<>(
+                        ask,
+                        Stream.concat(
+                                        catalogue.privateRecords().proofs(id).stream(),
+                                        catalogue.receipts().requiredOf(id).stream())
+                                .distinct()
+                                .toList());
+            case StateInput.AskTransfers(var ask) -> new Answer<>(ask, transfers.list());
+            case StateInput.AskTransfer(String id, var ask) -> new Answer<>(ask, transfers.one(id));
+            case StateInput.AskRunning(var ask) ->
+                new Answer<>(ask, List.copyOf(catalogue.running().all()));
+            case StateInput.AskRoots(var ask) -> new Answer<>(ask, roots());
+        };
+    }
+
+    Reply<CapsuleInfo> capsule(Bytes32 id) {
+        StoredManifest stored = catalogue.manifest(id);
+        return stored == null
+                ? Reply.refused(Why.NOT_FOUND, "No manifest of this capsule is known here.")
+                : Reply.given(info(stored));
+    }
+
+    private CapsuleInfo info(StoredManifest stored) {
+        Bytes32 capsuleId = stored.manifest().capsuleId();
+        long readableBytes = catalogue.holds(capsuleId)
+                ? stored.manifest().description().length()
+                : transfers.readableBytes(capsuleId);
+        return catalogue.info(stored, cycles.current(), readableBytes);
+    }
+
+    private Reply<ReceiptFacts> receipt(Bytes32 id) {
+        ReceiptFacts receipt = catalogue.receipts().get(id);
+        return receipt == null ? Reply.refused(Why.NOT_FOUND, "No such receipt is known here.") : Reply.given(receipt);
+    }
+
+    private RootsInfo roots() {
+        return new RootsInfo(
+                exchange.ours(),
+                catalogue.running().all().size(),
+                catalogue.manifestCount(),
+                catalogue.receipts().tree().size(),
+                cycles.last().cycle(),
+                cycles.last().anchor(),
+                exchange.heard());
+    }
+}

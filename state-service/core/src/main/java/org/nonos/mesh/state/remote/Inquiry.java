@@ -1,0 +1,91 @@
+package org.nonos.mesh.state.remote;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.Way;
+import org.nonos.mesh.state.message.StreamMessage;
+
+/** A few requests to one far node, on a stream of their own. */
+public final class Inquiry implements Sessions.SessionUser {
+
+    /** Told once. */
+    public interface Listener {
+
+        /** @param replies one for each request, whatever they are worth; none where not all came */
+        void ended(List<StreamMessage> replies, Effects<StateEffect> out);
+    }
+
+    private final Sessions sessions;
+    private final List<StreamMessage> requests;
+    private final long deadlineMillis;
+    private final Listener listener;
+    private final List<StreamMessage> replies = new ArrayList<>();
+
+    private long session;
+    private boolean sent;
+
+    public Inquiry(Sessions sessions, List<StreamMessage> requests, long deadlineMillis, Listener listener) {
+        this.sessions = sessions;
+        this.requests = requests;
+        this.deadlineMillis = deadlineMillis;
+        this.listener = listener;
+    }
+
+    public void start(NodeId node, Effects<StateEffect> out) {
+        session = sessions.open(node, this, out);
+    }
+
+    /** Over a circuit of the kind that fetches use, which carries nothing that names this node. */
+    public void startAnonymously(NodeId node, Effects<StateEffect> out) {
+        session = sessions.register(this);
+        out.add(new StateEffect.OpenLegs(
+                List.of(new StateEffect.LegOpening(session, node)), List.of(), FareOrder.USUAL));
+    }
+
+    /** The listener is not told. */
+    public void cancel(Effects<StateEffect> out) {
+        sessions.close(session, out);
+    }
+
+    @Override
+    public void opened(Way way, long nowMillis, Effects<StateEffect> out) {
+        if (!sent) {
+            sent = true;
+            requests.forEach(request -> sessions.send(session, request, out));
+        }
+    }
+
+    @Override
+    public void message(StreamMessage message, long nowMillis, Effects<StateEffect> out) {
+        replies.add(message);
+        if (replies.size() == requests.size()) {
+            end(replies, out);
+        }
+    }
+
+    @Override
+    public void garbage(String code, long nowMillis, Effects<StateEffect> out) {
+        end(List.of(), out);
+    }
+
+    @Override
+    public void ended(String reason, long nowMillis, Effects<StateEffect> out) {
+        end(List.of(), out);
+    }
+
+    @Override
+    public void tick(long nowMillis, Effects<StateEffect> out) {
+        if (nowMillis >= deadlineMillis) {
+            end(List.of(), out);
+        }
+    }
+
+    private void end(List<StreamMessage> all, Effects<StateEffect> out) {
+        cancel(out);
+        listener.ended(all, out);
+    }
+}

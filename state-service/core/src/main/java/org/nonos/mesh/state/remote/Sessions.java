@@ -1,0 +1,100 @@
+package org.nonos.mesh.state.remote;
+
+import java.util.List;
+import java.util.TreeMap;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.CloseSession;
+import org.nonos.mesh.state.api.StateEffect.OpenSession;
+import org.nonos.mesh.state.api.StateEffect.Refused;
+import org.nonos.mesh.state.api.StateEffect.SendRequest;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.Way;
+import org.nonos.mesh.state.message.StreamCodec;
+import org.nonos.mesh.state.message.StreamMessage;
+
+/** The streams that this node has opened to far nodes, and who uses each. */
+public final class Sessions {
+
+    private final TreeMap<Long, SessionUser> users = new TreeMap<>();
+    private long last;
+
+    /** A reconciliation or a transfer. It closes its session itself, and hears nothing more of it then. */
+    public interface SessionUser {
+        /** Requests may be sent; comes again when more is known of the way. */
+        void opened(Way way, long nowMillis, Effects<StateEffect> out);
+
+        void message(StreamMessage message, long nowMillis, Effects<StateEffect> out);
+
+        /** The far node sent what is no message. */
+        void garbage(String code, long nowMillis, Effects<StateEffect> out);
+
+        /** The stream is gone, by no wish of ours; the session is closed already. */
+        void ended(String reason, long nowMillis, Effects<StateEffect> out);
+
+        void tick(long nowMillis, Effects<StateEffect> out);
+    }
+
+    public long open(NodeId peer, SessionUser user, Effects<StateEffect> out) {
+        long session = register(user);
+        out.add(new OpenSession(session, peer));
+        return session;
+    }
+
+    /** A session that is opened together with others. */
+    public long register(SessionUser user) {
+        last++;
+        users.put(last, user);
+        return last;
+    }
+
+    public void send(long session, StreamMessage message, Effects<StateEffect> out) {
+        out.add(new SendRequest(session, StreamCodec.encode(message)));
+    }
+
+    public void close(long session, Effects<StateEffect> out) {
+        if (users.remove(session) != null) {
+            out.add(new CloseSession(session));
+        }
+    }
+
+    public void opened(StateInput.SessionOpened input, long nowMillis, Effects<StateEffect> out) {
+        SessionUser user = users.get(input.session());
+        if (user != null) {
+            user.opened(input.way(), nowMillis, out);
+        }
+    }
+
+    public void reply(StateInput.SessionReply input, long nowMillis, Effects<StateEffect> out) {
+        SessionUser user = users.get(input.session());
+        if (user == null) {
+            return;
+        }
+        switch (StreamCodec.decode(input.message())) {
+            case Decoded.Ok<StreamMessage>(StreamMessage message) -> user.message(message, nowMillis, out);
+            case Decoded.Refused<StreamMessage>(String code, String ignoredDetail) -> {
+                out.add(new Refused(code));
+                user.garbage(code, nowMillis, out);
+            }
+        }
+    }
+
+    public void ended(StateInput.SessionEnded input, long nowMillis, Effects<StateEffect> out) {
+        SessionUser user = users.remove(input.session());
+        if (user != null) {
+            user.ended(input.reason(), nowMillis, out);
+        }
+    }
+
+    public void tick(long nowMillis, Effects<StateEffect> out) {
+        for (SessionUser user : List.copyOf(users.values())) {
+            user.tick(nowMillis, out);
+        }
+    }
+
+    public int open() {
+        return users.size();
+    }
+}

@@ -1,0 +1,206 @@
+package org.nonos.mesh.state.serve;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateEffect.Counted;
+import org.nonos.mesh.state.api.StateEffect.Happening;
+import org.nonos.mesh.state.api.StateEffect.Refused;
+import org.nonos.mesh.state.api.StateEffect.ServeReply;
+import org.nonos.mesh.state.api.StateEffect.ServeShard;
+import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.message.StreamCodec;
+import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.message.StreamMessage.GetAbout;
+import org.nonos.mesh.state.message.StreamMessage.GetPadding;
+import org.nonos.mesh.state.message.StreamMessage.GetRecords;
+import org.nonos.mesh.state.message.StreamMessage.GetShard;
+import org.nonos.mesh.state.message.StreamMessage.GetSketch;
+import org.nonos.mesh.state.message.StreamMessage.GetStarting;
+import org.nonos.mesh.state.message.StreamMessage.GetTree;
+import org.nonos.mesh.state.message.StreamMessage.Records;
+import org.nonos.mesh.state.message.StreamMessage.RecordsReply;
+import org.nonos.mesh.state.message.StreamMessage.Refusal;
+import org.nonos.mesh.state.message.StreamMessage.SketchReply;
+import org.nonos.mesh.state.message.StreamMessage.Tree;
+import org.nonos.mesh.state.message.StreamMessage.TreeNodes;
+import org.nonos.mesh.state.message.TransferShape;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.sketch.Sketch;
+import org.nonos.mesh.state.tree.PrefixTree;
+import org.nonos.mesh.state.tree.TreeNode;
+
+/** Answers requests of far nodes, whoever they are. Remembers nothing of them, only which capsules were served. */
+public final class Responder {
+
+    private final Catalogue catalogue;
+    private final OfferIntake offers;
+    private final SketchAllowance sketches = new SketchAllowance();
+    private final Set<Bytes32> servedThisCycle = new HashSet<>();
+
+    public Responder(Catalogue catalogue, OfferIntake offers) {
+        this.offers = offers;
+        this.catalogue = catalogue;
+    }
+
+    public void request(long stream, byte[] bytes, long nowMillis, Effects<StateEffect> out) {
+        switch (StreamCodec.decode(bytes)) {
+            case Decoded.Ok<StreamMessage>(StreamMessage message) -> answer(stream, message, nowMillis, out);
+            case Decoded.Refused<StreamMessage>(String code, String ignored) -> {
+                out.add(new Refused(code));
+                refuse(stream, Math.max(0, StreamCodec.requestOf(bytes)), Refusal.NOT_UNDERSTOOD, out);
+            }
+        }
+    }
+
+    private void answer(long stream, StreamMessage message, long nowMillis, Effects<StateEffect> out) {
+        switch (message) {
+            case GetTree(int request, Tree tree, var prefixes) ->
+                reply(
+                        stream,
+                        new TreeNodes(
+                                request,
+                                prefixes.stream()
+                                        .map(catalogue.tree(tree)::nodeAt)
+                                        .toList()),
+                        out);
+            case GetSketch asked -> sketch(stream, asked, nowMillis, out);
+            case GetRecords(int request, Records records, var ids) ->
+                reply(stream, new RecordsReply(request, records, records(records, ids)), out);
+            case GetStarting(int request, Records records, var starts) ->
+                reply(stream, new RecordsReply(request, records, records(records, starting(records, starts))), out);
+            case GetAbout(int request, Records records, Bytes32 capsuleId) ->
+                reply(stream, new RecordsReply(request, records, about(records, capsuleId)), out);
+            case GetShard(int request, Bytes32 capsuleId, int generation, int shard) ->
+                shard(stream, request, capsuleId, generation, shard, nowMillis, out);
+            case GetPadding(int request, Bytes32 capsuleId) -> {
+                if (held(capsuleId).isPresent()) {
+                    reply(stream, new StreamMessage.Padding(request, TransferShape.ANSWER_BYTES), out);
+                } else {
+                    refuse(stream, request, Refusal.NOT_HELD, out);
+                }
+            }
+            case StreamMessage.OfferRecords offer -> reply(stream, offers.take(offer, nowMillis, out), out);
+            case StreamMessage.OfferReply m -> notARequest(stream, m, out);
+            case SketchReply m -> notARequest(stream, m, out);
+            case TreeNodes m -> notARequest(stream, m, out);
+            case RecordsReply m -> notARequest(stream, m, out);
+            case StreamMessage.Shard m -> notARequest(stream, m, out);
+            case StreamMessage.Padding m -> notARequest(stream, m, out);
+            case StreamMessage.Refused m -> notARequest(stream, m, out);
+        }
+    }
+
+    /** Each sketch costs as much as the subtree has keys, so there are only so many; who gets none walks the tree. */
+    private void sketch(long stream, GetSketch asked, long nowMillis, Effects<StateEffect> out) {
+        PrefixTree tree = catalogue.tree(asked.tree());
+        int keys = tree.sizeAt(asked.prefix());
+        if (!sketches.allows(keys, nowMillis)) {
+            out.add(new Refused("sketches-too-often"));
+            refuse(stream, asked.request(), Refusal.NOT_HELD, out);
+            return;
+        }
+        Sketch sketch = Sketch.of(
+                asked.key(), asked.first(), asked.cells(), element -> tree.forEachStart(asked.prefix(), element));
+        reply(stream, new SketchReply(asked.request(), keys, sketch), out);
+    }
+
+    private List<Bytes32> starting(Records records, List<Long> starts) {
+        PrefixTree tree = catalogue.tree(records == Records.MANIFESTS ? Tree.MANIFESTS : Tree.RECEIPTS);
+        return starts.stream()
+                .map(start -> tree.nodeAt(PrefixTree.prefixOf(start)))
+                .flatMap(node -> node instanceof TreeNode.Bucket(List<Bytes32> keys) ? keys.stream() : Stream.empty())
+                .limit(records.most())
+                .toList();
+    }
+
+    private static void notARequest(long stream, StreamMessage message, Effects<StateEffect> out) {
+        out.add(new Refused("not-a-request"));
+        refuse(stream, message.request(), Refusal.NOT_UNDERSTOOD, out);
+    }
+
+    private void shard(
+            long stream,
+            int request,
+            Bytes32 capsuleId,
+            int generation,
+            int shard,
+            long nowMillis,
+            Effects<StateEffect> out) {
+        Optional<ShardLayout> layout =
+                held(capsuleId).filter(held -> generation < held.generations() && shard < held.shardsOf(generation));
+        if (layout.isEmpty()) {
+            refuse(stream, request, Refusal.NOT_HELD, out);
+            return;
+        }
+        servedThisCycle.add(capsuleId);
+        catalogue.leases().served(capsuleId, nowMillis);
+        out.add(new ServeShard(stream, request, capsuleId, layout.get(), generation, shard));
+        out.add(new Counted(Happening.SHARD_SERVED, 1));
+    }
+
+    /** How a capsule lies, if it is held. */
+    private Optional<ShardLayout> held(Bytes32 capsuleId) {
+        return Optional.ofNullable(catalogue.manifest(capsuleId))
+                .filter(stored -> catalogue.serves(capsuleId))
+                .map(stored -> stored.manifest().description().layout());
+    }
+
+    private List<byte[]> records(Records records, List<Bytes32> ids) {
+        return switch (records) {
+            case MANIFESTS ->
+                ids.stream()
+                        .map(catalogue.manifests()::get)
+                        .filter(Objects::nonNull)
+                        .map(stored -> stored.manifest().encode())
+                        .toList();
+            case RECEIPTS ->
+                ids.stream()
+                        .map(catalogue.receipts()::get)
+                        .filter(Objects::nonNull)
+                        .map(ReceiptFacts::encoded)
+                        .toList();
+            case HOLDERS -> List.of();
+        };
+    }
+
+    private List<byte[]> about(Records records, Bytes32 capsuleId) {
+        return switch (records) {
+            case HOLDERS ->
+                catalogue.holders().of(capsuleId).stream()
+                        .limit(Records.HOLDERS.most())
+                        .map(Holder::encode)
+                        .toList();
+            case RECEIPTS ->
+                catalogue.receipts().requiredOf(capsuleId).stream()
+                        .limit(Records.RECEIPTS.most())
+                        .map(ReceiptFacts::encoded)
+                        .toList();
+            case MANIFESTS -> List.of();
+        };
+    }
+
+    /** Capsules of which a shard was served since the last call. */
+    public Set<Bytes32> takeServed() {
+        Set<Bytes32> served = Set.copyOf(servedThisCycle);
+        servedThisCycle.clear();
+        return served;
+    }
+
+    private static void reply(long stream, StreamMessage message, Effects<StateEffect> out) {
+        out.add(new ServeReply(stream, StreamCodec.encode(message)));
+    }
+
+    private static void refuse(long stream, int request, Refusal refusal, Effects<StateEffect> out) {
+        reply(stream, new StreamMessage.Refused(request, refusal), out);
+    }
+}

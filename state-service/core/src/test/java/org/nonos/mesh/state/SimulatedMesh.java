@@ -1,0 +1,635 @@
+package org.nonos.mesh.state;
+
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.nonos.mesh.protocol.capsule.CapsuleDescription;
+import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.capsule.ShardTree;
+import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.simulation.SimulatedHost;
+import org.nonos.mesh.simulation.SimulatedLoop;
+import org.nonos.mesh.simulation.SimulatedProcess;
+import org.nonos.mesh.simulation.SimulatedWire;
+import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.RootsInfo;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.Timing;
+import org.nonos.mesh.state.api.TransferInfo;
+import org.nonos.mesh.state.api.Way;
+import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.message.StreamCodec;
+import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.message.TransferShape;
+
+/** State cores on the simulator's engine, with stand-ins for content files, circuits and gossip, all of one seed. */
+public final class SimulatedMesh {
+
+    public static final ProofCycles CYCLES = ProofCycles.ofSeconds(60);
+
+    private static final long START_MILLIS = CYCLES.startMillis(1_000);
+
+    /** Of receipts. */
+    public long lifetimeCycles = 100;
+
+    public final Random random;
+
+    /** A way over a wire or to the disk takes 5 ms, and less than this besides. */
+    public int jitterMillis = 40;
+
+    public final List<Node> nodes = new ArrayList<>();
+    public boolean gossip = true;
+    private final VirtualTime time = new VirtualTime();
+    private final Map<Long, Stream> streams = new HashMap<>();
+
+    private long streamNumbers;
+
+    private final Map<Bytes32, ShardTree> trees = new HashMap<>();
+
+    /** What somebody asks who does not care for the answer. */
+    public static StateInput.Fetch fetch(Bytes32 capsule, FetchOptions options) {
+        return new StateInput.Fetch(capsule, options, reply -> true);
+    }
+
+    public static StateInput.Fetch fetch(Bytes32 capsule) {
+        return fetch(capsule, FetchOptions.DEFAULT);
+    }
+
+    /** Where a generation's chunks lie. */
+    public record Place(Bytes32 capsule, int generation) {}
+
+    private record Stream(Node from, long session, Node to, SimulatedWire forth, SimulatedWire back) {}
+
+    public SimulatedMesh(long seed, int size) {
+        random = new Random(seed);
+        for (int i = 0; i < size; i++) {
+            nodes.add(new Node(i));
+        }
+    }
+
+    /** One node: its key, what its store and disk hold, and its core, which may be restarted. */
+    public final class Node {
+        public final IdentityKey key;
+        public final SimulatedHost host = new SimulatedHost(time, START_MILLIS);
+        public final SimulatedDisk store = new SimulatedDisk(0);
+        public final Map<Place, List<byte[]>> disk = new HashMap<>();
+
+        /** Manifests that lie beside content. */
+        public final Map<Bytes32, byte[]> beside = new HashMap<>();
+
+        public final Map<Node, SimulatedWire> links = new LinkedHashMap<>();
+        public final List<StateEffect> seen = new ArrayList<>();
+        public final List<Object> answers = new ArrayList<>();
+        public UnaryOperator<byte[]> liar = UnaryOperator.identity();
+        public boolean silent;
+
+        public Predicate<Bytes32> hasRoom = _ -> true;
+
+        /** Ids of the transfers for which room is reserved. */
+        public final Set<String> reservations = new HashSet<>();
+
+        /** Then nothing gets signed. */
+        public boolean gatewayAway;
+
+        /** Sessions on which nothing comes any more, though they stand. */
+        public final Set<Long> stalled = new HashSet<>();
+
+        /** Sessions of legs in the order in which they were opened. */
+        public final List<Long> legSessions = new ArrayList<>();
+
+        /** All relays that routing knows: every circuit goes through those of them that are not to be avoided. */
+        public final List<NodeId> relays = new ArrayList<>();
+
+        /** As many circuits as routing finds for this node. */
+        public int circuitsAtOnce = Integer.MAX_VALUE;
+
+        /** Software of before: it proves its publications as one of a ring, and never under its name. */
+        public boolean hidesPublications;
+
+        /** Software of before: it understands no message above this type. */
+        public int lastRequestType = Integer.MAX_VALUE;
+
+        public Limits limits = Limits.defaults();
+        public final FakeReceipts receipts = new FakeReceipts();
+        public StateCore core;
+
+        private SimulatedProcess process;
+        private SimulatedLoop<StateInput, StateEffect> loop;
+
+        /** Added to what its core reads of the steady clock. */
+        public long steadyOffsetMillis;
+
+        Node(int number) {
+            byte[] seed = new byte[32];
+            Arrays.fill(seed, (byte) (number + 1));
+            key = new IdentityKey(seed);
+            start();
+        }
+
+        private void start() {
+            process = host.start();
+            core = new StateCore(
+                    key.nodeId(),
+                    limits,
+                    Timing.defaults(),
+                    CYCLES,
+                    receipts,
+                    store,
+                    new Random(random.nextLong()),
+                    host.clocks().wallMillis());
+            loop = new SimulatedLoop<>(
+                    (input, clocks, out) -> core.step(
+                            input,
+                            new Clocks(clocks.wallMillis(), clocks.steadyMicros() + 1_000 * steadyOffsetMillis),
+                            out),
+                    store,
+                    process,
+                    this::carryOut);
+        }
+
+        public void setClockAhead(long millis) {
+            host.moveClock(now() + millis - host.clocks().wallMillis());
+        }
+
+        public void restart() {
+            streams.values().removeIf(stream -> stream.from() == this || stream.to() == this);
+            start();
+            store.rows(Tables.RESTORED).forEach(row -> core.restore(row.table(), row.key(), row.value()));
+            links.keySet().forEach(peer -> step(new StateInput.LinkUp(peer.id())));
+        }
+
+        public NodeId id() {
+            return key.nodeId();
+        }
+
+        public void step(StateInput input) {
+            loop.tell(input);
+        }
+
+        public <A> A ask(Function<Ask<A>, StateInput> question) {
+            List<A> heard = new ArrayList<>();
+            step(question.apply(heard::add));
+            return heard.getLast();
+        }
+
+        public RootsInfo roots() {
+            return ask(StateInput.AskRoots::new);
+        }
+
+        public TransferInfo transfer() {
+            return ask(StateInput.AskTransfers::new).getFirst();
+        }
+
+        public int transferCount() {
+            return ask(StateInput.AskTransfers::new).size();
+        }
+
+        public Reply<CapsuleInfo> capsule(Bytes32 capsule) {
+            return ask(ask -> new StateInput.AskCapsule(capsule, ask));
+        }
+
+        public CapsuleInfo known(Bytes32 capsule) {
+            return ((Reply.Given<CapsuleInfo>) capsule(capsule)).answer();
+        }
+
+        public boolean holds(Bytes32 capsule) {
+            return capsule(capsule) instanceof Reply.Given<CapsuleInfo>(CapsuleInfo info) && info.held();
+        }
+
+        public List<byte[]> stored(String table) {
+            return store.rows(List.of(table)).stream().map(Write::value).toList();
+        }
+
+        public List<byte[]> storedReceipts() {
+            return List.of(Tables.RECEIPT, Tables.PENDING).stream()
+                    .flatMap(table -> stored(table).stream())
+                    .toList();
+        }
+
+        public void loseTable(String table) {
+            store.restore(store.rows().stream()
+                    .filter(row -> !row.table().equals(table))
+                    .toList());
+        }
+
+        /** What the shell does beside the core, in any order. */
+        private void later(Runnable action) {
+            process.after(delayMicros(), action);
+        }
+
+        private void carryOut(StateEffect effect) {
+            if (effect instanceof StateEffect.Observe
+                    || effect instanceof StateEffect.Accuse
+                    || effect instanceof StateEffect.DoubleSignalled
+                    || effect instanceof StateEffect.Gossip
+                    || effect instanceof StateEffect.Penalise
+                    || effect instanceof StateEffect.Refused
+                    || effect instanceof StateEffect.Counted
+                    || effect instanceof StateEffect.Advertise
+                    || effect instanceof StateEffect.IssueSeeded
+                    || effect instanceof StateEffect.IssuePublished
+                    || effect instanceof StateEffect.SendFrame
+                    || effect instanceof StateEffect.SendRequest
+                    || effect instanceof StateEffect.StoreGeneration
+                    || effect instanceof StateEffect.OpenLegs
+                    || effect instanceof StateEffect.ContentWaits
+                    || effect instanceof StateEffect.Condition) {
+                seen.add(effect);
+            }
+            switch (effect) {
+                case StateEffect.Answer<?> answer -> {
+                    answers.add(answer.answer());
+                    answer.deliver();
+                }
+                case StateEffect.SendFrame frame ->
+                    links.forEach((peer, wire) -> {
+                        if (frame.peer().map(peer.id()::equals).orElse(true)) {
+                            wire.send(
+                                    frame.payload().length,
+                                    () -> peer.step(new StateInput.FrameIn(id(), frame.message(), frame.payload())));
+                        }
+                    });
+                case StateEffect.Gossip item -> {
+                    if (gossip) {
+                        // Items take ways of their own, and overtake each other.
+                        links.keySet()
+                                .forEach(peer -> wire().send(
+                                                item.payload().length,
+                                                () -> peer.step(new StateInput.Gossiped(
+                                                        item.kind(), item.payload(), Optional.of(id()), false))));
+                    }
+                }
+                case StateEffect.OpenSession(long session, NodeId peer) -> open(session, peer, List.of());
+                case StateEffect.OpenLegs(List<StateEffect.LegOpening> legs, List<NodeId> avoid, var _) ->
+                    legs.forEach(leg -> {
+                        legSessions.add(leg.session());
+                        open(leg.session(), leg.holder(), avoid);
+                    });
+                case StateEffect.SendRequest(long session, byte[] message) -> request(session, message);
+                case StateEffect.CloseSession(long session) ->
+                    streams.values().removeIf(s -> s.from() == this && s.session() == session);
+                case StateEffect.ServeReply(long stream, byte[] message) -> reply(stream, message);
+                case StateEffect.ServeShard wanted -> later(() -> serveShard(wanted));
+                case StateEffect.FindGenerations(String transfer, Bytes32 capsule, ShardLayout layout) -> {
+                    BitSet present = new BitSet();
+                    for (int i = 0; i < layout.generations(); i++) {
+                        present.set(i, isRecorded(capsule, i) && disk.containsKey(new Place(capsule, i)));
+                    }
+                    later(() -> step(new StateInput.GenerationsFound(transfer, present)));
+                }
+                case StateEffect.ReserveRoom wanted -> {
+                    if (hasRoom.test(wanted.capsuleId())) {
+                        reservations.add(wanted.transferId());
+                    }
+                    boolean reserved = reservations.contains(wanted.transferId());
+                    process.after(0, () -> step(new StateInput.RoomAnswered(wanted.transferId(), reserved)));
+                }
+                case StateEffect.ReleaseRoom(String transfer) -> reservations.remove(transfer);
+                case StateEffect.DeleteContent(Bytes32 capsule) ->
+                    disk.keySet().removeIf(place -> place.capsule().equals(capsule));
+                case StateEffect.StoreGeneration stored -> {
+                    disk.put(new Place(stored.capsuleId(), stored.generation()), stored.chunks());
+                    later(() ->
+                            step(new StateInput.GenerationsStored(stored.transferId(), List.of(stored.generation()))));
+                }
+                case StateEffect.SignHolder wanted ->
+                    later(() -> step(gatewayAway ? wanted.unsigned() : wanted.signedBy(key)));
+                case StateEffect.IssuePublished(Bytes32 capsule, long cycle, Bytes32 ignored) -> {
+                    if (!hidesPublications) {
+                        later(() -> step(new StateInput.ReceiptIssued(
+                                FakeReceipts.published(id(), capsule, cycle, cycle + lifetimeCycles))));
+                    }
+                }
+                case StateEffect.KeepManifest(Manifest manifest) -> beside.put(manifest.capsuleId(), manifest.encode());
+                case StateEffect.CheckContent(Manifest manifest) -> {
+                    List<List<Bytes32>> hashes = hashesOnDisk(manifest);
+                    later(() -> step(new StateInput.ContentChecked(manifest.capsuleId(), hashes)));
+                }
+                default -> {}
+            }
+        }
+
+        private List<List<Bytes32>> hashesOnDisk(Manifest manifest) {
+            ShardLayout layout = manifest.description().layout();
+            List<List<Bytes32>> hashes = new ArrayList<>();
+            for (int i = 0; i < layout.generations(); i++) {
+                List<byte[]> chunks = disk.get(new Place(manifest.capsuleId(), i));
+                if (chunks == null) {
+                    return List.of();
+                }
+                hashes.add(ShardLayout.hashes(layout.shards(i, chunks)));
+            }
+            return hashes;
+        }
+
+        /** Starts again without records, as where their file was deleted; content and what lies beside it are there. */
+        public void loseRecords() {
+            store.restore(List.of());
+            restart();
+            step(new StateInput.ContentFound(disk.keySet().stream()
+                    .map(Place::capsule)
+                    .distinct()
+                    .map(capsule ->
+                            new StateInput.ContentFile(capsule, Optional.ofNullable(beside.get(capsule)), false))
+                    .toList()));
+            step(new StateInput.ContentListed(true));
+        }
+
+        private boolean isRecorded(Bytes32 capsule, int generation) {
+            return store.get(Tables.GENERATION, Tables.generationKey(capsule, generation))
+                    .isPresent();
+        }
+
+        private List<Bytes32> hashes(Bytes32 capsule, int generation) {
+            return Tables.readGeneration(store.get(Tables.GENERATION, Tables.generationKey(capsule, generation))
+                    .orElseThrow());
+        }
+
+        private void serveShard(StateEffect.ServeShard wanted) {
+            ShardLayout layout = wanted.layout();
+            List<byte[]> chunks = disk.get(new Place(wanted.capsuleId(), wanted.generation()));
+            if (chunks == null) {
+                int chunk = layout.firstChunkOf(wanted.generation());
+                later(() -> step(new StateInput.ChunkDamaged(wanted.capsuleId(), chunk)));
+                reply(
+                        wanted.stream(),
+                        StreamCodec.encode(
+                                new StreamMessage.Refused(wanted.request(), StreamMessage.Refusal.NOT_HELD)));
+                return;
+            }
+            List<Bytes32> neighbours = new ArrayList<>(hashes(wanted.capsuleId(), wanted.generation()));
+            neighbours.remove(wanted.shard());
+            ShardTree tree = trees.computeIfAbsent(wanted.capsuleId(), capsule -> tree(capsule, layout));
+            int shard = wanted.shard();
+            reply(
+                    wanted.stream(),
+                    StreamCodec.encode(new StreamMessage.Shard(
+                            wanted.request(),
+                            neighbours,
+                            tree.path(wanted.generation()),
+                            shard < chunks.size()
+                                    ? chunks.get(shard)
+                                    : layout.shards(wanted.generation(), chunks).get(shard),
+                            TransferShape.ANSWER_BYTES)));
+        }
+
+        private ShardTree tree(Bytes32 capsule, ShardLayout layout) {
+            List<Bytes32> leaves = new ArrayList<>();
+            for (int i = 0; i < layout.generations(); i++) {
+                leaves.add(ShardTree.leaf(hashes(capsule, i)));
+            }
+            return new ShardTree(leaves);
+        }
+
+        private void open(long session, NodeId peer, List<NodeId> avoid) {
+            Node to = node(peer);
+            long standing = streams.values().stream()
+                    .filter(stream -> stream.from() == this)
+                    .count();
+            if (!reaches(this, to) || standing >= circuitsAtOnce) {
+                later(() -> step(new StateInput.SessionEnded(session, "no circuit to the destination")));
+                return;
+            }
+            streamNumbers++;
+            streams.put(streamNumbers, new Stream(this, session, to, wire(), wire()));
+            List<NodeId> path = new ArrayList<>(relays);
+            path.removeAll(avoid);
+            path.add(to.id());
+            Way way = new Way(path, path.size() == 1 ? "1 hop" : path.size() + " hops", 0);
+            later(() -> step(new StateInput.SessionOpened(session, way)));
+        }
+
+        /** A circuit breaks: this node hears of it, the far one does not. */
+        public void breakLeg(long session) {
+            streams.values().removeIf(stream -> stream.from() == this && stream.session() == session);
+            step(new StateInput.SessionEnded(session, "the circuit broke"));
+        }
+
+        private void request(long session, byte[] message) {
+            streams.forEach((number, stream) -> {
+                if (stream.from() == this && stream.session() == session) {
+                    stream.forth().send(message.length, () -> {
+                        if (reaches(stream.from(), stream.to())) {
+                            stream.to().serve(number, message);
+                        }
+                    });
+                }
+            });
+        }
+
+        private void serve(long stream, byte[] message) {
+            if (message[0] <= lastRequestType) {
+                step(new StateInput.ServeRequest(stream, message));
+            } else {
+                reply(
+                        stream,
+                        StreamCodec.encode(new StreamMessage.Refused(
+                                StreamCodec.requestOf(message), StreamMessage.Refusal.NOT_UNDERSTOOD)));
+            }
+        }
+
+        /** How many requests of a type it has sent. */
+        public long requests(int type) {
+            return seen.stream()
+                    .filter(effect ->
+                            effect instanceof StateEffect.SendRequest(long _, byte[] message) && message[0] == type)
+                    .count();
+        }
+
+        private void reply(long number, byte[] message) {
+            Stream stream = streams.get(number);
+            if (stream != null && !silent && !stream.from().stalled.contains(stream.session())) {
+                byte[] said = liar.apply(message);
+                stream.back().send(said.length, () -> {
+                    if (streams.get(number) == stream && reaches(stream.from(), stream.to())) {
+                        stream.from().step(new StateInput.SessionReply(stream.session(), said));
+                    }
+                });
+            }
+        }
+
+        /** Publishes content as the service does; the capsule's id. */
+        public Bytes32 publish(String name, byte[] content) {
+            return publish(name, content, Coding.FOUR_PLUS_TWO);
+        }
+
+        public Bytes32 publish(String name, byte[] content, Coding coding) {
+            ShardLayout layout = new ShardLayout(content.length, coding);
+            List<List<byte[]>> chunks = new ArrayList<>();
+            List<List<Bytes32>> hashes = new ArrayList<>();
+            for (int i = 0; i < layout.generations(); i++) {
+                int from = (int) layout.offsetOf(i);
+                chunks.add(layout.split(i, Arrays.copyOfRange(content, from, from + layout.bytesOf(i))));
+                hashes.add(ShardLayout.hashes(layout.shards(i, chunks.getLast())));
+            }
+            Manifest manifest = manifest(name, content.length, coding, hashes);
+            for (int i = 0; i < chunks.size(); i++) {
+                disk.put(new Place(manifest.capsuleId(), i), chunks.get(i));
+            }
+            step(publication(manifest, hashes));
+            return manifest.capsuleId();
+        }
+
+        /** The content of a capsule as it lies on the disk. */
+        public byte[] content(Bytes32 capsule, int length) {
+            ByteArrayOutputStream content = new ByteArrayOutputStream(length);
+            for (int i = 0; content.size() < length; i++) {
+                disk.get(new Place(capsule, i)).forEach(content::writeBytes);
+            }
+            return content.toByteArray();
+        }
+
+        public Manifest manifest(String name, long length, List<List<Bytes32>> generations) {
+            return manifest(name, length, Coding.FOUR_PLUS_TWO, generations);
+        }
+
+        Manifest manifest(String name, long length, Coding coding, List<List<Bytes32>> generations) {
+            Bytes32 root =
+                    new ShardTree(generations.stream().map(ShardTree::leaf).toList()).root();
+            return Manifest.sign(
+                    new CapsuleDescription(
+                            id(),
+                            CYCLES.cycleAt(now()),
+                            length,
+                            coding,
+                            root,
+                            List.of(FakeReceipts.PUBLISHED),
+                            name,
+                            "1"),
+                    key);
+        }
+
+        public StateInput.Publish publication(Manifest manifest, List<List<Bytes32>> generations) {
+            long cycle = CYCLES.cycleAt(now());
+            return new StateInput.Publish(
+                    manifest,
+                    generations,
+                    hidesPublications
+                            ? FakeReceipts.inSlot(
+                                    manifest.capsuleId(), manifest.capsuleId(), cycle, cycle + lifetimeCycles)
+                            : FakeReceipts.published(id(), manifest.capsuleId(), cycle, cycle + lifetimeCycles),
+                    Holder.sign(manifest.capsuleId(), cycle, cycle + 1_440, key),
+                    reply -> true);
+        }
+
+        /** What it has held against others in ways that they can see. */
+        public List<StateEffect> complaints() {
+            return seen.stream()
+                    .filter(e -> e instanceof StateEffect.Accuse || e instanceof StateEffect.Penalise)
+                    .toList();
+        }
+
+        public long observed(String reason) {
+            return seen.stream()
+                    .filter(e ->
+                            e instanceof StateEffect.Observe o && o.reason().equals(reason))
+                    .count();
+        }
+    }
+
+    private final Set<Set<Node>> cuts = new HashSet<>();
+
+    private boolean reaches(Node a, Node b) {
+        return a.host.isAlive() && b.host.isAlive() && !cuts.contains(Set.of(a, b));
+    }
+
+    public Node node(NodeId id) {
+        return nodes.stream().filter(n -> n.id().equals(id)).findFirst().orElseThrow();
+    }
+
+    public void link(Node a, Node b) {
+        cuts.remove(Set.of(a, b));
+        if (!a.links.containsKey(b)) {
+            a.links.put(b, wire());
+            b.links.put(a, wire());
+            a.step(new StateInput.LinkUp(b.id()));
+            b.step(new StateInput.LinkUp(a.id()));
+        }
+    }
+
+    public void cut(Node a, Node b) {
+        cuts.add(Set.of(a, b));
+        if (a.links.containsKey(b)) {
+            a.links.remove(b).cut();
+            b.links.remove(a).cut();
+            a.step(new StateInput.LinkDown(b.id()));
+            b.step(new StateInput.LinkDown(a.id()));
+        }
+    }
+
+    public void linkAll() {
+        for (Node a : nodes) {
+            for (Node b : nodes) {
+                if (a != b) {
+                    link(a, b);
+                }
+            }
+        }
+    }
+
+    private SimulatedWire wire() {
+        return new SimulatedWire(time, this::delayMicros);
+    }
+
+    private long delayMicros() {
+        return 1_000L * (5 + random.nextInt(jitterMillis));
+    }
+
+    /** The true time of day. */
+    public long now() {
+        return START_MILLIS + time.nowMillis();
+    }
+
+    /** Lets virtual time pass; every node ticks five times a second. */
+    public void run(long millis) {
+        run(millis, 200);
+    }
+
+    /** The same for days in which little happens: every node ticks once a cycle. */
+    public void runDays(int days) {
+        run(days * 86_400_000L, CYCLES.lengthMillis());
+    }
+
+    private void run(long millis, long tickMillis) {
+        for (long passed = 0; passed < millis; passed += tickMillis) {
+            time.passMillis(tickMillis);
+            nodes.forEach(node -> node.step(new StateInput.Tick()));
+        }
+    }
+
+    public boolean agree() {
+        return nodes.stream()
+                        .filter(n -> n.host.isAlive())
+                        .map(n -> n.roots().roots())
+                        .distinct()
+                        .count()
+                == 1;
+    }
+}

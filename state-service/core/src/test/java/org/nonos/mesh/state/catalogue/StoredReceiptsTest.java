@@ -1,0 +1,108 @@
+package org.nonos.mesh.state.catalogue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.simulation.SimulatedDisk;
+import org.nonos.mesh.state.FakeReceipts;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
+
+/** Receipts that lie in the store, held against the same rule in memory. */
+class StoredReceiptsTest {
+
+    private static final int MOST = 60;
+
+    private final SimulatedDisk disk = new SimulatedDisk(0);
+    private final Random random = new Random(16);
+    private WriteBuffer rows;
+    private ReceiptTable table;
+
+    private void start() {
+        rows = new WriteBuffer(disk);
+        table = new ReceiptTable(
+                new NodeId(Bytes32.ZERO), MOST, new ManifestTable(1), _ -> true, rows, new FakeReceipts());
+        disk.rows(List.of(Tables.PENDING_IDS)).forEach(row -> table.restoreIds(row.value()));
+    }
+
+    private static Bytes32 hash(int number) {
+        return Hashes.sha256(ByteBuffer.allocate(4).putInt(number).array());
+    }
+
+    @Test
+    void whatStaysIsTheFairShareHoweverLateWritesAreCommitted() {
+        FairShare<Bytes32, ReceiptFacts> share = new FairShare<>(
+                Comparator.comparingLong(ReceiptFacts::expiresCycle).thenComparing(ReceiptFacts::id));
+        TreeMap<Bytes32, ReceiptFacts> expected = new TreeMap<>();
+        List<Write> late = new ArrayList<>();
+        start();
+        for (int step = 0; step < 1_000; step++) {
+            long cycle = step / 50;
+            rows.forgetCommitted();
+            table.expire(cycle);
+            expected.values().removeIf(old -> old.expiresCycle() < cycle && share.remove(old.capsuleId(), old));
+            ReceiptFacts receipt = FakeReceipts.inSlot(
+                    hash(step), hash(random.nextInt(1 + random.nextInt(12))), cycle, cycle + random.nextInt(4));
+            table.add(receipt, cycle);
+            share.add(receipt.capsuleId(), receipt);
+            expected.put(receipt.id(), receipt);
+            if (share.size() > MOST) {
+                ReceiptFacts next = expected.remove(share.next().id());
+                share.remove(next.capsuleId(), next);
+            }
+            late.addAll(rows.take());
+            if (random.nextInt(30) == 0) {
+                disk.write(late);
+                late.clear();
+                if (random.nextBoolean()) {
+                    start();
+                }
+            }
+
+            assertThat(table.after(Optional.empty(), 2 * MOST)).isEqualTo(List.copyOf(expected.values()));
+            assertThat(table.tree().size()).isEqualTo(expected.size());
+        }
+        table.expire(100);
+        disk.write(late);
+        disk.write(rows.take());
+        assertThat(disk.rows()).extracting(Write::table).containsExactly("commits");
+    }
+
+    @Test
+    void aReceiptOfAnEarlierFormatMovesAndKeepsItsSlot() {
+        ReceiptFacts receipt = FakeReceipts.inSlot(hash(1), hash(2), 0, 5);
+        disk.write(List.of(Tables.receipt(receipt)));
+        start();
+        table.restore(receipt, 0);
+        disk.write(rows.take());
+        start();
+
+        assertThat(disk.rows(List.of(Tables.RECEIPT))).isEmpty();
+        assertThat(table.get(receipt.id()).encoded()).isEqualTo(receipt.encoded());
+        assertThat(table.rivalOf(FakeReceipts.inSlot(hash(1), hash(3), 0, 5))).isEqualTo(receipt);
+    }
+
+    @Test
+    void aReceiptThatTheDiskHasChangedIsNotServedAndStillExpires() {
+        ReceiptFacts receipt = FakeReceipts.inSlot(hash(1), hash(2), 0, 5);
+        start();
+        table.add(receipt, 0);
+        disk.write(rows.take());
+        disk.get(Tables.PENDING, receipt.id().toArray()).orElseThrow()[40] ^= 1;
+        start();
+
+        assertThat(table.get(receipt.id())).isNull();
+        table.expire(6);
+        assertThat(table.size()).isZero();
+    }
+}

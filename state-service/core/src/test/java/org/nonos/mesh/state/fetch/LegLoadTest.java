@@ -1,0 +1,56 @@
+package org.nonos.mesh.state.fetch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.core.Clocks;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.fetch.Leg.Want;
+import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.remote.Sessions;
+import org.nonos.mesh.state.time.TimeOfDay;
+
+class LegLoadTest {
+    private static final int WINDOW = 16;
+
+    @Test
+    void aLegIsAskedAgainOnlyForAQuarterOfItsWindowOrMore() {
+        assertThat(IntStream.of(0, 12, 13, 15, 16).map(LegLoadTest::askedOfALegThatOwes))
+                .containsExactly(16, 4, 0, 0, 0);
+    }
+
+    private static int askedOfALegThatOwes(int owed) {
+        Leg leg = new Leg(
+                1, NodeId.of(new byte[32]), false, new Deaf(), new Sessions(), new TimeOfDay(new Clocks(0, 0)), 0);
+        for (int i = 0; i < owed; i++) {
+            ask(leg, new Want.Padding());
+        }
+        new LegLoad(WINDOW, new Random(1)).fill(List.of(leg), _ -> Optional.of(new Want.Padding()), LegLoadTest::ask);
+        return leg.asked() - owed;
+    }
+
+    private static void ask(Leg leg, Want want) {
+        leg.ask(want, new StreamMessage.GetPadding(leg.nextRequest(), Bytes32.ZERO), 0, _ -> {});
+    }
+
+    private static final class Deaf implements Leg.User {
+        @Override
+        public void legOpened(Leg leg, long nowMillis, Effects<StateEffect> out) {}
+
+        @Override
+        public void answered(Leg leg, Want want, StreamMessage answer, long nowMillis, Effects<StateEffect> out) {}
+
+        @Override
+        public void lied(Leg leg, String reason, long nowMillis, Effects<StateEffect> out) {}
+
+        @Override
+        public void lost(Leg leg, String reason, long nowMillis, Effects<StateEffect> out) {}
+    }
+}

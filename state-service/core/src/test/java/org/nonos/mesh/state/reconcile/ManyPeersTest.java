@@ -1,0 +1,90 @@
+package org.nonos.mesh.state.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.state.SimulatedMesh;
+import org.nonos.mesh.state.SimulatedMesh.Node;
+import org.nonos.mesh.state.api.RootsInfo;
+import org.nonos.mesh.state.api.StateEffect;
+
+/** Nodes with eight peers each. */
+class ManyPeersTest {
+
+    private static final int NODES = 18;
+    private static final long MINUTE = 60_000;
+
+    private final SimulatedMesh mesh = new SimulatedMesh(61, NODES);
+    private final List<Node> left = mesh.nodes.subList(0, NODES / 2);
+    private final List<Node> right = mesh.nodes.subList(NODES / 2, NODES);
+
+    ManyPeersTest() {
+        for (List<Node> part : List.of(left, right)) {
+            part.forEach(a -> part.stream().filter(b -> a != b).forEach(b -> mesh.link(a, b)));
+        }
+        mesh.run(MINUTE);
+        mesh.nodes.forEach(node -> node.seen.clear());
+    }
+
+    private static long count(List<Node> nodes, Class<? extends StateEffect> type) {
+        return nodes.stream()
+                .flatMap(node -> node.seen.stream())
+                .filter(type::isInstance)
+                .count();
+    }
+
+    @Test
+    void whatGossipBringsCostsFourFramesANodeAndNoCircuit() {
+        int publications = 9;
+        for (int i = 0; i < publications; i++) {
+            left.get(i).publish("capsule " + i, new byte[] {1});
+            mesh.run(2 * MINUTE);
+        }
+        assertThat(count(left, StateEffect.SendFrame.class) / left.size())
+                .isBetween(2L * publications, 4L * publications);
+        assertThat(count(left, StateEffect.SendRequest.class)).isZero();
+        assertThat(left.getFirst().roots().peers()).hasSize(8).allMatch(RootsInfo.PeerRoots::agrees);
+    }
+
+    @Test
+    void oneLinkHealsAPartitionWithinTwoMinutes() {
+        for (int i = 0; i < 5; i++) {
+            left.get(i).publish("left " + i, new byte[] {1});
+            right.get(i).publish("right " + i, new byte[] {2});
+        }
+        mesh.run(10 * MINUTE);
+        mesh.gossip = false;
+        mesh.link(left.getLast(), right.getLast());
+        mesh.run(2 * MINUTE);
+        assertThat(mesh.agree()).isTrue();
+        assertThat(left.getFirst().roots().manifests()).isEqualTo(10);
+    }
+
+    @Test
+    void rootsThatAlwaysDifferCostTwoReconciliationsAMinuteAndAgreeInTheEnd() {
+        mesh.gossip = false;
+        for (int i = 0; i < 120; i++) {
+            left.get(i % left.size()).publish("capsule " + i, new byte[] {1});
+            mesh.run(5_000);
+        }
+        assertThat(left)
+                .allSatisfy(node -> assertThat(node.seen)
+                        .filteredOn(new StateEffect.Counted(StateEffect.Happening.RECONCILED, 1)::equals)
+                        .hasSizeBetween(10, ReconciliationPace.BURST + 20));
+        mesh.run(10 * MINUTE);
+        assertThat(left).allMatch(node -> node.roots().manifests() == 120);
+    }
+
+    @Test
+    void aNodeWithOnePeerIsAnsweredAndFallsQuiet() {
+        Node leaf = right.getFirst();
+        right.subList(1, right.size()).forEach(other -> mesh.cut(leaf, other));
+        mesh.link(leaf, left.getFirst());
+        mesh.run(MINUTE);
+        left.getFirst().publish("new", new byte[] {1});
+        mesh.run(10_000);
+        assertThat(leaf.roots().peers()).singleElement().matches(RootsInfo.PeerRoots::agrees);
+        assertThat(count(List.of(leaf), StateEffect.SendRequest.class)).isZero();
+    }
+}

@@ -1,0 +1,69 @@
+package org.nonos.mesh.state.service.call;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.nonos.mesh.kit.loop.LayerLoop;
+import org.nonos.mesh.kit.loop.LayerLoop.BusyException;
+import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.StateInput;
+
+/** Asks the core, and waits for the answer. Where there is none, a gRPC status says why in one sentence. */
+public final class CoreCalls {
+
+    private static final long PATIENCE_MILLIS = 10_000;
+    private static final long QUICK_MILLIS = 400;
+
+    private final LayerLoop<StateInput, ?> loop;
+
+    public CoreCalls(LayerLoop<StateInput, ?> loop) {
+        this.loop = loop;
+    }
+
+    /** @throws StatusRuntimeException when the core has no room or is not able to answer in time */
+    public <A> A ask(Function<Ask<A>, StateInput> question) {
+        return ask(question, PATIENCE_MILLIS);
+    }
+
+    /** For whoever must not wait: a scrape, a status page. */
+    public <A> A askQuickly(Function<Ask<A>, StateInput> question) {
+        return ask(question, QUICK_MILLIS);
+    }
+
+    /** As {@link #ask}, for what the core may refuse; a refusal is thrown as a status too. */
+    public <A> A request(Function<Ask<Reply<A>>, StateInput> request) {
+        return switch (ask(request)) {
+            case Reply.Given<A>(A answer) -> answer;
+            case Reply.Refused<A>(Reply.Why why, String sentence) ->
+                throw status(why).withDescription(sentence).asRuntimeException();
+        };
+    }
+
+    private static Status status(Reply.Why why) {
+        return switch (why) {
+            case NOT_FOUND -> Status.NOT_FOUND;
+            case BAD_REQUEST -> Status.FAILED_PRECONDITION;
+            case TOO_MANY -> Status.RESOURCE_EXHAUSTED;
+        };
+    }
+
+    private <A> A ask(Function<Ask<A>, StateInput> question, long patienceMillis) {
+        try {
+            return loop.ask(question, patienceMillis).get();
+        } catch (ExecutionException e) {
+            throw status(e).withCause(e).asRuntimeException();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Status.CANCELLED.withCause(e).asRuntimeException();
+        }
+    }
+
+    private static Status status(ExecutionException failure) {
+        return failure.getCause() instanceof BusyException
+                ? Status.RESOURCE_EXHAUSTED.withDescription("The state layer has too much to do; try again.")
+                : Status.UNAVAILABLE.withDescription(
+                        "The state layer did not get to an answer in time; its disk may be full or slow.");
+    }
+}

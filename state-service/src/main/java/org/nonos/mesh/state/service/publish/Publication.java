@@ -1,0 +1,170 @@
+package org.nonos.mesh.state.service.publish;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.service.health.StateMetrics;
+import org.nonos.mesh.state.service.storage.ContentStore;
+
+/**
+ * Bytes on their way to becoming a capsule: cut into generations, which several threads code, hash and write at once.
+ * Not safe for use by several threads; blocks its caller while too many generations wait.
+ */
+public final class Publication implements AutoCloseable {
+
+    private static final int GENERATIONS_AT_ONCE = 8;
+
+    private final ContentStore.Draft draft;
+    private final StateMetrics metrics;
+    private final ExecutorService threads;
+    private final Coding coding;
+    private final long maxBytes;
+    private final List<Future<List<Bytes32>>> generations = new ArrayList<>();
+    private final Semaphore places = new Semaphore(GENERATIONS_AT_ONCE);
+    /** Chunks that are written and hashed, to be filled again: a small heap is collected for every few megabytes. */
+    private final Queue<byte[]> spare = new ConcurrentLinkedQueue<>();
+    /** The generation that is being filled; all chunks but the last are full. */
+    private final List<byte[]> chunks = new ArrayList<>();
+
+    private int buffered;
+    private long length;
+
+    Publication(ContentStore.Draft draft, StateMetrics metrics, ExecutorService threads, Coding coding, long maxBytes) {
+        this.draft = draft;
+        this.metrics = metrics;
+        this.threads = threads;
+        this.coding = coding;
+        this.maxBytes = maxBytes;
+    }
+
+    /** One sentence when the capsule has become too long. */
+    public Optional<String> add(ByteBuffer bytes) throws IOException, InterruptedException {
+        length += bytes.remaining();
+        if (length > maxBytes) {
+            return Optional.of(tooLong(maxBytes));
+        }
+        while (bytes.hasRemaining()) {
+            int at = buffered % ShardLayout.CHUNK_BYTES;
+            if (at == 0) {
+                byte[] used = spare.poll();
+                chunks.add(used == null ? new byte[ShardLayout.CHUNK_BYTES] : used);
+            }
+            int part = Math.min(bytes.remaining(), ShardLayout.CHUNK_BYTES - at);
+            bytes.get(chunks.getLast(), at, part);
+            buffered += part;
+            if (buffered == generationBytes()) {
+                flush();
+            }
+        }
+        return Optional.empty();
+    }
+
+    static String tooLong(long maxBytes) {
+        return "The capsule has more than " + maxBytes
+                + " bytes, the most that this node publishes (mesh.state.limits.max-capsule-bytes).";
+    }
+
+    private int generationBytes() {
+        return coding.dataShards() * ShardLayout.CHUNK_BYTES;
+    }
+
+    private void flush() throws InterruptedException, IOException {
+        ShardLayout layout = new ShardLayout(buffered, coding);
+        int lastBytes = layout.chunkLength(chunks.size() - 1);
+        if (lastBytes < ShardLayout.CHUNK_BYTES) {
+            // Only at the capsule's end, so nobody takes this one from the spare chunks.
+            chunks.add(Arrays.copyOf(chunks.removeLast(), lastBytes));
+        }
+        List<byte[]> content = List.copyOf(chunks);
+        long offset = (long) generations.size() * generationBytes();
+        chunks.clear();
+        buffered = 0;
+        if (generations.size() >= GENERATIONS_AT_ONCE) {
+            hashesOf(generations.get(generations.size() - GENERATIONS_AT_ONCE));
+        }
+        places.acquire();
+        boolean submitted = false;
+        try {
+            generations.add(threads.submit(() -> {
+                try {
+                    return store(layout, content, offset);
+                } finally {
+                    places.release();
+                }
+            }));
+            submitted = true;
+        } finally {
+            // A place that nobody gives back would hold up close() for ever.
+            if (!submitted) {
+                places.release();
+            }
+        }
+    }
+
+    private List<Bytes32> store(ShardLayout layout, List<byte[]> content, long offset) throws IOException {
+        draft.write(offset, content);
+        metrics.stored(layout.bytesOf(0));
+        List<Bytes32> hashes = ShardLayout.hashes(layout.shards(0, content));
+        spare.addAll(content);
+        return hashes;
+    }
+
+    /** Everything that came is durable when this returns; the shard hashes of each generation, in order. */
+    public List<List<Bytes32>> finish() throws IOException, InterruptedException {
+        if (buffered > 0) {
+            flush();
+        }
+        List<List<Bytes32>> hashes = new ArrayList<>();
+        for (Future<List<Bytes32>> generation : generations) {
+            hashes.add(hashesOf(generation));
+        }
+        long start = System.nanoTime();
+        draft.sync();
+        metrics.sync().record(Duration.ofNanos(System.nanoTime() - start));
+        return hashes;
+    }
+
+    private static List<Bytes32> hashesOf(Future<List<Bytes32>> generation) throws IOException, InterruptedException {
+        try {
+            return generation.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException disk) {
+                throw disk;
+            }
+            throw new IllegalStateException("a generation could not be coded", e.getCause());
+        }
+    }
+
+    /** The capsule has its id: what was written becomes its content. */
+    public void become(Bytes32 capsuleId) throws IOException {
+        draft.become(capsuleId);
+    }
+
+    public long length() {
+        return length;
+    }
+
+    Coding coding() {
+        return coding;
+    }
+
+    /** Removes what has not become a capsule, once no thread writes any more. */
+    @Override
+    public void close() throws IOException {
+        places.acquireUninterruptibly(GENERATIONS_AT_ONCE);
+        draft.close();
+    }
+}

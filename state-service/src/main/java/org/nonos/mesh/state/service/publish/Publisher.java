@@ -1,0 +1,196 @@
+package org.nonos.mesh.state.service.publish;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import org.nonos.mesh.proof.ReceiptKind;
+import org.nonos.mesh.protocol.capsule.CapsuleDescription;
+import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardTree;
+import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.RootsInfo;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.Timing;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.service.call.CoreCalls;
+import org.nonos.mesh.state.service.health.StateMetrics;
+import org.nonos.mesh.state.service.receipt.ReceiptService;
+import org.nonos.mesh.state.service.storage.ContentStore;
+import org.nonos.mesh.state.service.storage.DiskTrouble;
+import org.nonos.mesh.state.service.storage.NoRoomException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes capsules. Order is all: content durable, manifest signed, receipt proven, records durable, and only then
+ * the acknowledgement. A crash before it leaves content that nothing names; a crash after it loses nothing.
+ */
+public final class Publisher implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
+
+    private final Signer signer;
+    private final ReceiptService receipts;
+    private final ContentStore content;
+    private final StateMetrics metrics;
+    private final CoreCalls core;
+    private final Timing timing;
+    private final long maxBytes;
+    private final Semaphore places;
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("mesh-state-publish-", 0).factory());
+
+    public Publisher(
+            Signer signer,
+            ReceiptService receipts,
+            ContentStore content,
+            StateMetrics metrics,
+            CoreCalls core,
+            Timing timing,
+            Limits limits) {
+        this.signer = signer;
+        this.receipts = receipts;
+        this.content = content;
+        this.metrics = metrics;
+        this.core = core;
+        this.timing = timing;
+        this.maxBytes = limits.maxCapsuleBytes();
+        this.places = new Semaphore(limits.maxPublishes());
+    }
+
+    /** A published capsule with its receipt. */
+    public record Published(CapsuleInfo capsule, ReceiptFacts receipt) {}
+
+    /** As {@link #begin(String, String, Coding, long)}, for a length that is not known. */
+    public Publication begin(String name, String version, Coding coding) throws IOException {
+        return begin(name, version, coding, 0);
+    }
+
+    /**
+     * @param length of the content in bytes, or 0
+     * @throws NoRoomException when the disk has no room for it
+     * @throws StatusRuntimeException with one sentence when the capsule cannot be published at all
+     */
+    public Publication begin(String name, String version, Coding coding, long length) throws IOException {
+        Optional<String> problem = CapsuleDescription.textProblem(name, version);
+        if (problem.isPresent()) {
+            throw Status.INVALID_ARGUMENT.withDescription(problem.get()).asRuntimeException();
+        }
+
+        if (receipts.problem().isPresent()) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription("This node cannot make receipts: "
+                            + receipts.problem().get())
+                    .asRuntimeException();
+        }
+        return draft(coding, length);
+    }
+
+    /** @throws StatusRuntimeException with one sentence when {@link #draft} would refuse this length now */
+    public void makeRoom(long length) {
+        refuseTooLong(length);
+        try {
+            content.room().require(length);
+        } catch (NoRoomException e) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription(DiskTrouble.sentence(e))
+                    .asRuntimeException();
+        }
+    }
+
+    private void refuseTooLong(long length) {
+        if (length > maxBytes) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription(Publication.tooLong(maxBytes))
+                    .asRuntimeException();
+        }
+    }
+
+    /** Takes content, this node's own or another's. */
+    public Publication draft(Coding coding, long length) throws IOException {
+        refuseTooLong(length);
+        if (!places.tryAcquire()) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription("As many capsules are being published as this node may publish at once.")
+                    .asRuntimeException();
+        }
+        boolean begun = false;
+        try {
+            Publication publication = new Publication(content.draft(length), metrics, threads, coding, maxBytes);
+            begun = true;
+            return publication;
+        } finally {
+            if (!begun) {
+                places.release();
+            }
+        }
+    }
+
+    /** Must follow every {@link #begin} and {@link #draft}, however it ended. */
+    public void end(Publication publication) {
+        try (publication) {
+            places.release();
+        } catch (IOException e) {
+            LOG.debug("a draft is left for the next start to remove", e);
+        }
+    }
+
+    /** @throws StatusRuntimeException with one sentence; then nothing was published */
+    public Published finish(String name, String version, Publication publication)
+            throws IOException, InterruptedException {
+        List<List<Bytes32>> generations = publication.finish();
+        if (generations.isEmpty()) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("A capsule needs at least one byte of content.")
+                    .asRuntimeException();
+        }
+        try {
+            return acknowledge(name, version, publication, generations);
+        } catch (Signer.SigningUnavailableException e) {
+            throw Status.UNAVAILABLE
+                    .withDescription("The gateway, which signs, does not answer; publish again.")
+                    .withCause(e)
+                    .asRuntimeException();
+        }
+    }
+
+    private Published acknowledge(String name, String version, Publication publication, List<List<Bytes32>> generations)
+            throws IOException {
+        RootsInfo roots = core.ask(StateInput.AskRoots::new);
+        long cycle = roots.roots().cycle();
+        CapsuleDescription description = new CapsuleDescription(
+                signer.nodeId(),
+                cycle,
+                publication.length(),
+                publication.coding(),
+                new ShardTree(generations.stream().map(ShardTree::leaf).toList()).root(),
+                List.of(ReceiptKind.PUBLISHED.wireNumber()),
+                name,
+                version);
+        Manifest manifest = Manifest.sign(description, signer);
+        ReceiptFacts receipt = receipts.issue(ReceiptKind.PUBLISHED, manifest.capsuleId(), cycle, roots.anchor())
+                .orElseThrow(() -> Status.FAILED_PRECONDITION
+                        .withDescription("This node cannot make receipts yet.")
+                        .asRuntimeException());
+        publication.become(manifest.capsuleId());
+        Holder holder = Holder.sign(manifest.capsuleId(), cycle, cycle + timing.holderLeaseCycles(), signer);
+        CapsuleInfo published =
+                core.request(ask -> new StateInput.Publish(manifest, generations, receipt, holder, ask));
+        return new Published(published, receipt);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,95 @@
+package org.nonos.mesh.state.service.receipt;
+
+import io.grpc.Status;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.nonos.mesh.local.state.MadeReceipt;
+import org.nonos.mesh.local.state.ReceiptVerdict;
+import org.nonos.mesh.local.state.ReceiptView;
+import org.nonos.mesh.proof.ReceiptKind;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.RootsInfo;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.receipt.ReceiptChecker;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.service.call.CoreCalls;
+import org.nonos.mesh.state.service.call.StateViews;
+
+/** Makes, checks and takes in receipts for the operator. Refusals are gRPC statuses with one sentence. */
+public final class ReceiptHandler {
+
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    private final ReceiptService receipts;
+    private final CoreCalls core;
+    private final NodeId self;
+
+    public ReceiptHandler(ReceiptService receipts, CoreCalls core, NodeId self) {
+        this.receipts = receipts;
+        this.core = core;
+        this.self = self;
+    }
+
+    public MadeReceipt make(Bytes32 capsuleId, String kindName) {
+        ReceiptKind kind = Stream.of(ReceiptKind.values())
+                .filter(known -> known.name().toLowerCase(Locale.ROOT).equals(kindName))
+                .findFirst()
+                .orElseThrow(() -> Status.INVALID_ARGUMENT
+                        .withDescription("A receipt's kind is executed, published, relayed or seeded.")
+                        .asRuntimeException());
+        CapsuleInfo capsule = core.request(ask -> new StateInput.AskCapsule(capsuleId, ask));
+        RootsInfo roots = core.ask(StateInput.AskRoots::new);
+        long began = System.nanoTime();
+        ReceiptFacts made = prove(kind, capsule.manifest(), roots);
+        long micros = (System.nanoTime() - began) / NANOS_PER_MICRO;
+        ReceiptFacts kept = core.request(ask -> new StateInput.Attest(made, ask));
+        return MadeReceipt.newBuilder()
+                .setReceipt(StateViews.explained(kept))
+                .setProvingMicros(micros)
+                .build();
+    }
+
+    private ReceiptFacts prove(ReceiptKind kind, Manifest manifest, RootsInfo roots) {
+        boolean own = manifest.description().publisher().equals(self);
+        long cycle = roots.roots().cycle();
+        try {
+            return (own
+                            ? receipts.issue(kind, manifest.capsuleId(), cycle, roots.anchor())
+                            : receipts.issueAboutOthers(kind, manifest.capsuleId(), cycle, roots.anchor()))
+                    .orElseThrow(() -> Status.FAILED_PRECONDITION
+                            .withDescription("This node cannot make receipts"
+                                    + receipts.problem().map(why -> ": " + why).orElse(" yet."))
+                            .asRuntimeException());
+        } catch (Signer.SigningUnavailableException e) {
+            throw Status.UNAVAILABLE
+                    .withDescription("The gateway, which signs, does not answer; try again.")
+                    .withCause(e)
+                    .asRuntimeException();
+        }
+    }
+
+    public ReceiptVerdict verify(byte[] encoded) {
+        RootsInfo roots = core.ask(StateInput.AskRoots::new);
+        long cycle = roots.roots().cycle();
+        long began = System.nanoTime();
+        ReceiptChecker.Checked checked = receipts.checker().check(encoded, cycle);
+        ReceiptVerdict.Builder verdict =
+                ReceiptVerdict.newBuilder().setVerifyingMicros((System.nanoTime() - began) / NANOS_PER_MICRO);
+        return switch (checked) {
+            case ReceiptChecker.Checked.Bad(String code, boolean _) ->
+                verdict.setReason(code).build();
+            case ReceiptChecker.Checked.Good(ReceiptFacts receipt)
+            when receipt.expiresCycle() < cycle -> verdict.setReason("expired").build();
+            case ReceiptChecker.Checked.Good(ReceiptFacts receipt) ->
+                verdict.setValid(true).setReceipt(StateViews.explained(receipt)).build();
+        };
+    }
+
+    public ReceiptView bring(byte[] encoded) {
+        return StateViews.explained(core.request(ask -> new StateInput.ImportReceipt(encoded, ask)));
+    }
+}

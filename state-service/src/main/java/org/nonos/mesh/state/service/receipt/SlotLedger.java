@@ -1,0 +1,97 @@
+package org.nonos.mesh.state.service.receipt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.nonos.mesh.kit.store.Store;
+import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.proof.receipt.SlotStore;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.catalogue.Tables;
+
+/**
+ * The slots that this node's proof key has used, in the state layer's store. What {@link #take} gave is on the disk. Keeps
+ * the last {@link #KEPT_CYCLES} cycles; of older ones, and of those before the store was damaged, it gives nothing any
+ * more, because it does not know.
+ */
+public final class SlotLedger implements SlotStore {
+
+    static final long KEPT_CYCLES = 64;
+
+    /** No slot: where it is used, nobody knows which others of its cycle are. */
+    private static final int UNKNOWN = 0xFFFF;
+
+    private final Store store;
+    private final long lastDamagedCycle;
+    private final TreeMap<Long, TreeMap<Integer, Bytes32>> used = new TreeMap<>();
+
+    public SlotLedger(Store store, ProofCycles cycles) {
+        this.store = store;
+        this.lastDamagedCycle = store.lastDamage()
+                .map(damage -> cycles.cycleAt(damage.foundAtMillis()))
+                .orElse(-1L);
+        store.scan(
+                Tables.SLOT,
+                (key, value) -> Tables.readSlot(key, value)
+                        .asOptional()
+                        .ifPresent(use -> remember(use.cycle(), use.slot(), use.what())));
+    }
+
+    /**
+     * From now on a ledger over this store gives nothing of this cycle: what the key attested in it was forgotten, and a
+     * slot that is used twice names its maker.
+     *
+     * @throws StoreException when that cannot be written down
+     */
+    public static void forget(long cycle, Store store) {
+        store.commit(List.of(Tables.slot(cycle, UNKNOWN, Bytes32.ZERO)));
+    }
+
+    @Override
+    public synchronized OptionalInt take(long cycle, Bytes32 what, int from, int slots) {
+        TreeMap<Integer, Bytes32> ofCycle = used.getOrDefault(cycle, new TreeMap<>());
+        if (ofCycle.containsKey(UNKNOWN)) {
+            return OptionalInt.empty();
+        }
+        Optional<Integer> before = ofCycle.entrySet().stream()
+                .filter(use -> use.getValue().equals(what))
+                .map(use -> use.getKey())
+                .findFirst();
+        if (before.isPresent()) {
+            return OptionalInt.of(before.get());
+        }
+        if (cycle <= lastDamagedCycle || (!used.isEmpty() && cycle <= used.lastKey() - KEPT_CYCLES)) {
+            return OptionalInt.empty();
+        }
+        for (int step = 0; step < slots; step++) {
+            int slot = (from + step) % slots;
+            if (!ofCycle.containsKey(slot)) {
+                write(cycle, slot, what);
+                remember(cycle, slot, what);
+                return OptionalInt.of(slot);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    /** In one transaction with the forgetting of what is too old. */
+    private void write(long cycle, int slot, Bytes32 what) {
+        List<Write> writes = new ArrayList<>(List.of(Tables.slot(cycle, slot, what)));
+        used.headMap(cycle - KEPT_CYCLES, true)
+                .forEach((old, slots) -> slots.keySet().forEach(each -> writes.add(Tables.noSlot(old, each))));
+        try {
+            store.commit(writes);
+        } catch (StoreException e) {
+            throw new SlotStoreUnavailableException("the slot cannot be written down: " + e.getMessage(), e);
+        }
+        used.headMap(cycle - KEPT_CYCLES, true).clear();
+    }
+
+    private void remember(long cycle, int slot, Bytes32 what) {
+        used.computeIfAbsent(cycle, _ -> new TreeMap<>()).put(slot, what);
+    }
+}

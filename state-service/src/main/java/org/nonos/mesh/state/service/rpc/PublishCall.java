@@ -1,0 +1,150 @@
+package org.nonos.mesh.state.service.rpc;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.local.state.PublishHeader;
+import org.nonos.mesh.local.state.PublishPart;
+import org.nonos.mesh.local.state.PublishedCapsule;
+import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.state.service.call.StateViews;
+import org.nonos.mesh.state.service.health.StateMetrics;
+import org.nonos.mesh.state.service.publish.Publication;
+import org.nonos.mesh.state.service.publish.Publisher;
+import org.nonos.mesh.state.service.storage.DiskTrouble;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One publication over the local API: a header, then bytes. The next part is read when this one is written. */
+final class PublishCall implements StreamObserver<PublishPart> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PublishCall.class);
+
+    private final Publisher publisher;
+    private final StateMetrics metrics;
+    private final StreamObserver<PublishedCapsule> answer;
+    private final long startNanos = System.nanoTime();
+    private @Nullable Publication publication;
+    private String name = "";
+    private String version = "";
+    private long announcedBytes;
+    private boolean over;
+
+    PublishCall(Publisher publisher, StateMetrics metrics, StreamObserver<PublishedCapsule> answer) {
+        this.publisher = publisher;
+        this.metrics = metrics;
+        this.answer = answer;
+    }
+
+    @Override
+    public void onNext(PublishPart part) {
+        if (over) {
+            return;
+        }
+        attempt(() -> {
+            Publication running = publication;
+            if (running == null) {
+                if (!part.hasHeader()) {
+                    throw Status.INVALID_ARGUMENT
+                            .withDescription("The first part of a publication carries its name and version.")
+                            .asRuntimeException();
+                }
+                name = part.getHeader().getName();
+                version = part.getHeader().getVersion();
+                announcedBytes = Math.max(0, part.getHeader().getLength());
+                running = publisher.begin(name, version, coding(part.getHeader()), announcedBytes);
+                publication = running;
+            }
+            running.add(part.getData().asReadOnlyByteBuffer()).ifPresent(problem -> {
+                throw Status.INVALID_ARGUMENT.withDescription(problem).asRuntimeException();
+            });
+        });
+    }
+
+    @Override
+    public void onCompleted() {
+        Publication running = publication;
+        if (over) {
+            return;
+        }
+        attempt(() -> {
+            if (running == null) {
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("The publication has neither name nor content.")
+                        .asRuntimeException();
+            }
+            if (announcedBytes != 0 && running.length() != announcedBytes) {
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("The upload has " + running.length() + " bytes where " + announcedBytes
+                                + " were announced, so nothing was published. Send it again.")
+                        .asRuntimeException();
+            }
+            Publisher.Published published = publisher.finish(name, version, running);
+            metrics.publish().record(Duration.ofNanos(System.nanoTime() - startNanos));
+            leave();
+            answer.onNext(PublishedCapsule.newBuilder()
+                    .setCapsule(StateViews.capsule(published.capsule()))
+                    .setReceipt(StateViews.receipt(published.receipt()))
+                    .build());
+            answer.onCompleted();
+        });
+    }
+
+    @Override
+    public void onError(Throwable error) {
+        leave();
+    }
+
+    private void attempt(Step step) {
+        try {
+            step.run();
+        } catch (StatusRuntimeException e) {
+            fail(e);
+        } catch (IOException e) {
+            fail(Status.RESOURCE_EXHAUSTED
+                    .withDescription(DiskTrouble.sentence(e))
+                    .asRuntimeException());
+        } catch (StoreException e) {
+            fail(Status.RESOURCE_EXHAUSTED
+                    .withDescription("The state layer " + e.getMessage() + ". "
+                            + e.trouble().remedy())
+                    .asRuntimeException());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            fail(Status.CANCELLED.withDescription("The node stops.").asRuntimeException());
+        } catch (RuntimeException e) {
+            LOG.error("a publication failed", e);
+            fail(Status.INTERNAL
+                    .withDescription("The capsule could not be published; the node's log says more.")
+                    .asRuntimeException());
+        }
+    }
+
+    private void fail(StatusRuntimeException error) {
+        leave();
+        answer.onError(error);
+    }
+
+    private void leave() {
+        if (!over && publication != null) {
+            publisher.end(publication);
+        }
+        over = true;
+    }
+
+    private static Coding coding(PublishHeader header) {
+        int dataShards = header.getDataShards() == 0 ? Coding.FOUR_PLUS_TWO.dataShards() : header.getDataShards();
+        return Coding.ofDataShards(dataShards)
+                .orElseThrow(() -> Status.INVALID_ARGUMENT
+                        .withDescription("A capsule is coded with 4 or 6 data shards, not " + dataShards + ".")
+                        .asRuntimeException());
+    }
+
+    private interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+}

@@ -1,0 +1,375 @@
+package org.nonos.mesh.state.service.rpc;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.nonos.mesh.kit.gateway.FeeViews;
+import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.local.shared.LayerStatus;
+import org.nonos.mesh.local.shared.StreamData;
+import org.nonos.mesh.local.state.CapsuleRequest;
+import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.CapsulesResponse;
+import org.nonos.mesh.local.state.CarriedRecords;
+import org.nonos.mesh.local.state.ContentPart;
+import org.nonos.mesh.local.state.ContentRequest;
+import org.nonos.mesh.local.state.FetchProfile;
+import org.nonos.mesh.local.state.FetchRequest;
+import org.nonos.mesh.local.state.ImportPart;
+import org.nonos.mesh.local.state.MadeReceipt;
+import org.nonos.mesh.local.state.MakeReceiptRequest;
+import org.nonos.mesh.local.state.PageRequest;
+import org.nonos.mesh.local.state.PinRequest;
+import org.nonos.mesh.local.state.PublishPart;
+import org.nonos.mesh.local.state.PublishedCapsule;
+import org.nonos.mesh.local.state.ReceiptBytes;
+import org.nonos.mesh.local.state.ReceiptRequest;
+import org.nonos.mesh.local.state.ReceiptVerdict;
+import org.nonos.mesh.local.state.ReceiptView;
+import org.nonos.mesh.local.state.ReceiptsResponse;
+import org.nonos.mesh.local.state.RoomRequest;
+import org.nonos.mesh.local.state.RootsView;
+import org.nonos.mesh.local.state.RunningCapsule;
+import org.nonos.mesh.local.state.RunningResponse;
+import org.nonos.mesh.local.state.StateGrpc;
+import org.nonos.mesh.local.state.StorageView;
+import org.nonos.mesh.local.state.TransferRequest;
+import org.nonos.mesh.local.state.TransferView;
+import org.nonos.mesh.local.state.TransfersResponse;
+import org.nonos.mesh.proof.receipt.Receipt;
+import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.FetchOptions;
+import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.Running;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.service.call.CoreCalls;
+import org.nonos.mesh.state.service.call.StateViews;
+import org.nonos.mesh.state.service.runtime.StateRuntime;
+import org.nonos.mesh.state.service.storage.ContentRoom;
+
+/** The state layer's local API. */
+public final class StateRpc extends StateGrpc.StateImplBase {
+
+    private static final int MAX_PAGE = 500;
+    private static final int DEFAULT_PAGE = 100;
+
+    private final StateRuntime runtime;
+
+    public StateRpc(StateRuntime runtime) {
+        this.runtime = runtime;
+    }
+
+    @Override
+    public StreamObserver<PublishPart> publishCapsule(StreamObserver<PublishedCapsule> answer) {
+        try {
+            return new PublishCall(runtime.engine().publisher(), runtime.metrics(), answer);
+        } catch (StatusRuntimeException e) {
+            answer.onError(e);
+            return new Discard<>();
+        }
+    }
+
+    @Override
+    public void makeRoom(RoomRequest request, StreamObserver<Empty> answer) {
+        reply(answer, () -> {
+            runtime.engine().publisher().makeRoom(request.getLength());
+            return Empty.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void capsuleRecords(CapsuleRequest request, StreamObserver<CarriedRecords> answer) {
+        reply(answer, () -> {
+            Bytes32 id = id(request.getCapsuleId());
+            CarriedRecords.Builder records = CarriedRecords.newBuilder()
+                    .setSignedManifest(
+                            ByteString.copyFrom(capsule(id).manifest().encode()));
+            core().<List<ReceiptFacts>>ask(ask -> new StateInput.AskRequiredReceipts(id, ask))
+                    .forEach(receipt -> records.addReceipts(ByteString.copyFrom(receipt.encoded())));
+            return records.build();
+        });
+    }
+
+    @Override
+    public StreamObserver<ImportPart> importCapsule(StreamObserver<CapsuleView> answer) {
+        return new ImportCall(runtime::engine, answer);
+    }
+
+    @Override
+    public void capsules(PageRequest request, StreamObserver<CapsulesResponse> answer) {
+        reply(
+                answer,
+                () -> StateViews.capsules(
+                        core().ask(ask -> new StateInput.AskCapsules(cursor(request), limit(request), ask))));
+    }
+
+    @Override
+    public void capsule(CapsuleRequest request, StreamObserver<CapsuleView> answer) {
+        reply(answer, () -> StateViews.capsule(capsule(id(request.getCapsuleId()))));
+    }
+
+    private CapsuleInfo capsule(Bytes32 id) {
+        return core().request(ask -> new StateInput.AskCapsule(id, ask));
+    }
+
+    @Override
+    public void content(ContentRequest request, StreamObserver<ContentPart> answer) {
+        try {
+            new ContentCall(
+                            runtime.engine(),
+                            id(request.getCapsuleId()),
+                            request.getMaxBytes(),
+                            (ServerCallStreamObserver<ContentPart>) answer)
+                    .run();
+        } catch (StatusRuntimeException e) {
+            answer.onError(e);
+        }
+    }
+
+    @Override
+    public void lease(CapsuleRequest request, StreamObserver<Empty> answer) {
+        try {
+            ContentLease lease = ContentLease.open(runtime.engine(), id(request.getCapsuleId()));
+            ((ServerCallStreamObserver<Empty>) answer).setOnCancelHandler(lease::close);
+            answer.onNext(Empty.getDefaultInstance());
+        } catch (StatusRuntimeException e) {
+            answer.onError(e);
+        }
+    }
+
+    @Override
+    public void fetch(FetchRequest request, StreamObserver<TransferView> answer) {
+        reply(answer, () -> {
+            Bytes32 capsuleId = id(request.getCapsuleId());
+            FetchOptions options = options(request);
+            return StateViews.transfer(
+                    core().request(ask -> new StateInput.Fetch(capsuleId, options, request.getUnlisted(), ask)));
+        });
+    }
+
+    @Override
+    public void cancelFetch(CapsuleRequest request, StreamObserver<Empty> answer) {
+        change(request.getCapsuleId(), StateInput.CancelFetch::new, answer);
+    }
+
+    @Override
+    public void removeCapsule(CapsuleRequest request, StreamObserver<Empty> answer) {
+        change(request.getCapsuleId(), StateInput.Remove::new, answer);
+    }
+
+    @Override
+    public void pin(PinRequest request, StreamObserver<Empty> answer) {
+        change(request.getCapsuleId(), (id, ask) -> new StateInput.Pin(id, request.getPinned(), ask), answer);
+    }
+
+    private void change(
+            ByteString capsuleId,
+            BiFunction<Bytes32, Ask<Reply<Bytes32>>, StateInput> input,
+            StreamObserver<Empty> answer) {
+        reply(answer, () -> {
+            Bytes32 id = id(capsuleId);
+            core().<Bytes32>request(ask -> input.apply(id, ask));
+            return Empty.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void storage(Empty request, StreamObserver<StorageView> answer) {
+        ContentRoom room = runtime.storage().content().room();
+        reply(
+                answer,
+                () -> StorageView.newBuilder()
+                        .setUsedBytes(room.usedBytes())
+                        .setQuotaBytes(room.quotaBytes())
+                        .setFreeBytes(room.freeBytes().orElse(0))
+                        .setFloorBytes(room.reserveBytes())
+                        .build());
+    }
+
+    @Override
+    public void transfers(Empty request, StreamObserver<TransfersResponse> answer) {
+        reply(answer, () -> {
+            TransfersResponse.Builder response = TransfersResponse.newBuilder();
+            core().ask(StateInput.AskTransfers::new)
+                    .forEach(transfer -> response.addTransfers(StateViews.transfer(transfer)));
+            return response.build();
+        });
+    }
+
+    @Override
+    public void transfer(TransferRequest request, StreamObserver<TransferView> answer) {
+        reply(
+                answer,
+                () -> StateViews.transfer(
+                        core().request(ask -> new StateInput.AskTransfer(request.getTransferId(), ask))));
+    }
+
+    @Override
+    public void receipts(PageRequest request, StreamObserver<ReceiptsResponse> answer) {
+        reply(
+                answer,
+                () -> StateViews.receipts(
+                        core().ask(ask -> new StateInput.AskReceipts(cursor(request), limit(request), ask))));
+    }
+
+    @Override
+    public void receipt(ReceiptRequest request, StreamObserver<ReceiptView> answer) {
+        reply(answer, () -> {
+            Bytes32 id = id(request.getReceiptId());
+            return StateViews.explained(core().request(ask -> new StateInput.AskReceipt(id, ask)));
+        });
+    }
+
+    @Override
+    public void makeReceipt(MakeReceiptRequest request, StreamObserver<MadeReceipt> answer) {
+        reply(answer, () -> runtime.engine().receipts().make(id(request.getCapsuleId()), request.getKind()));
+    }
+
+    @Override
+    public void verifyReceipt(ReceiptBytes request, StreamObserver<ReceiptVerdict> answer) {
+        reply(answer, () -> runtime.engine().receipts().verify(encoded(request)));
+    }
+
+    @Override
+    public void importReceipt(ReceiptBytes request, StreamObserver<ReceiptView> answer) {
+        reply(answer, () -> runtime.engine().receipts().bring(encoded(request)));
+    }
+
+    private static byte[] encoded(ReceiptBytes request) {
+        if (request.getEncoded().isEmpty() || request.getEncoded().size() > Receipt.MAX_BYTES) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("A receipt has 1 to " + Receipt.MAX_BYTES + " bytes, got "
+                            + request.getEncoded().size() + ".")
+                    .asRuntimeException();
+        }
+        return request.getEncoded().toByteArray();
+    }
+
+    @Override
+    public void roots(Empty request, StreamObserver<RootsView> answer) {
+        reply(answer, () -> StateViews.roots(core().ask(StateInput.AskRoots::new)));
+    }
+
+    @Override
+    public void reportRunning(RunningCapsule request, StreamObserver<Empty> answer) {
+        reply(answer, () -> {
+            Running capsule =
+                    new Running(id(request.getCapsuleId()), id(request.getDigest()), request.getSinceMillis());
+            core().<Running>request(ask -> new StateInput.ReportRunning(capsule, ask));
+            return Empty.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void removeRunning(CapsuleRequest request, StreamObserver<Empty> answer) {
+        reply(answer, () -> {
+            Bytes32 capsuleId = id(request.getCapsuleId());
+            core().<Running>request(ask -> new StateInput.RemoveRunning(capsuleId, ask));
+            return Empty.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void running(Empty request, StreamObserver<RunningResponse> answer) {
+        reply(answer, () -> {
+            RunningResponse.Builder response = RunningResponse.newBuilder();
+            core().ask(StateInput.AskRunning::new)
+                    .forEach(running -> response.addCapsules(StateViews.running(running)));
+            return response.build();
+        });
+    }
+
+    @Override
+    public StreamObserver<StreamData> serveStream(StreamObserver<StreamData> responses) {
+        try {
+            return runtime.engine().served().open(responses);
+        } catch (StatusRuntimeException e) {
+            responses.onError(e);
+            return new Discard<>();
+        }
+    }
+
+    @Override
+    public void status(Empty request, StreamObserver<LayerStatus> answer) {
+        reply(
+                answer,
+                () -> LayerStatus.newBuilder()
+                        .setLayer(Layer.STATE.id())
+                        .addAllFindings(runtime.findings().all().toProto())
+                        .putAllFacts(runtime.gauges().facts())
+                        .build());
+    }
+
+    private CoreCalls core() {
+        return runtime.engine().core();
+    }
+
+    private static <T> void reply(StreamObserver<T> answer, Supplier<T> value) {
+        try {
+            T ready = value.get();
+            answer.onNext(ready);
+            answer.onCompleted();
+        } catch (StatusRuntimeException e) {
+            answer.onError(e);
+        }
+    }
+
+    private static FetchOptions options(FetchRequest request) {
+        if (request.getLegs() < 0 || request.getLegs() > FetchOptions.MAX_LEGS) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("A fetch goes over 1 to " + FetchOptions.MAX_LEGS + " legs.")
+                    .asRuntimeException();
+        }
+        boolean fast = request.getProfile() == FetchProfile.FAST;
+        return new FetchOptions(
+                request.getLegs(),
+                fast ? FetchOptions.Profile.FAST : FetchOptions.Profile.FRUGAL,
+                FeeViews.order(request.getFare()));
+    }
+
+    private static int limit(PageRequest request) {
+        int limit = request.getLimit();
+        return limit < 1 ? DEFAULT_PAGE : Math.min(limit, MAX_PAGE);
+    }
+
+    private static Optional<Bytes32> cursor(PageRequest request) {
+        Function<String, Optional<Bytes32>> parse = text -> Optional.of(Bytes32.parseHex(text)
+                .asOptional()
+                .orElseThrow(() -> Status.INVALID_ARGUMENT
+                        .withDescription("The cursor is not one that this node gave.")
+                        .asRuntimeException()));
+        return request.getCursor().isEmpty() ? Optional.empty() : parse.apply(request.getCursor());
+    }
+
+    private static Bytes32 id(ByteString bytes) {
+        if (bytes.size() != Bytes32.LENGTH) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("An id or digest has 32 bytes, got " + bytes.size() + ".")
+                    .asRuntimeException();
+        }
+        return Bytes32.of(bytes.toByteArray());
+    }
+
+    /** Takes what a caller still sends after it was refused. */
+    private static final class Discard<T> implements StreamObserver<T> {
+        @Override
+        public void onNext(T value) {}
+
+        @Override
+        public void onError(Throwable error) {}
+
+        @Override
+        public void onCompleted() {}
+    }
+}

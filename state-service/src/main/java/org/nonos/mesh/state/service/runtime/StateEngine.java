@@ -1,0 +1,235 @@
+package org.nonos.mesh.state.service.runtime;
+
+import io.grpc.StatusRuntimeException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.kit.gateway.GatewayAttachment;
+import org.nonos.mesh.kit.health.Refusals;
+import org.nonos.mesh.kit.local.GossipClient;
+import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.TrustClient;
+import org.nonos.mesh.kit.loop.CoreLoop;
+import org.nonos.mesh.kit.loop.EffectHandler;
+import org.nonos.mesh.kit.loop.LayerLoop;
+import org.nonos.mesh.protocol.core.FromAfar;
+import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.state.StateCore;
+import org.nonos.mesh.state.api.Eviction;
+import org.nonos.mesh.state.api.Limits;
+import org.nonos.mesh.state.api.RootsInfo;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.StoredContent;
+import org.nonos.mesh.state.api.Timing;
+import org.nonos.mesh.state.service.call.CoreCalls;
+import org.nonos.mesh.state.service.health.StateFindings;
+import org.nonos.mesh.state.service.health.StateMetrics;
+import org.nonos.mesh.state.service.publish.Publisher;
+import org.nonos.mesh.state.service.receipt.ReceiptHandler;
+import org.nonos.mesh.state.service.receipt.ReceiptProver;
+import org.nonos.mesh.state.service.receipt.ReceiptService;
+import org.nonos.mesh.state.service.storage.ContentRecovery;
+import org.nonos.mesh.state.service.storage.ContentRoom;
+import org.nonos.mesh.state.service.storage.ShardSource;
+import org.nonos.mesh.state.service.storage.StateStorage;
+import org.nonos.mesh.state.service.transfer.ContentWorker;
+import org.nonos.mesh.state.service.transfer.FarStreams;
+import org.nonos.mesh.state.service.transfer.ServedStreams;
+
+/** The state layer at work: its core in a loop, and all that carries out what the core wants. Exists once the node's identity is known. */
+public final class StateEngine implements EffectHandler<StateEffect>, AutoCloseable {
+
+    private static final long TICK_MILLIS = 200;
+    private static final long RETRY_MILLIS = 2_000;
+
+    private final LayerLoop<StateInput, StateEffect> loop;
+    private final CoreCalls calls;
+    private final StateEffects effects;
+    private final FarStreams farStreams;
+    private final ServedStreams servedStreams;
+    private final ContentWorker content;
+    private final ContentRecovery keeper;
+    private final Publisher publisher;
+    private final ReceiptHandler receiptHandler;
+    private final ReceiptProver prover;
+    private final CycleAdvertiser advertiser;
+    private final SourceSubscription sources;
+    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
+            2, Thread.ofPlatform().name("mesh-state-timer-", 0).daemon(true).factory());
+
+    /** What an engine is made of. */
+    record Parts(
+            MeshProperties mesh,
+            StateProperties properties,
+            StateStorage storage,
+            Signer signer,
+            ReceiptService receipts,
+            LocalChannels channels,
+            GatewayAttachment gateway,
+            StateMetrics metrics,
+            Refusals refusals,
+            StateFindings findings,
+            LongSupplier clock) {}
+
+    StateEngine(Parts parts) {
+        Limits limits = parts.properties().limits().toLimits();
+        Timing timing = parts.properties().timing().toTiming();
+        StateCore core = new StateCore(
+                parts.signer().nodeId(),
+                limits,
+                timing,
+                parts.mesh().cycles(),
+                parts.receipts().checker(),
+                new PatientRows(parts.storage().records(), parts.findings().all(), Duration.ofMillis(RETRY_MILLIS)),
+                new SecureRandom(),
+                parts.clock().getAsLong());
+        parts.findings().recordsDamaged(parts.storage().restore(core));
+        String name = Layer.STATE.id();
+        loop = new LayerLoop<>(
+                name,
+                new CoreLoop<>(
+                        name,
+                        core,
+                        parts.clock(),
+                        this,
+                        parts.storage().records(),
+                        parts.findings().all(),
+                        parts.properties().inputQueue()),
+                parts.refusals(),
+                parts.findings().all(),
+                StateFindings.OVERLOADED,
+                parts.signer(),
+                StateFindings.NO_GATEWAY);
+        calls = new CoreCalls(loop);
+        ContentRoom room = parts.storage().content().room();
+        StateProperties.StorageSettings storage = parts.properties().storage();
+        room.limit(
+                storage.quotaBytes(),
+                storage.freeFloorBytes(),
+                (bytes, files) -> evict(bytes, storage.evicts(), files));
+        sources = new SourceSubscription(parts.channels(), this::tell);
+        farStreams = new FarStreams(parts.channels(), this::tell, loop::tellSurely, timing.openMillis());
+        ShardSource shards = new ShardSource(parts.storage());
+        content = new ContentWorker(
+                parts.storage(),
+                shards,
+                this::tell,
+                parts.metrics(),
+                parts.findings(),
+                parts.properties().diskThreads(),
+                limits.maxGenerations());
+        keeper = new ContentRecovery(parts.storage(), this::tell);
+        servedStreams = new ServedStreams(
+                shards,
+                loop::tell,
+                parts.metrics(),
+                parts.refusals(),
+                limits.maxServedStreams(),
+                parts.properties().serveIdleMillis());
+        prover = new ReceiptProver(parts.receipts(), this::tell);
+        advertiser = new CycleAdvertiser(parts.channels(), parts.receipts(), parts.refusals(), room::leftBytes, timer);
+        receiptHandler =
+                new ReceiptHandler(parts.receipts(), calls, parts.signer().nodeId());
+        publisher = new Publisher(
+                parts.signer(), parts.receipts(), parts.storage().content(), parts.metrics(), calls, timing, limits);
+        effects = new StateEffects(
+                parts.gateway(),
+                farStreams,
+                servedStreams,
+                content,
+                keeper,
+                prover,
+                advertiser,
+                new GossipClient(parts.channels()),
+                new TrustClient(parts.channels()),
+                loop::sign,
+                parts.metrics(),
+                parts.refusals(),
+                parts.findings());
+    }
+
+    private Eviction evict(long bytes, boolean anyCopy, List<StoredContent> files) {
+        try {
+            return calls.<Eviction>ask(ask -> new StateInput.MakeRoom(bytes, anyCopy, files, ask));
+        } catch (StatusRuntimeException heldUp) {
+            // The content is then refused for want of room.
+            return Eviction.IMPOSSIBLE;
+        }
+    }
+
+    /** Runs once the loop has started, and with it everything that effects are carried out by. */
+    @Override
+    public void carryOut(StateEffect effect) {
+        effects.carryOut(effect);
+    }
+
+    @Override
+    public void flush() {
+        effects.flush();
+    }
+
+    StateEngine start() {
+        loop.start();
+        loop.repeat(new StateInput.Tick(), TICK_MILLIS);
+        timer.execute(this::beginAdvertising);
+        keeper.start();
+        sources.start();
+        return this;
+    }
+
+    private void beginAdvertising() {
+        try {
+            RootsInfo roots = calls.ask(StateInput.AskRoots::new);
+            advertiser.start(roots.anchorCycle(), roots.anchor());
+        } catch (StatusRuntimeException busy) {
+            timer.schedule(this::beginAdvertising, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Frames are dropped when there is no room. All else waits for it, and whoever sends it; then it goes in late. */
+    public void tell(StateInput input) {
+        if (!loop.tell(input) && !(input instanceof FromAfar)) {
+            loop.tellSurely(input);
+        }
+    }
+
+    /** Where the core is asked. */
+    public CoreCalls core() {
+        return calls;
+    }
+
+    public Publisher publisher() {
+        return publisher;
+    }
+
+    public ReceiptHandler receipts() {
+        return receiptHandler;
+    }
+
+    public ServedStreams served() {
+        return servedStreams;
+    }
+
+    int waitingInputs() {
+        return loop.waiting();
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        sources.close();
+        prover.close();
+        farStreams.closeAll();
+        publisher.close();
+        content.close();
+        loop.close();
+        keeper.close();
+    }
+}

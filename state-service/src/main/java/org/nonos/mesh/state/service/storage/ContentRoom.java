@@ -1,0 +1,253 @@
+package org.nonos.mesh.state.service.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.nonos.mesh.kit.store.DiskRoom;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.Eviction;
+import org.nonos.mesh.state.api.StoredContent;
+
+/**
+ * What of the disk capsules may take: all but a reserve, so that the node's databases can go on when capsules have filled
+ * it, and but what was promised to content that is on its way. Where the disk does not say what is free, all is allowed.
+ */
+public final class ContentRoom {
+
+    /** The reserve: several times what the logs of the databases grow to between two checkpoints. */
+    static final long MOST_RESERVED_BYTES = 64L * 1024 * 1024;
+
+    /** Of a small disk the reserve is this part. */
+    private static final int SHARE_RESERVED = 16;
+
+    /** New content waits so long for copies that are in use: longer than a fetched capsule is kept for its client. */
+    private static final Duration IN_USE_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration IN_USE_RETRY = Duration.ofMillis(200);
+
+    /** Other programs may take what was evicted, and a file may refuse to go. */
+    private static final int MAX_EVICTIONS = 4;
+
+    /** Deletes copies. */
+    public interface Evictor {
+        /** Returns when files of so many bytes are deleted, or none will be. */
+        Eviction evict(long bytes, List<StoredContent> files);
+    }
+
+    private final Supplier<OptionalLong> disk;
+    private final Map<Bytes32, StoredContent> files = new HashMap<>();
+
+    /** By transfer id: its capsule at full length. */
+    private final Map<String, StoredContent> reservations = new HashMap<>();
+
+    /** Held from an eviction until its room is taken. Not the monitor, which whoever deletes needs. */
+    private final Object evicting = new Object();
+
+    private volatile long reserveBytes;
+    private volatile long quotaBytes;
+    private volatile Evictor evictor = (_, _) -> Eviction.IMPOSSIBLE;
+    private long promisedBytes;
+    private long usedBytes;
+
+    ContentRoom(Supplier<OptionalLong> disk, long diskBytes) {
+        this.disk = disk;
+        this.reserveBytes = Math.min(MOST_RESERVED_BYTES, diskBytes / SHARE_RESERVED);
+    }
+
+    static ContentRoom of(Path folder) throws IOException {
+        return new ContentRoom(
+                () -> DiskRoom.freeBytes(folder), Files.getFileStore(folder).getTotalSpace());
+    }
+
+    /** @param quota 0: none */
+    public void limit(long quota, long floorBytes, Evictor evict) {
+        quotaBytes = quota;
+        reserveBytes = Math.max(reserveBytes, floorBytes);
+        evictor = evict;
+    }
+
+    public long quotaBytes() {
+        return quotaBytes;
+    }
+
+    public synchronized long usedBytes() {
+        return usedBytes;
+    }
+
+    /** For further content; negative where there is too much already. */
+    public synchronized long leftBytes() {
+        return Math.min(leftOfQuota(), freeBytes().orElse(Long.MAX_VALUE) - reserveBytes - expectedBytes());
+    }
+
+    /** What publications and fetches are still going to write. */
+    private long expectedBytes() {
+        return promisedBytes
+                + reservations.values().stream().mapToLong(this::growth).sum();
+    }
+
+    private long leftOfQuota() {
+        return quotaBytes == 0 ? Long.MAX_VALUE : quotaBytes - usedBytes - expectedBytes();
+    }
+
+    /** By how much a capsule's file grows until it has this length. */
+    private long growth(StoredContent file) {
+        StoredContent known = files.get(file.capsuleId());
+        return Math.max(0, file.bytes() - (known == null ? 0 : known.bytes()));
+    }
+
+    /**
+     * Keeps room for a fetch's capsule until {@link #endReservation}.
+     *
+     * @return false where the room is taken by copies that are in use
+     * @throws NoRoomException where waiting does not help
+     */
+    public boolean reserve(String transferId, StoredContent whole) throws NoRoomException {
+        return claim(() -> growth(whole), whole.capsuleId()::equals, () -> reservations.put(transferId, whole));
+    }
+
+    public synchronized void endReservation(String transferId) {
+        reservations.remove(transferId);
+    }
+
+    /** Before a file is written up to this length. A reservation does not hold against other programs that fill the disk. */
+    void extend(StoredContent file) throws NoRoomException {
+        synchronized (this) {
+            boolean reserved =
+                    reservations.values().stream().anyMatch(it -> it.capsuleId().equals(file.capsuleId()));
+            if (reserved && growth(file) <= freeBytes().orElse(Long.MAX_VALUE) - reserveBytes) {
+                grown(file);
+                return;
+            }
+        }
+        if (!claim(() -> growth(file), file.capsuleId()::equals, () -> grown(file))) {
+            throw inUse();
+        }
+    }
+
+    synchronized void grown(StoredContent file) {
+        long more = growth(file);
+        if (more > 0) {
+            usedBytes += more;
+            files.put(file.capsuleId(), file);
+        }
+    }
+
+    synchronized void deleted(Bytes32 capsuleId) {
+        StoredContent gone = files.remove(capsuleId);
+        usedBytes -= gone == null ? 0 : gone.bytes();
+    }
+
+    /** Promised bytes of a publication are written. */
+    synchronized void drafted(long bytes) {
+        promisedBytes -= bytes;
+        usedBytes += bytes;
+    }
+
+    synchronized void dropDraft(long bytes) {
+        usedBytes -= bytes;
+    }
+
+    public OptionalLong freeBytes() {
+        return disk.get();
+    }
+
+    public long reserveBytes() {
+        return reserveBytes;
+    }
+
+    /** Whether even the smallest capsule is refused. */
+    public boolean isFull() {
+        OptionalLong now = freeBytes();
+        return now.isPresent() && now.getAsLong() <= reserveBytes;
+    }
+
+    /** @throws NoRoomException when so much does not fit */
+    public void require(long bytes) throws NoRoomException {
+        promise(bytes);
+        release(bytes);
+    }
+
+    /**
+     * Evicts until the bytes fit, and has them taken under the monitor; false where copies that are in use are in the way.
+     *
+     * @param own the capsule that needs the room, whose eviction would gain nothing
+     */
+    private boolean claim(LongSupplier bytes, Predicate<Bytes32> own, Runnable take) throws NoRoomException {
+        synchronized (evicting) {
+            Eviction outcome = Eviction.DONE;
+            for (int evictions = 0; outcome != Eviction.LATER; evictions++) {
+                long missing;
+                List<StoredContent> others;
+                synchronized (this) {
+                    long wanted = bytes.getAsLong();
+                    missing = wanted == 0 ? 0 : wanted - leftBytes();
+                    if (missing <= 0 || outcome == Eviction.IMPOSSIBLE || evictions == MAX_EVICTIONS) {
+                        refuseBeyondRoom(wanted);
+                        take.run();
+                        return true;
+                    }
+                    others = atFullLengthWithout(own);
+                }
+                outcome = evictor.evict(missing, others);
+            }
+            return false;
+        }
+    }
+
+    private List<StoredContent> atFullLengthWithout(Predicate<Bytes32> own) {
+        Map<Bytes32, StoredContent> all = new HashMap<>(files);
+        reservations.values().forEach(whole -> all.put(whole.capsuleId(), whole));
+        all.keySet().removeIf(own);
+        return List.copyOf(all.values());
+    }
+
+    private static NoRoomException inUse() {
+        return new NoRoomException(
+                "There is no room while other capsules are fetched, read, served or run. Try again later, or raise mesh.state.storage.quota-bytes.");
+    }
+
+    private synchronized void refuseBeyondRoom(long bytes) throws NoRoomException {
+        if (bytes > Math.max(0, leftOfQuota())) {
+            throw new NoRoomException(
+                    "This takes " + DiskRoom.text(bytes) + ", more than the quota of " + DiskRoom.text(quotaBytes)
+                            + " leaves. Remove or unpin capsules, or raise mesh.state.storage.quota-bytes.");
+        }
+        OptionalLong free = freeBytes();
+        if (bytes == 0 || free.isEmpty()) {
+            return;
+        }
+        long expected = expectedBytes();
+        long missing = bytes - (free.getAsLong() - reserveBytes - expected);
+        if (missing > 0) {
+            String others = expected == 0 ? "" : ", for capsules on their way: " + DiskRoom.text(expected);
+            throw new NoRoomException("The disk is too full: this takes " + DiskRoom.text(bytes) + ", "
+                    + DiskRoom.text(missing) + " more than there is room for (free: "
+                    + DiskRoom.text(free.getAsLong()) + "; kept for the node's records: " + DiskRoom.text(reserveBytes)
+                    + others + "). Free some space and try again.");
+        }
+    }
+
+    /** Keeps room from others until {@link #release}. */
+    void promise(long bytes) throws NoRoomException {
+        long deadline = System.nanoTime() + IN_USE_TIMEOUT.toNanos();
+        while (bytes > 0 && !claim(() -> bytes, _ -> false, () -> promisedBytes += bytes)) {
+            if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+                throw inUse();
+            }
+            LockSupport.parkNanos(IN_USE_RETRY.toNanos());
+        }
+    }
+
+    synchronized void release(long bytes) {
+        promisedBytes -= bytes;
+    }
+}

@@ -1,0 +1,155 @@
+package org.nonos.mesh.state.service.storage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.capsule.ShardTree;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.api.StateEffect.ServeShard;
+import org.nonos.mesh.state.message.StreamMessage.Shard;
+import org.nonos.mesh.state.message.TransferShape;
+
+/**
+ * Shards of capsules whose content is on the disk, each checked against its hash whenever it is read. Parities are not
+ * stored: they are computed when somebody asks for one, and kept for a while, because the next one is asked for soon.
+ * Threads may share one source.
+ */
+public final class ShardSource {
+
+    /** A tree takes about 130 bytes for each generation: half a megabyte for a capsule of 1 GiB. */
+    private static final int KEPT_TREES = 16;
+
+    /** A coded generation takes at most 192 KiB. */
+    private static final int KEPT_PARITIES = 16;
+
+    /** Generations whose hashes are read together, about 25 KiB: a fetch asks for one after the other. */
+    private static final int PAGE_GENERATIONS = 64;
+
+    private static final int KEPT_PAGES = 32;
+
+    private final StateStorage storage;
+    private final Map<Bytes32, ShardTree> trees = new BoundedMap<>(KEPT_TREES);
+    private final Map<Place, List<byte[]>> parities = new BoundedMap<>(KEPT_PARITIES);
+
+    private final Map<Place, List<List<Bytes32>>> pages = new BoundedMap<>(KEPT_PAGES);
+
+    private record Place(Bytes32 capsuleId, int generation) {}
+
+    public ShardSource(StateStorage storage) {
+        this.storage = storage;
+    }
+
+    /** A shard of a held capsule with its proof; empty when the disk does not have it, or has it damaged. */
+    public Optional<Shard> shard(ServeShard wanted) throws IOException {
+        Optional<List<Bytes32>> hashes = hashes(wanted.capsuleId(), wanted.layout(), wanted.generation());
+        Optional<ShardTree> tree = tree(wanted.capsuleId(), wanted.layout());
+        if (hashes.isEmpty() || tree.isEmpty() || wanted.shard() >= hashes.get().size()) {
+            return Optional.empty();
+        }
+        int chunks = wanted.layout().chunksOf(wanted.generation());
+        Optional<byte[]> content = wanted.shard() < chunks
+                ? chunk(wanted.capsuleId(), wanted.layout(), wanted.generation(), wanted.shard(), hashes.get())
+                : parities(wanted.capsuleId(), wanted.layout(), wanted.generation(), hashes.get())
+                        .map(all -> all.get(wanted.shard() - chunks));
+        List<Bytes32> neighbours = new ArrayList<>(hashes.get());
+        neighbours.remove(wanted.shard());
+        return content.map(bytes -> new Shard(
+                wanted.request(), neighbours, tree.get().path(wanted.generation()), bytes, TransferShape.ANSWER_BYTES));
+    }
+
+    /** One chunk of content, counted over all generations. */
+    public Optional<byte[]> chunk(Bytes32 capsuleId, ShardLayout layout, int index) throws IOException {
+        int generation = index / layout.coding().dataShards();
+        Optional<List<Bytes32>> hashes = storage.shardHashes(capsuleId, generation);
+        return hashes.isEmpty()
+                ? Optional.empty()
+                : chunk(capsuleId, layout, generation, index - layout.firstChunkOf(generation), hashes.get());
+    }
+
+    /** Whether all chunks of a generation are on the disk and good. */
+    public boolean isThere(Bytes32 capsuleId, ShardLayout layout, int generation) throws IOException {
+        Optional<List<Bytes32>> hashes = storage.shardHashes(capsuleId, generation);
+        return hashes.isPresent()
+                && chunks(capsuleId, layout, generation, hashes.get()).isPresent();
+    }
+
+    private Optional<byte[]> chunk(
+            Bytes32 capsuleId, ShardLayout layout, int generation, int shard, List<Bytes32> hashes) throws IOException {
+        long offset = layout.offsetOf(generation) + (long) shard * ShardLayout.CHUNK_BYTES;
+        return storage.content()
+                .read(capsuleId, offset, layout.shardLength(generation, shard))
+                .filter(bytes -> Hashes.sha256(bytes).equals(hashes.get(shard)));
+    }
+
+    private Optional<List<byte[]>> chunks(Bytes32 capsuleId, ShardLayout layout, int generation, List<Bytes32> hashes)
+            throws IOException {
+        List<byte[]> chunks = new ArrayList<>();
+        for (int shard = 0; shard < layout.chunksOf(generation); shard++) {
+            Optional<byte[]> chunk = chunk(capsuleId, layout, generation, shard, hashes);
+            if (chunk.isEmpty()) {
+                return Optional.empty();
+            }
+            chunks.add(chunk.get());
+        }
+        return Optional.of(chunks);
+    }
+
+    private Optional<List<byte[]>> parities(Bytes32 capsuleId, ShardLayout layout, int generation, List<Bytes32> hashes)
+            throws IOException {
+        return kept(
+                parities,
+                new Place(capsuleId, generation),
+                () -> chunks(capsuleId, layout, generation, hashes)
+                        .map(chunks -> layout.shards(generation, chunks))
+                        .map(shards -> List.copyOf(shards.subList(layout.chunksOf(generation), shards.size()))));
+    }
+
+    private Optional<List<Bytes32>> hashes(Bytes32 capsuleId, ShardLayout layout, int generation) throws IOException {
+        int first = generation - generation % PAGE_GENERATIONS;
+        return kept(pages, new Place(capsuleId, first), () -> page(capsuleId, layout, first))
+                .map(page -> page.get(generation - first));
+    }
+
+    private Optional<List<List<Bytes32>>> page(Bytes32 capsuleId, ShardLayout layout, int first) {
+        return storage.shardHashes(capsuleId, first, Math.min(PAGE_GENERATIONS, layout.generations() - first));
+    }
+
+    private Optional<ShardTree> tree(Bytes32 capsuleId, ShardLayout layout) throws IOException {
+        return kept(trees, capsuleId, () -> {
+            List<Bytes32> leaves = new ArrayList<>();
+            for (int first = 0; first < layout.generations(); first += PAGE_GENERATIONS) {
+                Optional<List<List<Bytes32>>> page = page(capsuleId, layout, first);
+                if (page.isEmpty()) {
+                    return Optional.empty();
+                }
+                page.get().forEach(hashes -> leaves.add(ShardTree.leaf(hashes)));
+            }
+            return Optional.of(new ShardTree(leaves));
+        });
+    }
+
+    /** For what a capsule's id fixes, and so never changes. It is read outside the lock. */
+    private static <K, V> Optional<V> kept(Map<K, V> cache, K key, Reading<V> reading) throws IOException {
+        synchronized (cache) {
+            V known = cache.get(key);
+            if (known != null) {
+                return Optional.of(known);
+            }
+        }
+        Optional<V> read = reading.read();
+        synchronized (cache) {
+            read.ifPresent(value -> cache.put(key, value));
+        }
+        return read;
+    }
+
+    /** Empty where the disk does not have it. */
+    public interface Reading<T> {
+        Optional<T> read() throws IOException;
+    }
+}

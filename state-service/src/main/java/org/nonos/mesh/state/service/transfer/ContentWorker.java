@@ -1,0 +1,182 @@
+package org.nonos.mesh.state.service.transfer;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.api.StoredContent;
+import org.nonos.mesh.state.service.health.StateFindings;
+import org.nonos.mesh.state.service.health.StateMetrics;
+import org.nonos.mesh.state.service.storage.DiskTrouble;
+import org.nonos.mesh.state.service.storage.ShardSource;
+import org.nonos.mesh.state.service.storage.StateStorage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes and checks the content of fetches, off the core's thread. Generations are made durable in groups: when a quarter of the
+ * fetch's window is written, after a tenth of a second, and near the capsule's end at once. The core's windows bound what waits here.
+ */
+public final class ContentWorker implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ContentWorker.class);
+
+    private static final long GROUP_MILLIS = 100;
+
+    private final StateStorage storage;
+    private final ShardSource shards;
+    private final Consumer<StateInput> inbox;
+    private final StateMetrics metrics;
+    private final ScheduledExecutorService threads;
+    private final int groupSize;
+    private final Map<String, List<Integer>> written = new HashMap<>();
+
+    public ContentWorker(
+            StateStorage storage,
+            ShardSource shards,
+            Consumer<StateInput> inbox,
+            StateMetrics metrics,
+            StateFindings findings,
+            int threadCount,
+            int windowGenerations) {
+        this.groupSize = Math.max(1, windowGenerations / 4);
+        this.storage = storage;
+        this.shards = shards;
+        this.inbox = inbox;
+        this.metrics = metrics;
+        findings.watch(storage.content().room());
+        this.threads = Executors.newScheduledThreadPool(
+                threadCount,
+                Thread.ofPlatform().name("mesh-state-disk-", 0).daemon(true).factory());
+    }
+
+    public void store(StateEffect.StoreGeneration effect) {
+        run(effect.transferId(), () -> {
+            storage.content().write(effect.capsuleId(), effect.layout().offsetOf(effect.generation()), effect.chunks());
+            metrics.stored(effect.layout().bytesOf(effect.generation()));
+            written(effect);
+        });
+    }
+
+    private void written(StateEffect.StoreGeneration effect) {
+        List<Integer> group;
+        boolean first;
+        boolean due;
+        synchronized (written) {
+            group = written.computeIfAbsent(effect.transferId(), _ -> new ArrayList<>());
+            first = group.isEmpty();
+            group.add(effect.generation());
+            due = group.size() >= groupSize
+                    || effect.generation() >= effect.layout().generations() - groupSize;
+        }
+        Runnable sync = guarded(effect.transferId(), () -> sync(effect.transferId(), effect.capsuleId(), group));
+        if (due) {
+            threads.execute(sync);
+        } else if (first) {
+            threads.schedule(sync, GROUP_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Does nothing for a group that has been taken. */
+    private void sync(String transferId, Bytes32 capsuleId, List<Integer> group) throws IOException {
+        synchronized (written) {
+            if (!written.remove(transferId, group)) {
+                return;
+            }
+        }
+        long start = System.nanoTime();
+        storage.content().sync(capsuleId);
+        metrics.sync().record(Duration.ofNanos(System.nanoTime() - start));
+        inbox.accept(new StateInput.GenerationsStored(transferId, group));
+    }
+
+    /** At once, since somebody may wait for the room. */
+    public void delete(Bytes32 capsuleId) {
+        try {
+            storage.content().delete(capsuleId);
+        } catch (IOException e) {
+            LOG.warn("a capsule's file stays: {}", DiskTrouble.sentence(e));
+        }
+    }
+
+    public void find(StateEffect.FindGenerations effect) {
+        run(effect.transferId(), () -> {
+            BitSet present = new BitSet();
+
+            int generations =
+                    storage.recordsTellOf(effect.capsuleId()) ? effect.layout().generations() : 0;
+            for (int generation = 0; generation < generations; generation++) {
+                boolean there = shards.isThere(effect.capsuleId(), effect.layout(), generation);
+                present.set(generation, there);
+            }
+
+            inbox.accept(new StateInput.GenerationsFound(effect.transferId(), present));
+        });
+    }
+
+    public void reserve(StateEffect.ReserveRoom effect) {
+        run(effect.transferId(), () -> {
+            StoredContent whole = new StoredContent(effect.capsuleId(), effect.bytes(), System.currentTimeMillis());
+            boolean reserved = storage.content().room().reserve(effect.transferId(), whole);
+            inbox.accept(new StateInput.RoomAnswered(effect.transferId(), reserved));
+        });
+    }
+
+    public void release(String transferId) {
+        storage.content().room().endReservation(transferId);
+    }
+
+    private void run(String transferId, DiskWork work) {
+        threads.execute(guarded(transferId, work));
+    }
+
+    private Runnable guarded(String transferId, DiskWork work) {
+        return () -> {
+            try {
+                work.run();
+            } catch (IOException e) {
+                stop(transferId, DiskTrouble.sentence(e));
+            } catch (StoreException e) {
+                stop(
+                        transferId,
+                        "The state layer " + e.getMessage() + ". " + e.trouble().remedy());
+            } catch (RuntimeException e) {
+                // The executor would keep it to itself, and the fetch wait for ever.
+                LOG.error("work on a capsule's file failed", e);
+                stop(transferId, "The state layer failed while storing; its log says more.");
+            }
+        };
+    }
+
+    private void stop(String transferId, String sentence) {
+        if (threads.isShutdown()) {
+            // Closing interrupts and refuses work. The fetch has not failed: it goes on after the next start.
+            return;
+        }
+        synchronized (written) {
+            written.remove(transferId);
+        }
+        LOG.warn("a fetch stops: {}", sentence);
+        inbox.accept(new StateInput.StoringFailed(transferId, sentence));
+    }
+
+    private interface DiskWork {
+        void run() throws IOException;
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

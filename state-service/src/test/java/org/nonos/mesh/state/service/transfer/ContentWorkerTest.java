@@ -1,0 +1,120 @@
+package org.nonos.mesh.state.service.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.Eviction;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.service.health.StateFindings;
+import org.nonos.mesh.state.service.health.StateMetrics;
+import org.nonos.mesh.state.service.storage.ShardSource;
+import org.nonos.mesh.state.service.storage.StateStorage;
+
+@Timeout(60)
+class ContentWorkerTest {
+
+    private static final ShardLayout LAYOUT = new ShardLayout(64L << 20, Coding.FOUR_PLUS_TWO);
+    private static final int WINDOW = 32;
+
+    private final BlockingQueue<StateInput> told = new LinkedBlockingQueue<>();
+    private StateStorage storage;
+    private ContentWorker worker;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        storage = StateStorage.open(folder);
+        worker = new ContentWorker(
+                storage,
+                new ShardSource(storage),
+                told::add,
+                new StateMetrics(new SimpleMeterRegistry()),
+                new StateFindings(new Findings()),
+                2,
+                WINDOW);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        worker.close();
+        storage.close();
+    }
+
+    private void store(int generation) {
+        worker.store(
+                new StateEffect.StoreGeneration("fetch", Bytes32.ZERO, LAYOUT, generation, List.of(new byte[] {1})));
+    }
+
+    @Test
+    void aGenerationThatNoOtherFollowsBecomesDurable() throws InterruptedException {
+        store(3);
+
+        assertThat(told.take()).isEqualTo(new StateInput.GenerationsStored("fetch", List.of(3)));
+    }
+
+    @Test
+    void eachGenerationIsReportedOnceAndOnlyWhenItIsInTheFile() throws InterruptedException, IOException {
+        List<Integer> all = IntStream.range(0, LAYOUT.generations()).boxed().toList();
+        all.forEach(this::store);
+
+        List<Integer> reported = new ArrayList<>();
+        while (reported.size() < all.size()) {
+            for (int generation : ((StateInput.GenerationsStored) told.take()).generations()) {
+                assertThat(storage.content().read(Bytes32.ZERO, LAYOUT.offsetOf(generation), 1))
+                        .contains(new byte[] {1});
+                reported.add(generation);
+            }
+        }
+        assertThat(reported).containsExactlyInAnyOrderElementsOf(all);
+    }
+
+    @Test
+    void workThatClosingCutsShortDoesNotFailItsFetch() throws InterruptedException {
+        CountDownLatch writing = new CountDownLatch(1);
+        AtomicReference<Thread> writer = new AtomicReference<>();
+        storage.content().room().limit(1, 0, (_, _) -> {
+            writer.set(Thread.currentThread());
+            writing.countDown();
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+            return Eviction.IMPOSSIBLE;
+        });
+        store(3);
+        writing.await();
+
+        worker.close();
+        writer.get().join();
+
+        assertThat(told).isEmpty();
+    }
+
+    @Test
+    void aFileThatCannotBeWrittenStopsItsFetch() throws InterruptedException, IOException {
+        Files.createDirectories(storage.content().fileOf(Bytes32.ZERO));
+
+        store(0);
+
+        assertThat(told.take()).isInstanceOf(StateInput.StoringFailed.class);
+    }
+}
