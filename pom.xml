@@ -30,6 +30,7 @@
     <module>libs/proof</module>
     <module>libs/capsule</module>
     <module>libs/local-api</module>
+    <module>libs/admin-api</module>
     <module>libs/service-kit</module>
     <module>discovery-service</module>
     <module>trust-service</module>
@@ -133,6 +134,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-local-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-admin-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

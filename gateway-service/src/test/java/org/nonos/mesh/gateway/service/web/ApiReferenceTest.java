@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.admin.Page;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -47,7 +48,7 @@ class ApiReferenceTest {
     /** Explanations are in parentheses behind the name. */
     private static final Pattern EXPLANATION = Pattern.compile("\\([^()]*\\)");
 
-    private static final List<Method> ENDPOINTS = endpoints();
+    static final List<Method> ENDPOINTS = endpoints();
 
     private static List<Method> endpoints() {
         ClassPathScanningCandidateComponentProvider scan = new ClassPathScanningCandidateComponentProvider(false);
@@ -89,7 +90,7 @@ class ApiReferenceTest {
     }
 
     /** The rows of the table whose first column has this title. */
-    private static List<String> rows(String title) throws IOException {
+    static List<String> rows(String title) throws IOException {
         return Files.readAllLines(REFERENCE).stream()
                 .dropWhile(line -> !line.startsWith("| " + title + " |"))
                 .skip(2)
@@ -106,14 +107,19 @@ class ApiReferenceTest {
         return Arrays.stream(names.split(",")).map(String::strip).collect(Collectors.joining(", "));
     }
 
-    private static String row(Method endpoint) {
+    /** Method, path and the names of the parameters. */
+    static String signature(Method endpoint) {
         RequestMapping mapping =
                 Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(endpoint, RequestMapping.class));
         String query = Arrays.stream(endpoint.getParameters())
                 .filter(parameter -> parameter.isAnnotationPresent(RequestParam.class))
                 .map(parameter -> parameter.getName() + "=")
                 .collect(Collectors.joining("&"));
-        return "| `" + mapping.method()[0] + " " + mapping.path()[0] + (query.isEmpty() ? "" : "?" + query) + "` | "
+        return mapping.method()[0] + " " + mapping.path()[0] + (query.isEmpty() ? "" : "?" + query);
+    }
+
+    private static String row(Method endpoint) {
+        return "| `" + signature(endpoint) + "` | "
                 + taken(endpoint) + " | " + answer(endpoint) + " | "
                 + endpoint.getDeclaringClass().getAnnotation(ApiEndpoint.class).summary() + " |";
     }
@@ -123,7 +129,7 @@ class ApiReferenceTest {
         return body(endpoint).map(body -> name(body.getType())).orElse(bytes ? "bytes" : "–");
     }
 
-    private static Optional<Parameter> body(Method endpoint) {
+    static Optional<Parameter> body(Method endpoint) {
         return Arrays.stream(endpoint.getParameters())
                 .filter(parameter -> parameter.isAnnotationPresent(RequestBody.class))
                 .findFirst();

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.util.function.Function;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.kit.store.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,11 +14,10 @@ public final class CallFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
     private static final Logger LOG = LoggerFactory.getLogger(CallFailure.class);
-    private static final String BUSY = "layer-busy";
 
     /** For whatever is asked of a capsule that this node has not heard of. */
     public static final Function<Throwable, Throwable> UNKNOWN_CAPSULE =
-            unknown("no-such-capsule", "This node knows no capsule of that id.");
+            unknown(ErrorCodes.NO_SUCH_CAPSULE, "This node knows no capsule of that id.");
 
     /** What a caller can tell without knowing the code. */
     public enum Kind {
@@ -46,12 +46,12 @@ public final class CallFailure extends RuntimeException {
 
     /** A layer is there, but did not get to it. */
     public static CallFailure busy(String detail) {
-        return new CallFailure(Kind.UNAVAILABLE, BUSY, detail);
+        return new CallFailure(Kind.UNAVAILABLE, ErrorCodes.LAYER_BUSY, detail);
     }
 
     /** A layer cannot be reached, or it ended while it was asked. */
     public static CallFailure away(String detail) {
-        return new CallFailure(Kind.UNAVAILABLE, "layer-unavailable", detail);
+        return new CallFailure(Kind.UNAVAILABLE, ErrorCodes.LAYER_UNAVAILABLE, detail);
     }
 
     /** The caller's mistake. */
@@ -86,12 +86,13 @@ public final class CallFailure extends RuntimeException {
             case StoreException store ->
                 new CallFailure(
                         Kind.NO_ROOM,
-                        "resource-exhausted",
+                        ErrorCodes.RESOURCE_EXHAUSTED,
                         "The node " + store.getMessage() + ". "
                                 + store.trouble().remedy());
             default -> {
                 LOG.error("an admin call failed", failure);
-                yield new CallFailure(Kind.INTERNAL, "internal", "The node failed on this call; its log says more.");
+                yield new CallFailure(
+                        Kind.INTERNAL, ErrorCodes.INTERNAL, "The node failed on this call; its log says more.");
             }
         };
     }
@@ -103,13 +104,15 @@ public final class CallFailure extends RuntimeException {
         String text = status.getDescription();
         String detail = text == null || text.isBlank() ? status.getCode().name() : text;
         return switch (status.getCode()) {
-            case NOT_FOUND -> notFound("not-found", detail);
-            case INVALID_ARGUMENT, OUT_OF_RANGE -> badRequest("bad-request", detail);
-            case FAILED_PRECONDITION, ALREADY_EXISTS, ABORTED -> conflict("conflict", detail);
-            case RESOURCE_EXHAUSTED -> new CallFailure(Kind.NO_ROOM, "resource-exhausted", detail);
+            case NOT_FOUND -> notFound(ErrorCodes.NOT_FOUND, detail);
+            case INVALID_ARGUMENT, OUT_OF_RANGE -> badRequest(ErrorCodes.BAD_REQUEST, detail);
+            case FAILED_PRECONDITION, ALREADY_EXISTS, ABORTED -> conflict(ErrorCodes.CONFLICT, detail);
+            case RESOURCE_EXHAUSTED -> new CallFailure(Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, detail);
             case DEADLINE_EXCEEDED -> busy("The layer that this call needs is busy; try again.");
             case UNAVAILABLE, UNIMPLEMENTED, CANCELLED -> away("The layer that this call needs does not answer.");
-            default -> new CallFailure(Kind.UPSTREAM_FAILED, "layer-failed", "A layer failed on this call: " + detail);
+            default ->
+                new CallFailure(
+                        Kind.UPSTREAM_FAILED, ErrorCodes.LAYER_FAILED, "A layer failed on this call: " + detail);
         };
     }
 
@@ -123,7 +126,7 @@ public final class CallFailure extends RuntimeException {
 
     /** Whether a layer is there, but did not get to it. */
     public boolean isBusy() {
-        return code.equals(BUSY);
+        return code.equals(ErrorCodes.LAYER_BUSY);
     }
 
     public String detail() {

@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.TypedId;
@@ -17,7 +19,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 public final class Params {
 
     /** Items on a page. */
-    public static final int MAX_LIMIT = 200;
+    public static final int MAX_LIMIT = PagedList.MAX_LIMIT;
 
     private Params() {}
 
@@ -26,8 +28,8 @@ public final class Params {
         return TypedId.parse(text)
                 .asOptional()
                 .map(bytes -> ByteString.copyFrom(bytes.toArray()))
-                .orElseThrow(
-                        () -> CallFailure.badRequest("bad-id", "The id of a " + what + " is 64 hexadecimal digits."));
+                .orElseThrow(() -> CallFailure.badRequest(
+                        ErrorCodes.BAD_ID, "The id of a " + what + " is 64 hexadecimal digits."));
     }
 
     /** As {@link #id}. */
@@ -45,13 +47,13 @@ public final class Params {
         return NodeId.parse(Objects.requireNonNullElse(text, ""))
                 .asOptional()
                 .orElseThrow(() -> CallFailure.badRequest(
-                        "bad-node", "A node is named by its onion address, or by 64 hexadecimal digits."));
+                        ErrorCodes.BAD_NODE, "A node is named by its onion address, or by 64 hexadecimal digits."));
     }
 
     /** One that the admin API allows. */
     public static int limit(int limit) {
         if (limit < 1 || limit > MAX_LIMIT) {
-            throw CallFailure.badRequest("bad-limit", "limit must be 1 to " + MAX_LIMIT + ".");
+            throw CallFailure.badRequest(ErrorCodes.BAD_LIMIT, "limit must be 1 to " + MAX_LIMIT + ".");
         }
         return limit;
     }
@@ -88,7 +90,7 @@ public final class Params {
                 ? ""
                 : read.apply(cursor)
                         .orElseThrow(() -> CallFailure.badRequest(
-                                "bad-cursor", "cursor must be the nextCursor of the page before."));
+                                ErrorCodes.BAD_CURSOR, "cursor must be the nextCursor of the page before."));
     }
 
     /** Lower-case digits. */

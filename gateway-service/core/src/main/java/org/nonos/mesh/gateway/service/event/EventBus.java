@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import org.nonos.mesh.admin.event.NodeEvent;
 import reactor.core.publisher.BufferOverflowStrategy;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
@@ -28,14 +29,6 @@ public final class EventBus {
     public EventBus(long nowMillis) {
         lastId = nowMillis * 1_000;
     }
-
-    /**
-     * One event.
-     *
-     * @param id grows by one, and over a restart by more
-     * @param type stable, kebab-case: "link-up", "capsule-published"
-     */
-    public record NodeEvent(long id, String type, long atMillis, Map<String, String> attributes) {}
 
     public synchronized void publish(String type, long atMillis, Map<String, String> attributes) {
         Map<String, String> bounded = new TreeMap<>();

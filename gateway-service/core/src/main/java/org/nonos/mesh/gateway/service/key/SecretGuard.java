@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.protocol.secret.FoundSecret;
@@ -68,7 +69,7 @@ public final class SecretGuard {
     /** The answer to a request that would publish this. */
     public static CallFailure refusal(String subject, FoundSecret found) {
         return CallFailure.badRequest(
-                "contains-secret",
+                ErrorCodes.CONTAINS_SECRET,
                 subject + " contains " + found.describe()
                         + ", so nothing was published. Remove the secret and try again.");
     }

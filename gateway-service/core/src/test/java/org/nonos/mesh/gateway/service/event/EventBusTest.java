@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.gateway.service.event.EventBus.NodeEvent;
+import org.nonos.mesh.admin.event.NodeEvent;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 

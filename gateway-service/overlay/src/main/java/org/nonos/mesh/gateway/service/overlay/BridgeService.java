@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.overlay.TransportMethod;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.feature.InvitationFilter;
@@ -99,7 +100,7 @@ public final class BridgeService implements SmartLifecycle, Detour.Source, Findi
                     TransportMethod method = transport
                             .method()
                             .orElseThrow(() -> CallFailure.conflict(
-                                    "no-transport", "The bridge does not run: " + transport.trouble() + "."));
+                                    ErrorCodes.NO_TRANSPORT, "The bridge does not run: " + transport.trouble() + "."));
                     return method.inviting(uri, properties.bridgeEndpoint().orElseThrow(), signer);
                 })
                 .orElse(uri);
@@ -138,12 +139,12 @@ public final class BridgeService implements SmartLifecycle, Detour.Source, Findi
     private Bridge usable(Bridge bridge) {
         if (!bridge.transport().equals(OBFS4)) {
             throw CallFailure.conflict(
-                    "no-transport",
+                    ErrorCodes.NO_TRANSPORT,
                     "The invitation is for a bridge of a kind that this node does not know; it knows obfs4.");
         }
         if (client().method().isEmpty()) {
             throw CallFailure.conflict(
-                    "no-transport", "The invitation is for an obfs4 bridge, but " + client().trouble() + ".");
+                    ErrorCodes.NO_TRANSPORT, "The invitation is for an obfs4 bridge, but " + client().trouble() + ".");
         }
         return bridge;
     }

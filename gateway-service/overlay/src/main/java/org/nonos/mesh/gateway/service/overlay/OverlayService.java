@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.overlay.OverlayJson;
+import org.nonos.mesh.admin.overlay.OverlayServiceJson;
 import org.nonos.mesh.gateway.overlay.DaemonSession;
 import org.nonos.mesh.gateway.overlay.OnionKey;
 import org.nonos.mesh.gateway.overlay.SelfCheck;
@@ -63,25 +65,6 @@ public final class OverlayService implements SmartLifecycle, Detour.Source, Find
     private volatile boolean running;
 
     private record Connected(DaemonSession session, InetSocketAddress socks) {}
-
-    /**
-     * @param network tor, anyone, or empty
-     * @param address of this node's links; empty while no daemon answers
-     * @param reachableSinceMillis 0 while it is not
-     */
-    public record OverlayJson(
-            String network,
-            boolean only,
-            String control,
-            String version,
-            String trouble,
-            String address,
-            long reachableSinceMillis,
-            int links,
-            List<OverlayServiceJson> services) {}
-
-    /** @param address empty while no daemon answers */
-    public record OverlayServiceJson(String id, String address, int port, int targetPort, boolean reachable) {}
 
     OverlayService(
             OverlayProperties properties,

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -61,7 +62,8 @@ public final class CargoClient {
                 .asOptional()
                 .map(Bytes32::hex)
                 .orElseThrow(() -> CallFailure.badRequest(
-                        "bad-id", "Name a capsule by its id of 64 hexadecimal digits, or say records or invitation."));
+                        ErrorCodes.BAD_ID,
+                        "Name a capsule by its id of 64 hexadecimal digits, or say records or invitation."));
     }
 
     /** @param what a {@link #name} */
@@ -106,7 +108,7 @@ public final class CargoClient {
         CapsuleView capsule = state().capsule(about);
         if (capsule.getLength() > ObjectHead.MAX_LENGTH) {
             throw CallFailure.badRequest(
-                    "too-long-for-frames",
+                    ErrorCodes.TOO_LONG_FOR_FRAMES,
                     "Frames carry " + (ObjectHead.MAX_LENGTH >> 20) + " MiB at most, and the capsule has "
                             + DiskRoom.text(capsule.getLength()) + ".");
         }

@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.nonos.mesh.admin.radio.AirObjectJson;
 import org.nonos.mesh.gateway.radio.RadioEffect;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.air.Cargo;
@@ -34,8 +35,7 @@ final class Deliveries {
     private final Layers layers;
     private final RadioStore store;
     private final Consumer<ObjectHead> lost;
-    private final Map<ObjectHead, RadioView.AirObjectJson> last =
-            Collections.synchronizedMap(new NewestMap<>(MAX_SHOWN));
+    private final Map<ObjectHead, AirObjectJson> last = Collections.synchronizedMap(new NewestMap<>(MAX_SHOWN));
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             0,
             1,
@@ -121,16 +121,16 @@ final class Deliveries {
 
     private void end(ObjectHead head, String state, String sentence, String capsuleId) {
         LOG.info("received {} {}, {}: {}", head.kind().id(), head.name(), state, sentence);
-        last.put(head, RadioView.AirObjectJson.ended(head, state, sentence, capsuleId));
+        last.put(head, RadioView.ended(head, state, sentence, capsuleId));
         store.forget(head);
     }
 
-    Optional<RadioView.AirObjectJson> outcome(ObjectHead head) {
+    Optional<AirObjectJson> outcome(ObjectHead head) {
         return Optional.ofNullable(last.get(head));
     }
 
     /** The newest first. */
-    List<RadioView.AirObjectJson> last() {
+    List<AirObjectJson> last() {
         return List.copyOf(last.values()).reversed();
     }
 

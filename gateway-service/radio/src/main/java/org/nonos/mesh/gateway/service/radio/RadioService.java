@@ -21,6 +21,11 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.radio.AirObjectJson;
+import org.nonos.mesh.admin.radio.BroadcastJson;
+import org.nonos.mesh.admin.radio.RadioJson;
+import org.nonos.mesh.admin.radio.RadioPortJson;
 import org.nonos.mesh.gateway.radio.Carousel;
 import org.nonos.mesh.gateway.radio.Modem;
 import org.nonos.mesh.gateway.radio.OwnBeacon;
@@ -114,29 +119,30 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
     }
 
     /** Until the node stops. A port that is open already stays as it is. */
-    public synchronized RadioView.RadioPortJson open(PortAddress address) {
+    public synchronized RadioPortJson open(PortAddress address) {
         RadioPort port = ports.stream()
                 .filter(it -> it.address.equals(address))
                 .findFirst()
                 .orElseGet(() -> add(usable(address)));
-        return RadioView.RadioPortJson.of(port, now().steadyMillis());
+        return RadioView.toRadioPort(port, now().steadyMillis());
     }
 
     private PortAddress usable(PortAddress address) {
         if (links.isHidden()) {
             throw CallFailure.conflict(
-                    "node-is-hidden", "With --overlay-only the node opens no radio port; mesh receive FILE works.");
+                    ErrorCodes.NODE_IS_HIDDEN,
+                    "With --overlay-only the node opens no radio port; mesh receive FILE works.");
         }
         if (ports.size() >= RadioSettings.MAX_PORTS) {
             throw CallFailure.conflict(
-                    "too-many-ports", "The node has " + ports.size() + " radio ports, the most that it may.");
+                    ErrorCodes.TOO_MANY_PORTS, "The node has " + ports.size() + " radio ports, the most that it may.");
         }
         try {
             Device.open(address, serialSpeed).close();
             return address;
         } catch (IOException e) {
             throw CallFailure.badRequest(
-                    "bad-radio-port",
+                    ErrorCodes.BAD_RADIO_PORT,
                     "The node cannot listen at " + address.text() + " (" + e.getMessage()
                             + "); name a multicast group, or an address of this machine.");
         }
@@ -238,7 +244,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
     }
 
     /** Answers once what was whole is with its layer, and the rest on the disk. */
-    public List<RadioView.AirObjectJson> receive(List<AirFrame> frames) {
+    public List<AirObjectJson> receive(List<AirFrame> frames) {
         List<RadioEffect.Whole> whole = new ArrayList<>();
         Set<String> refused = new HashSet<>();
         Set<ObjectHead> heads;
@@ -259,12 +265,11 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         }
         deliveries.now(whole);
         if (whole.isEmpty() && open.isEmpty()) {
-            throw CallFailure.badRequest("no-usable-frames", whyNone(refused, heads.isEmpty()));
+            throw CallFailure.badRequest(ErrorCodes.NO_USABLE_FRAMES, whyNone(refused, heads.isEmpty()));
         }
         return Stream.concat(
                         whole.stream().flatMap(it -> deliveries.outcome(it.head()).stream()),
-                        open.entrySet().stream()
-                                .map(it -> RadioView.AirObjectJson.receiving(it.getKey(), it.getValue())))
+                        open.entrySet().stream().map(it -> RadioView.receiving(it.getKey(), it.getValue())))
                 .toList();
     }
 
@@ -286,7 +291,7 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         } catch (IOException e) {
             throw new CallFailure(
                     CallFailure.Kind.NO_ROOM,
-                    "disk-refuses",
+                    ErrorCodes.DISK_REFUSES,
                     "The symbols cannot be kept in the data folder: " + e.getMessage());
         }
     }
@@ -296,7 +301,8 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         Carousel carousel = carousel(what, frameBytes);
         if ((long) carousel.head().symbols() * frameBytes * (104 + extraPercent) / 100 > FrameFile.MAX_BYTES) {
             throw CallFailure.badRequest(
-                    "too-long-for-frames", "The file would be longer than a node reads; ask for fewer extra symbols.");
+                    ErrorCodes.TOO_LONG_FOR_FRAMES,
+                    "The file would be longer than a node reads; ask for fewer extra symbols.");
         }
         synchronized (this) {
             Stream<byte[]> frames = own.file(carousel, extraPercent, wallMillis.getAsLong());
@@ -310,15 +316,15 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         try {
             return new Carousel(realm, load, frameBytes, random);
         } catch (IllegalArgumentException e) {
-            throw CallFailure.badRequest("too-long-for-frames", String.valueOf(e.getMessage()));
+            throw CallFailure.badRequest(ErrorCodes.TOO_LONG_FOR_FRAMES, String.valueOf(e.getMessage()));
         }
     }
 
     /** Until the time is over or the node stops. */
-    public RadioView.BroadcastJson broadcast(String what, String portName, Duration time) {
+    public BroadcastJson broadcast(String what, String portName, Duration time) {
         if (what.equals(CargoClient.INVITATION)) {
             throw CallFailure.badRequest(
-                    "not-for-the-air",
+                    ErrorCodes.NOT_FOR_THE_AIR,
                     "Nodes take no invitation from the air; write it to a file, or broadcast records.");
         }
         RadioPort port = ports.stream()
@@ -326,10 +332,10 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
                 .findFirst()
                 .orElseThrow(
                         () -> CallFailure.notFound(
-                                "no-such-port",
+                                ErrorCodes.NO_SUCH_PORT,
                                 "The node has no radio port of that name; mesh radio lists them, and mesh up --radio adds one."));
         Transmitter transmitter = port.transmitter.orElseThrow(() -> CallFailure.conflict(
-                "only-listens",
+                ErrorCodes.ONLY_LISTENS,
                 "Port " + port.name + " only listens; a modem transmits with mesh up --region REGION --transmit."));
         Carousel carousel = carousel(what, transmitter.modem().frameBytes());
         synchronized (this) {
@@ -337,11 +343,11 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
             Transmitter.Broadcast broadcast = new Transmitter.Broadcast(what, carousel, nowMillis + time.toMillis());
             if (!transmitter.broadcast(broadcast)) {
                 throw CallFailure.conflict(
-                        "too-many-broadcasts",
+                        ErrorCodes.TOO_MANY_BROADCASTS,
                         "Port " + port.name + " sends " + Transmitter.MAX_BROADCASTS
                                 + " things already; end one with mesh broadcast --stop.");
             }
-            return RadioView.BroadcastJson.of(port.name, transmitter, broadcast, nowMillis);
+            return RadioView.toBroadcast(port.name, transmitter, broadcast, nowMillis);
         }
     }
 
@@ -350,25 +356,24 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
         return !transmitters().filter(it -> it.stop(what)).toList().isEmpty();
     }
 
-    public synchronized RadioView.RadioJson view() {
+    public synchronized RadioJson view() {
         long nowMillis = now().steadyMillis();
-        return new RadioView.RadioJson(
+        return new RadioJson(
                 ports.stream()
-                        .map(port -> RadioView.RadioPortJson.of(port, nowMillis))
+                        .map(port -> RadioView.toRadioPort(port, nowMillis))
                         .toList(),
                 receiver.stations().all().stream()
                         .filter(it -> !it.port().equals(Receiver.FILE))
-                        .map(it -> RadioView.StationJson.of(it, links.self(), nowMillis))
+                        .map(it -> RadioView.toStation(it, links.self(), nowMillis))
                         .toList(),
                 Stream.concat(
-                                receiver.open().stream()
-                                        .map(it -> RadioView.AirObjectJson.receiving(it.head(), it.symbols())),
+                                receiver.open().stream().map(it -> RadioView.receiving(it.head(), it.symbols())),
                                 deliveries.last().stream())
                         .toList(),
                 ports.stream()
                         .flatMap(port -> port.transmitter.stream()
                                 .flatMap(transmitter -> transmitter.broadcasts().stream()
-                                        .map(it -> RadioView.BroadcastJson.of(port.name, transmitter, it, nowMillis))))
+                                        .map(it -> RadioView.toBroadcast(port.name, transmitter, it, nowMillis))))
                         .toList());
     }
 

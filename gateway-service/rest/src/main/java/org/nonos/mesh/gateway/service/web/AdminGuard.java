@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpCookie;
@@ -83,7 +84,7 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (!hosts.contains(host)) {
             return new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
-                    "unknown-host",
+                    ErrorCodes.UNKNOWN_HOST,
                     "This node does not answer to that host name; use 127.0.0.1, or list the name in"
                             + " mesh.gateway.admin-hosts.");
         }
@@ -104,19 +105,21 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (!token.matches(shown) && !SAFE.contains(request.getMethod())) {
             return new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
-                    "read-only-token",
+                    ErrorCodes.READ_ONLY_TOKEN,
                     "This token may only look; a change takes the one in admin-token.");
         }
         return bearer == null && isForeign(request)
                 ? new CallFailure(
-                        CallFailure.Kind.FORBIDDEN, "other-origin", "Another web site may not change this node.")
+                        CallFailure.Kind.FORBIDDEN,
+                        ErrorCodes.OTHER_ORIGIN,
+                        "Another web site may not change this node.")
                 : null;
     }
 
     private static CallFailure unauthorised() {
         return new CallFailure(
                 CallFailure.Kind.UNAUTHENTICATED,
-                "token-missing-or-wrong",
+                ErrorCodes.TOKEN_MISSING_OR_WRONG,
                 "Show the token of the file admin-token in the node's data folder: Authorization: Bearer TOKEN.");
     }
 

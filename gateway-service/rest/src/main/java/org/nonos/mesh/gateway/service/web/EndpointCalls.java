@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -36,7 +37,7 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
         return noBody.then(Mono.defer(() -> super.handle(exchange, handler)));
     }
 
-    /** Endpoints and the types that they take are in this package and those below it. */
+    /** Endpoints are in this package and those below it. */
     static boolean isOurs(Class<?> type) {
         return (type.getPackageName() + ".").startsWith(EndpointCalls.class.getPackageName() + ".");
     }
@@ -44,7 +45,7 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
     private static void refuse(byte[] body, EndpointSignature endpoint) {
         if (!NOTHING.contains(new String(body, StandardCharsets.UTF_8).strip())) {
             throw CallFailure.badRequest(
-                    "bad-request",
+                    ErrorCodes.BAD_REQUEST,
                     endpoint.parameters().isEmpty()
                             ? "This request takes no body."
                             : "This request takes no body, but parameters: ?"

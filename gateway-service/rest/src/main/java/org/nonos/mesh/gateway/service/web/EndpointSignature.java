@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -49,14 +50,15 @@ record EndpointSignature(List<String> parameters, List<String> lists, boolean re
                 throw Names.unknown("parameter", name, parameters);
             }
             if (given.getValue().size() > 1 && !lists.contains(name)) {
-                throw CallFailure.badRequest("bad-request", name + " is given more than once.");
+                throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, name + " is given more than once.");
             }
             String value = given.getValue().getFirst();
             if (value == null) {
-                throw CallFailure.badRequest("bad-request", name + " needs a value: " + name + "=…");
+                throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, name + " needs a value: " + name + "=…");
             }
             if (value.indexOf('\uFFFD') >= 0) {
-                throw CallFailure.badRequest("bad-request", name + " is not UTF-8, perhaps of a Windows code page.");
+                throw CallFailure.badRequest(
+                        ErrorCodes.BAD_REQUEST, name + " is not UTF-8, perhaps of a Windows code page.");
             }
         }
     }

@@ -8,6 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.Echo;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -49,7 +52,7 @@ public final class JsonBodies implements HttpMessageReader<Object> {
     public boolean canRead(ResolvableType type, @Nullable MediaType mediaType) {
         Class<?> asked = type.resolve(Object.class);
         return asked.isRecord()
-                && EndpointCalls.isOurs(asked)
+                && (EndpointCalls.isOurs(asked) || asked.getName().startsWith(Call.class.getPackageName() + "."))
                 && (mediaType == null || TYPES.stream().anyMatch(json -> json.includes(mediaType)));
     }
 
@@ -80,14 +83,14 @@ public final class JsonBodies implements HttpMessageReader<Object> {
                 })
                 .onErrorMap(
                         DataBufferLimitException.class,
-                        e -> new CallFailure(CallFailure.Kind.TOO_LARGE, "too-large", tooLong));
+                        e -> new CallFailure(CallFailure.Kind.TOO_LARGE, ErrorCodes.TOO_LARGE, tooLong));
     }
 
     private static String text(byte[] body) {
         return switch (SavedText.decode(body)) {
             case Decoded.Ok<String>(String text) -> text;
             case Decoded.Refused<String>(String ignored, String why) ->
-                throw CallFailure.badRequest("bad-request", "The body of this request " + why + ".");
+                throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The body of this request " + why + ".");
         };
     }
 
@@ -96,7 +99,8 @@ public final class JsonBodies implements HttpMessageReader<Object> {
         List<String> fields = names(asked).toList();
         if (!body.isObject()) {
             throw CallFailure.badRequest(
-                    "bad-request", "This request takes a JSON object {…} with " + String.join(", ", fields) + ".");
+                    ErrorCodes.BAD_REQUEST,
+                    "This request takes a JSON object {…} with " + String.join(", ", fields) + ".");
         }
         for (Map.Entry<String, JsonNode> field : body.properties()) {
             if (!fields.contains(field.getKey()) && !echoed(asked).contains(field.getKey())) {
@@ -116,8 +120,8 @@ public final class JsonBodies implements HttpMessageReader<Object> {
                     .filter(component -> component.getName().equals(name))
                     .findFirst()
                     .map(JsonBodies::mistyped)
-                    .orElseGet(
-                            () -> CallFailure.badRequest("bad-request", "The JSON of this request has another shape."));
+                    .orElseGet(() -> CallFailure.badRequest(
+                            ErrorCodes.BAD_REQUEST, "The JSON of this request has another shape."));
         }
     }
 
@@ -125,7 +129,7 @@ public final class JsonBodies implements HttpMessageReader<Object> {
         try {
             return JSON.readTree(text);
         } catch (JacksonException e) {
-            throw CallFailure.badRequest("bad-request", BrokenJson.sentence(text, e));
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, BrokenJson.sentence(text, e));
         }
     }
 
@@ -151,6 +155,6 @@ public final class JsonBodies implements HttpMessageReader<Object> {
     }
 
     private static CallFailure mistyped(RecordComponent component) {
-        return CallFailure.badRequest("bad-request", Names.mistyped(component.getName(), component.getType()));
+        return CallFailure.badRequest(ErrorCodes.BAD_REQUEST, Names.mistyped(component.getName(), component.getType()));
     }
 }

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web;
 import io.swagger.v3.oas.annotations.Hidden;
 import java.net.URI;
 import java.time.Duration;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseCookie;
@@ -31,7 +32,9 @@ public class LoginController {
         String plain = shown.strip();
         if (!token.mayRead(plain)) {
             throw new CallFailure(
-                    CallFailure.Kind.UNAUTHENTICATED, "token-missing-or-wrong", "That is not this node's admin token.");
+                    CallFailure.Kind.UNAUTHENTICATED,
+                    ErrorCodes.TOKEN_MISSING_OR_WRONG,
+                    "That is not this node's admin token.");
         }
         // No path, and a relative location: behind a proxy the page may be in a sub-path.
         ResponseCookie cookie = ResponseCookie.from(AdminGuard.cookieName(request), plain)

@@ -1,11 +1,11 @@
 package org.nonos.mesh.gateway.service.web;
 
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.ProblemJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
@@ -47,12 +47,12 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
     }
 
     static Mono<Void> write(ServerWebExchange exchange, Problem problem) {
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("type", "urn:nonos-mesh:problem:" + problem.code());
-        body.put("title", problem.status().getReasonPhrase());
-        body.put("status", problem.status().value());
-        body.put("code", problem.code());
-        body.put("detail", problem.detail());
+        ProblemJson body = new ProblemJson(
+                "urn:nonos-mesh:problem:" + problem.code(),
+                problem.status().getReasonPhrase(),
+                problem.status().value(),
+                problem.code(),
+                problem.detail());
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(problem.status());
         response.getHeaders().setContentType(MediaType.APPLICATION_PROBLEM_JSON);
@@ -76,12 +76,12 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
         String reason = reason(web);
         HttpStatus known = status == null ? HttpStatus.BAD_REQUEST : status;
         String code = switch (known) {
-            case NOT_FOUND -> "no-such-path";
-            case METHOD_NOT_ALLOWED -> "method-not-allowed";
-            case UNSUPPORTED_MEDIA_TYPE -> "unsupported-media-type";
-            case NOT_ACCEPTABLE -> "not-acceptable";
-            case CONTENT_TOO_LARGE -> "too-large";
-            default -> "bad-request";
+            case NOT_FOUND -> ErrorCodes.NO_SUCH_PATH;
+            case METHOD_NOT_ALLOWED -> ErrorCodes.METHOD_NOT_ALLOWED;
+            case UNSUPPORTED_MEDIA_TYPE -> ErrorCodes.UNSUPPORTED_MEDIA_TYPE;
+            case NOT_ACCEPTABLE -> ErrorCodes.NOT_ACCEPTABLE;
+            case CONTENT_TOO_LARGE -> ErrorCodes.TOO_LARGE;
+            default -> ErrorCodes.BAD_REQUEST;
         };
         return new Problem(known, code, reason == null ? known.getReasonPhrase() : reason, 0);
     }

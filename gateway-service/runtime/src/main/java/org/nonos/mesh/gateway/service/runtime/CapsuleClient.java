@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.kit.store.DiskRoom;
@@ -82,7 +83,7 @@ final class CapsuleClient {
             fetch = transfer(fetch.getTransferId());
         }
         if (!fetch.getState().equals("done")) {
-            throw CallFailure.conflict("capsule-not-held", fetch.getFailure());
+            throw CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, fetch.getFailure());
         }
         return state().capsule(about(id));
     }

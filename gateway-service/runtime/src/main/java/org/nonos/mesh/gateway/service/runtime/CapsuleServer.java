@@ -12,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
@@ -86,7 +87,8 @@ final class CapsuleServer {
                 (request, response) -> {
                     Bytes32 id = SiteViewer.capsuleOf(hostOf(request))
                             .orElseThrow(() -> CallFailure.notFound(
-                                    "bad-id", "Before .capsule.mesh stands a capsule's id: 64 hexadecimal digits."));
+                                    ErrorCodes.BAD_ID,
+                                    "Before .capsule.mesh stands a capsule's id: 64 hexadecimal digits."));
                     return sandboxes
                             .describe(id)
                             .flatMap(opened -> opened.kind() == CapsuleKind.SITE
@@ -134,7 +136,7 @@ final class CapsuleServer {
         }
         CallFailure problem = failure instanceof CallFailure || failure instanceof StatusRuntimeException
                 ? CallFailure.of(failure)
-                : CallFailure.badRequest("bad-request", "The request cannot be read.");
+                : CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The request cannot be read.");
         return response.status(Problem.of(problem).status().value())
                 .keepAlive(false)
                 .header("Content-Type", "text/plain; charset=utf-8")
@@ -152,7 +154,7 @@ final class CapsuleServer {
                 .collect(ByteArrayOutputStream::new, (all, more) -> {
                     if (all.size() + more.length > Cgi.MOST_BYTES) {
                         throw new CallFailure(
-                                CallFailure.Kind.TOO_LARGE, "too-large", "A request had more than 1 MiB.");
+                                CallFailure.Kind.TOO_LARGE, ErrorCodes.TOO_LARGE, "A request had more than 1 MiB.");
                     }
                     all.writeBytes(more);
                 })
@@ -182,6 +184,7 @@ final class CapsuleServer {
     }
 
     private static CallFailure failed(String why) {
-        return new CallFailure(CallFailure.Kind.UPSTREAM_FAILED, "layer-failed", "A request failed: " + why + ".");
+        return new CallFailure(
+                CallFailure.Kind.UPSTREAM_FAILED, ErrorCodes.LAYER_FAILED, "A request failed: " + why + ".");
     }
 }

@@ -10,6 +10,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -116,10 +117,10 @@ public final class HostedCapsules implements AutoCloseable {
         }
         if (before == null && byService.size() >= MOST) {
             throw CallFailure.badRequest(
-                    "too-many-services", "This node serves " + MOST + " capsules already; stop one.");
+                    ErrorCodes.TOO_MANY_SERVICES, "This node serves " + MOST + " capsules already; stop one.");
         }
         if (next.atNode() && exposed.isTaken(PORT, next.serviceId())) {
-            throw CallFailure.badRequest("port-in-use", "Port 80 of this node's address is taken already.");
+            throw CallFailure.badRequest(ErrorCodes.PORT_IN_USE, "Port 80 of this node's address is taken already.");
         }
         capsules.pin(next.capsule(), true);
         keep(next.serviceId(), Stream.of(next));

@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -20,7 +21,7 @@ final class Permissions {
         if (!List.of(allowed.toLowerCase(Locale.ROOT).split("[,\\s]+")).containsAll(capsule.asks())) {
             String asks = String.join(",", capsule.asks());
             throw CallFailure.conflict(
-                    "needs-permission",
+                    ErrorCodes.NEEDS_PERMISSION,
                     "The capsule asks for: " + asks + ". It gets no receipt then. Agree with --allow " + asks
                             + " (?allow=" + asks + ").");
         }

@@ -5,6 +5,8 @@ import io.grpc.StatusRuntimeException;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.run.RerunJson;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunDigest;
@@ -33,9 +35,6 @@ public final class RecordService implements ReceiptCheck {
     private final Set<Bytes32> ranHere =
             Collections.synchronizedSet(Collections.newSetFromMap(new NewestMap<>(MOST_REMEMBERED)));
 
-    /** @param verdict same, differs or cannot-tell */
-    public record RerunJson(String verdict, String sentence, String recordId) {}
-
     RecordService(CapsuleClient capsules, RunTable runs, SecretGuard secrets) {
         this.capsules = capsules;
         this.runs = runs;
@@ -45,7 +44,7 @@ public final class RecordService implements ReceiptCheck {
     /** Publishes arguments and input, and attests. */
     public MadeReceipt attest(ProgramRun run) {
         unfit(run).ifPresent(why -> {
-            throw CallFailure.conflict("not-run", "This run gets no receipt: " + why + ".");
+            throw CallFailure.conflict(ErrorCodes.NOT_RUN, "This run gets no receipt: " + why + ".");
         });
         byte[] input = run.asked().input();
         secrets.check("The run's input", input);
@@ -86,7 +85,7 @@ public final class RecordService implements ReceiptCheck {
     public void require(String kind, Bytes32 capsuleId) {
         if (kind.equals(EXECUTED) && !ranHere.contains(capsuleId)) {
             throw CallFailure.conflict(
-                    "not-run",
+                    ErrorCodes.NOT_RUN,
                     "This node attests only a run record that it has run: use mesh capsule run --receipt, or mesh capsule check first.");
         }
     }

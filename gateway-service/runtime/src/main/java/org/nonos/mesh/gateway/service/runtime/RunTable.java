@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
@@ -113,7 +114,8 @@ public final class RunTable {
         return all().stream()
                 .filter(run -> run.id().equals(Params.word(id)))
                 .findFirst()
-                .orElseThrow(() -> CallFailure.notFound("no-such-run", "This node remembers no run of that id."));
+                .orElseThrow(
+                        () -> CallFailure.notFound(ErrorCodes.NO_SUCH_RUN, "This node remembers no run of that id."));
     }
 
     /** Ends all runs of a program, which share a process; false where there is none. */

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.sandbox.RunnerPipe;
 import org.nonos.mesh.capsule.sandbox.Sandbox;
@@ -66,7 +67,7 @@ public final class SandboxPool implements AutoCloseable {
 
     static CallFailure notRunnable(String why) {
         return new CallFailure(
-                CallFailure.Kind.UNPROCESSABLE, "not-runnable", "The capsule cannot be run: " + why + ".");
+                CallFailure.Kind.UNPROCESSABLE, ErrorCodes.NOT_RUNNABLE, "The capsule cannot be run: " + why + ".");
     }
 
     /** What it is and asks for; fetches it if need be, and runs none of it. */

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.runtime;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.Set;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -26,7 +27,8 @@ record SiteFiles(SandboxPool sandboxes, Bytes32 site) {
                         .map(_ -> response.status(301)
                                 .header("Location", target.rawPath() + "/")
                                 .send()))
-                .switchIfEmpty(Mono.error(() -> CallFailure.notFound("not-found", "This site has no such page.")))
+                .switchIfEmpty(
+                        Mono.error(() -> CallFailure.notFound(ErrorCodes.NOT_FOUND, "This site has no such page.")))
                 .flatMap(sent -> sent);
     }
 

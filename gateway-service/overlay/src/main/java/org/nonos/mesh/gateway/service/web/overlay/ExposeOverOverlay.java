@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.web.overlay;
 
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.overlay.OverlayServiceJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.overlay.OverlayService;
@@ -14,14 +16,15 @@ import reactor.core.publisher.Mono;
 record ExposeOverOverlay(OverlayService overlay) {
 
     @PutMapping("/services/{id}/overlay")
-    Mono<OverlayService.OverlayServiceJson> expose(@PathVariable String id) {
+    Mono<OverlayServiceJson> expose(@PathVariable String id) {
         if (!overlay.isConfigured()) {
             throw CallFailure.conflict(
-                    "no-overlay",
+                    ErrorCodes.NO_OVERLAY,
                     "The node runs without an overlay; start it with mesh up --overlay tor or --overlay anyone.");
         }
         return Blocking.call(() -> overlay.expose(Params.word(id))
                 .orElseThrow(() -> CallFailure.notFound(
-                        "no-such-service", "This node exposes no service of that id that is open to everyone.")));
+                        ErrorCodes.NO_SUCH_SERVICE,
+                        "This node exposes no service of that id that is open to everyone.")));
     }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.overlay;
 
+import org.nonos.mesh.admin.overlay.OverlayJson;
 import org.nonos.mesh.gateway.service.overlay.OverlayService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
@@ -10,7 +11,7 @@ import reactor.core.publisher.Mono;
 record ShowOverlay(OverlayService overlay) {
 
     @GetMapping("/overlay")
-    Mono<OverlayService.OverlayJson> show() {
+    Mono<OverlayJson> show() {
         return Blocking.call(overlay::view);
     }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.CargoClient;
 import org.nonos.mesh.gateway.service.radio.RadioService;
@@ -20,7 +21,8 @@ record EndBroadcast(RadioService radio) {
         String name = CargoClient.name(what);
         return Blocking.run(() -> {
             if (!radio.endBroadcast(name)) {
-                throw CallFailure.notFound("no-such-broadcast", "No port sends that; mesh radio lists what is sent.");
+                throw CallFailure.notFound(
+                        ErrorCodes.NO_SUCH_BROADCAST, "No port sends that; mesh radio lists what is sent.");
             }
         });
     }

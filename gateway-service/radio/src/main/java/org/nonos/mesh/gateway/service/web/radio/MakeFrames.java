@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.CargoClient;
 import org.nonos.mesh.gateway.service.radio.RadioService;
@@ -31,11 +32,12 @@ record MakeFrames(RadioService radio) {
             ServerHttpResponse response) {
         if (frameBytes < LEAST_FRAME_BYTES || frameBytes > AirFrame.MAX_BYTES) {
             throw CallFailure.badRequest(
-                    "bad-frame-bytes", "A frame has " + LEAST_FRAME_BYTES + " to " + AirFrame.MAX_BYTES + " bytes.");
+                    ErrorCodes.BAD_FRAME_BYTES,
+                    "A frame has " + LEAST_FRAME_BYTES + " to " + AirFrame.MAX_BYTES + " bytes.");
         }
         if (extraPercent < 0 || extraPercent > MOST_EXTRA_PERCENT) {
             throw CallFailure.badRequest(
-                    "bad-extra-percent", "Extra symbols are 0 to " + MOST_EXTRA_PERCENT + " percent.");
+                    ErrorCodes.BAD_EXTRA_PERCENT, "Extra symbols are 0 to " + MOST_EXTRA_PERCENT + " percent.");
         }
         String name = CargoClient.name(what);
         return Blocking.call(() -> radio.file(name, frameBytes, extraPercent)).flatMap(frames -> {

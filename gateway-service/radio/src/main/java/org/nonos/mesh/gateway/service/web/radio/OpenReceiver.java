@@ -1,9 +1,10 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.radio.RadioPortJson;
 import org.nonos.mesh.gateway.radio.PortAddress;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.RadioService;
-import org.nonos.mesh.gateway.service.radio.RadioView;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -16,12 +17,12 @@ import reactor.core.publisher.Mono;
 record OpenReceiver(RadioService radio) {
 
     @PostMapping("/radio/ports")
-    Mono<RadioView.RadioPortJson> open(@RequestParam String address) {
+    Mono<RadioPortJson> open(@RequestParam String address) {
         PortAddress port = PortAddress.parse(address)
                 .asOptional()
                 .filter(it -> it.kind() == PortAddress.Kind.UDP)
                 .orElseThrow(() -> CallFailure.badRequest(
-                        "bad-radio-port",
+                        ErrorCodes.BAD_RADIO_PORT,
                         "A receiver's address is like udp:239.0.0.2:4433; modems are named with mesh up --radio."));
         return Blocking.call(() -> radio.open(port));
     }

@@ -1,9 +1,9 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
 import java.util.List;
+import org.nonos.mesh.admin.radio.ReceivedJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.RadioService;
-import org.nonos.mesh.gateway.service.radio.RadioView;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.JsonBodies;
@@ -19,8 +19,6 @@ import reactor.core.publisher.Mono;
         summary =
                 "takes a file of frames, or the texts of its QR codes, of at most 24 MiB; what is not whole yet is kept for the next file")
 record ReceiveFrames(RadioService radio) {
-
-    record ReceivedJson(List<RadioView.AirObjectJson> objects) {}
 
     @PostMapping(path = "/radio/frames", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     Mono<ReceivedJson> receive(ServerHttpRequest request) {

@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
+import org.nonos.mesh.admin.radio.RadioJson;
 import org.nonos.mesh.gateway.service.radio.RadioService;
-import org.nonos.mesh.gateway.service.radio.RadioView;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -11,7 +11,7 @@ import reactor.core.publisher.Mono;
 record ShowRadio(RadioService radio) {
 
     @GetMapping("/radio")
-    Mono<RadioView.RadioJson> show() {
+    Mono<RadioJson> show() {
         return Blocking.call(radio::view);
     }
 }

@@ -1,10 +1,11 @@
 package org.nonos.mesh.gateway.service.web.radio;
 
 import java.time.Duration;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.radio.BroadcastJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.radio.CargoClient;
 import org.nonos.mesh.gateway.service.radio.RadioService;
-import org.nonos.mesh.gateway.service.radio.RadioView;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.protocol.text.TypedText;
@@ -24,10 +25,10 @@ record StartBroadcast(RadioService radio) {
 
     @PostMapping("/radio/broadcasts/{what}")
     @ResponseStatus(HttpStatus.CREATED)
-    Mono<RadioView.BroadcastJson> start(
+    Mono<BroadcastJson> start(
             @PathVariable String what, @RequestParam String port, @RequestParam(defaultValue = "3600") int seconds) {
         if (seconds < 1 || seconds > MOST.toSeconds()) {
-            throw CallFailure.badRequest("bad-seconds", "A broadcast lasts from a second to 30 days.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_SECONDS, "A broadcast lasts from a second to 30 days.");
         }
         String name = CargoClient.name(what);
         return Blocking.call(() -> radio.broadcast(name, TypedText.word(port), Duration.ofSeconds(seconds)));

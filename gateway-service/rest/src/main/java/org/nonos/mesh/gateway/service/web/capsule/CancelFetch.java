@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -30,7 +31,7 @@ final class CancelFetch {
                                 .setCapsuleId(Params.id(id, "capsule"))
                                 .build(),
                         LayerCalls.LONG)
-                .onErrorMap(CallFailure.unknown("no-such-transfer", "No fetch of this capsule runs."))
+                .onErrorMap(CallFailure.unknown(ErrorCodes.NO_SUCH_TRANSFER, "No fetch of this capsule runs."))
                 .then();
     }
 }

@@ -1,6 +1,8 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -45,10 +47,11 @@ final class FetchCapsule {
             @RequestParam(required = false) @Nullable Long atMost) {
         if (legs < 0 || legs > MAX_LEGS) {
             throw CallFailure.badRequest(
-                    "bad-legs", "legs must be 1 to " + MAX_LEGS + ", or 0 for what the capsule's coding is made for.");
+                    ErrorCodes.BAD_LEGS,
+                    "legs must be 1 to " + MAX_LEGS + ", or 0 for what the capsule's coding is made for.");
         }
         if (!profile.equals("frugal") && !profile.equals("fast")) {
-            throw CallFailure.badRequest("bad-profile", "profile must be frugal or fast.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_PROFILE, "profile must be frugal or fast.");
         }
         FetchRequest.Builder request = FetchRequest.newBuilder()
                 .setCapsuleId(Params.id(id, "capsule"))
@@ -60,20 +63,20 @@ final class FetchCapsule {
         }
         return layers.state(StateGrpc.StateStub::fetch, request.build(), LayerCalls.LONG)
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
-                .map(TransferJson::of);
+                .map(TransferMapper::of);
     }
 
     private static FareChoice choice(@Nullable Integer fare, @Nullable Long atMost) {
         FareChoice.Builder choice = FareChoice.newBuilder();
         if (fare != null) {
             if (fare < 0 || fare > Fares.HIGHEST) {
-                throw CallFailure.badRequest("bad-fare", "fare must be 0 to " + Fares.HIGHEST + ".");
+                throw CallFailure.badRequest(ErrorCodes.BAD_FARE, "fare must be 0 to " + Fares.HIGHEST + ".");
             }
             choice.setFare(fare);
         }
         if (atMost != null) {
             if (atMost < 0) {
-                throw CallFailure.badRequest("bad-at-most", "atMost is a number of units, 0 or more.");
+                throw CallFailure.badRequest(ErrorCodes.BAD_AT_MOST, "atMost is a number of units, 0 or more.");
             }
             choice.setAtMostUnits(atMost);
         }

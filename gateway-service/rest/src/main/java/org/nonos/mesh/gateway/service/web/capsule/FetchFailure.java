@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.capsule;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.nonos.mesh.gateway.service.event.EventBus.NodeEvent;
+import org.nonos.mesh.admin.event.NodeEvent;
 
 /** Why a fetch failed, in words alone. */
 public final class FetchFailure {

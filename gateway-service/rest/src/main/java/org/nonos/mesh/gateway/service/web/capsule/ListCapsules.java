@@ -1,9 +1,11 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -24,8 +26,8 @@ final class ListCapsules {
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         PageRequest request = Params.page(limit, cursor);
         return layers.state(StateGrpc.StateStub::capsules, request, LayerCalls.PATIENT)
-                .map(answer -> Page.first(
-                        answer.getCapsulesList().stream().map(CapsuleJson::of).toList(),
+                .map(answer -> Paging.first(
+                        answer.getCapsulesList().stream().map(CapsuleMapper::of).toList(),
                         CapsuleJson::capsuleId,
                         limit,
                         answer.getTotal()));

@@ -1,8 +1,10 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
@@ -21,6 +23,6 @@ final class ListTransfers {
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         String after = TransferListing.cursor(cursor);
         return TransferListing.all(layers)
-                .map(newestFirst -> Page.of(newestFirst, TransferListing::byAge, limit, after));
+                .map(newestFirst -> Paging.of(newestFirst, TransferListing::byAge, limit, after));
     }
 }

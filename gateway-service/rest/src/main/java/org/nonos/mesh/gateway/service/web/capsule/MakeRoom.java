@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -27,7 +28,7 @@ final class MakeRoom {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> makeRoom(@RequestParam long bytes) {
         if (bytes < 0) {
-            throw CallFailure.badRequest("bad-request", "bytes must be 0 or more.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "bytes must be 0 or more.");
         }
         return layers.state(
                         StateGrpc.StateStub::makeRoom,

@@ -1,11 +1,13 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.SlowUploads;
-import org.nonos.mesh.gateway.service.web.receipt.ReceiptJson;
+import org.nonos.mesh.gateway.service.web.receipt.ReceiptMapper;
 import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
@@ -33,10 +35,8 @@ final class PublishCapsule {
         this.secrets = secrets;
     }
 
-    record PublishedJson(CapsuleJson capsule, ReceiptJson receipt) {
-        static PublishedJson of(PublishedCapsule published) {
-            return new PublishedJson(CapsuleJson.of(published.getCapsule()), ReceiptJson.of(published.getReceipt()));
-        }
+    static PublishedJson toPublished(PublishedCapsule published) {
+        return new PublishedJson(CapsuleMapper.of(published.getCapsule()), ReceiptMapper.of(published.getReceipt()));
     }
 
     @PostMapping(path = "/capsules", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
@@ -46,13 +46,13 @@ final class PublishCapsule {
             @RequestParam String version,
             @RequestParam(defaultValue = "4") int dataShards,
             ServerHttpRequest request) {
-        check("bad-name", name, "");
-        check("bad-version", name, version);
+        check(ErrorCodes.BAD_NAME, name, "");
+        check(ErrorCodes.BAD_VERSION, name, version);
         if (version.isBlank()) {
-            throw CallFailure.badRequest("bad-version", "A capsule needs a version, such as 1.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_VERSION, "A capsule needs a version, such as 1.");
         }
         if (Coding.ofDataShards(dataShards).isEmpty()) {
-            throw CallFailure.badRequest("bad-data-shards", "dataShards must be 4 or 6.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_DATA_SHARDS, "dataShards must be 4 or 6.");
         }
         secrets.check("The name or version", name + " " + version);
         PublishHeader header = PublishHeader.newBuilder()
@@ -63,7 +63,7 @@ final class PublishCapsule {
                 .build();
         SlowUploads.allow(request);
         return CapsuleUpload.publish(layers.channel(Layer.STATE), header, request.getBody(), secrets.scanner(name))
-                .map(PublishedJson::of);
+                .map(PublishCapsule::toPublished);
     }
 
     private static void check(String code, String name, String version) {

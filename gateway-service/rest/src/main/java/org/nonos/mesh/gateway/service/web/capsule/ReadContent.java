@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web.capsule;
 
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -41,7 +42,7 @@ final class ReadContent {
             long readable = capsule.getReadableBytes();
             if (!capsule.getHeld() && (!partial || readable == 0)) {
                 return Mono.error(CallFailure.conflict(
-                        "capsule-not-held", "This node has not all of the capsule; fetch it first."));
+                        ErrorCodes.CAPSULE_NOT_HELD, "This node has not all of the capsule; fetch it first."));
             }
             HttpHeaders headers = response.getHeaders();
             headers.setContentType(MediaType.APPLICATION_OCTET_STREAM);

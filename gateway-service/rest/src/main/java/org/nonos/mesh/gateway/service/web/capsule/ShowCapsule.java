@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
 import com.google.protobuf.ByteString;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -23,7 +24,7 @@ final class ShowCapsule {
 
     @GetMapping("/capsules/{id}")
     Mono<CapsuleJson> one(@PathVariable String id) {
-        return find(layers, Params.id(id, "capsule")).map(CapsuleJson::of);
+        return find(layers, Params.id(id, "capsule")).map(CapsuleMapper::of);
     }
 
     static Mono<CapsuleView> find(LayerCalls layers, ByteString capsuleId) {

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.admin.capsule.StorageJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.shared.Empty;
@@ -15,8 +16,6 @@ final class ShowStorage {
     ShowStorage(LayerCalls layers) {
         this.layers = layers;
     }
-
-    record StorageJson(long usedBytes, long quotaBytes, long freeBytes, long freeFloorBytes) {}
 
     @GetMapping("/storage")
     Mono<StorageJson> storage() {

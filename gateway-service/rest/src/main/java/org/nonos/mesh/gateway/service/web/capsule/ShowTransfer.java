@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -24,7 +26,8 @@ final class ShowTransfer {
         TransferRequest request =
                 TransferRequest.newBuilder().setTransferId(Params.word(id)).build();
         return layers.state(StateGrpc.StateStub::transfer, request, LayerCalls.QUICK)
-                .onErrorMap(CallFailure.unknown("no-such-transfer", "This node remembers no transfer of that id."))
-                .map(TransferJson::of);
+                .onErrorMap(
+                        CallFailure.unknown(ErrorCodes.NO_SUCH_TRANSFER, "This node remembers no transfer of that id."))
+                .map(TransferMapper::of);
     }
 }

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.local.shared.Empty;
@@ -23,7 +24,7 @@ public final class TransferListing {
 
         return layers.state(StateGrpc.StateStub::transfers, Empty.getDefaultInstance(), LayerCalls.QUICK)
                 .map(answer -> answer.getTransfersList().stream()
-                        .map(TransferJson::of)
+                        .map(TransferMapper::of)
                         .sorted(Comparator.comparing(TransferListing::byAge))
                         .toList());
     }

@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.ceremony.CeremonyJson;
+import org.nonos.mesh.admin.ceremony.JoinJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -25,7 +27,7 @@ final class JoinCeremony {
     private static final int MAX_ENTROPY_CHARS = 1_024;
 
     private static final Function<Throwable, Throwable> UNKNOWN =
-            CallFailure.unknown(ShowCeremony.NO_SUCH_CEREMONY, ShowCeremony.NOT_KNOWN);
+            CallFailure.unknown(ErrorCodes.NO_SUCH_CEREMONY, ShowCeremony.NOT_KNOWN);
 
     private final LayerCalls layers;
 
@@ -33,14 +35,12 @@ final class JoinCeremony {
         this.layers = layers;
     }
 
-    /** @param entropy mixed into the contribution's randomness; not kept on the disk */
-    record JoinJson(@Nullable Boolean contribute, @Nullable String entropy) {}
-
     @PostMapping("/ceremony/{id}/join")
     Mono<CeremonyJson> join(@PathVariable String id, @RequestBody JoinJson asked) {
         String entropy = Objects.requireNonNullElse(asked.entropy(), "");
         if (entropy.length() > MAX_ENTROPY_CHARS) {
-            throw CallFailure.badRequest("bad-entropy", "entropy has at most " + MAX_ENTROPY_CHARS + " characters.");
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_ENTROPY, "entropy has at most " + MAX_ENTROPY_CHARS + " characters.");
         }
         JoinCeremonyRequest request = JoinCeremonyRequest.newBuilder()
                 .setCeremonyId(Params.id(id, "ceremony"))
@@ -49,6 +49,6 @@ final class JoinCeremony {
                 .build();
         return layers.ceremony(CeremonyGrpc.CeremonyStub::joinCeremony, request, LayerCalls.LONG)
                 .onErrorMap(UNKNOWN)
-                .map(CeremonyJson::of);
+                .map(CeremonyMapper::of);
     }
 }

@@ -1,6 +1,6 @@
 package org.nonos.mesh.gateway.service.web.ceremony;
 
-import java.util.List;
+import org.nonos.mesh.admin.ceremony.CeremoniesJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.ceremony.CeremonyGrpc;
@@ -17,8 +17,6 @@ final class ListCeremonies {
         this.layers = layers;
     }
 
-    record CeremoniesJson(List<CeremonyJson> items, List<String> circuits) {}
-
     @GetMapping("/ceremony")
     Mono<CeremoniesJson> all() {
         return all(layers);
@@ -28,7 +26,7 @@ final class ListCeremonies {
         return layers.ceremony(CeremonyGrpc.CeremonyStub::ceremonies, Empty.getDefaultInstance(), LayerCalls.PATIENT)
                 .map(answer -> new CeremoniesJson(
                         answer.getCeremoniesList().stream()
-                                .map(CeremonyJson::of)
+                                .map(CeremonyMapper::of)
                                 .toList(),
                         answer.getCircuitsList()));
     }

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.web.ceremony;
 
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.ceremony.CeremonyJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -11,7 +13,6 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(summary = "one ceremony")
 final class ShowCeremony {
 
-    static final String NO_SUCH_CEREMONY = "no-such-ceremony";
     static final String NOT_KNOWN = "This node knows no ceremony of that id.";
 
     private final LayerCalls layers;
@@ -27,6 +28,6 @@ final class ShowCeremony {
                 .flatMap(all -> Mono.justOrEmpty(all.items().stream()
                         .filter(each -> each.ceremonyId().equals(wanted))
                         .findFirst()))
-                .switchIfEmpty(Mono.error(CallFailure.notFound(NO_SUCH_CEREMONY, NOT_KNOWN)));
+                .switchIfEmpty(Mono.error(CallFailure.notFound(ErrorCodes.NO_SUCH_CEREMONY, NOT_KNOWN)));
     }
 }

@@ -4,6 +4,9 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.ceremony.CeremonyJson;
+import org.nonos.mesh.admin.ceremony.NewCeremonyJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -28,17 +31,12 @@ final class StartCeremony {
         this.layers = layers;
     }
 
-    record NewCeremonyJson(
-            @Nullable String circuit,
-            @Nullable List<@Nullable String> participants,
-            @Nullable Integer cyclesPerTurn) {}
-
     @PostMapping("/ceremony")
     @ResponseStatus(HttpStatus.CREATED)
     Mono<CeremonyJson> start(@RequestBody NewCeremonyJson asked) {
         int cycles = Objects.requireNonNullElse(asked.cyclesPerTurn(), DEFAULT_CYCLES_PER_TURN);
         if (cycles < 1) {
-            throw CallFailure.badRequest("bad-cycles-per-turn", "cyclesPerTurn must be 1 or more.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_CYCLES_PER_TURN, "cyclesPerTurn must be 1 or more.");
         }
         StartCeremonyRequest.Builder request = StartCeremonyRequest.newBuilder()
                 .setCircuit(Objects.requireNonNullElse(asked.circuit(), ""))
@@ -47,6 +45,6 @@ final class StartCeremony {
                 .forEach(node -> request.addParticipants(
                         ByteString.copyFrom(Params.node(node).toArray())));
         return layers.ceremony(CeremonyGrpc.CeremonyStub::startCeremony, request.build(), LayerCalls.LONG)
-                .map(CeremonyJson::of);
+                .map(CeremonyMapper::of);
     }
 }

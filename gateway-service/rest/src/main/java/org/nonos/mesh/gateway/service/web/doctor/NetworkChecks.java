@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web.doctor;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.node.CheckJson;
 import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.gateway.portmap.Mapping;
 import org.nonos.mesh.gateway.service.link.Link;

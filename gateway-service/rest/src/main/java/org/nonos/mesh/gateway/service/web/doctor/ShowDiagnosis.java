@@ -2,6 +2,8 @@ package org.nonos.mesh.gateway.service.web.doctor;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.nonos.mesh.admin.node.CheckJson;
+import org.nonos.mesh.admin.node.DiagnosisJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -31,8 +33,6 @@ final class ShowDiagnosis {
         this.mappings = mappings;
         this.clock = clock;
     }
-
-    record DiagnosisJson(List<CheckJson> checks) {}
 
     @GetMapping("/doctor")
     Mono<DiagnosisJson> diagnosis() {

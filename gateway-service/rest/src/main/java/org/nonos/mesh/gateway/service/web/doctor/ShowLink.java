@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.doctor;
 
+import org.nonos.mesh.admin.peer.LinkJson;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -17,9 +18,6 @@ final class ShowLink {
     ShowLink(Links links) {
         this.links = links;
     }
-
-    /** @param state linked, dialling, failed or none */
-    record LinkJson(String state, String sentence, String remedy) {}
 
     @GetMapping("/peers/{node}/link")
     LinkJson link(@PathVariable String node) {

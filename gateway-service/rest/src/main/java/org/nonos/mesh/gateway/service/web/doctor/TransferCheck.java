@@ -3,8 +3,9 @@ package org.nonos.mesh.gateway.service.web.doctor;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import org.nonos.mesh.gateway.service.web.capsule.LegJson;
-import org.nonos.mesh.gateway.service.web.capsule.TransferJson;
+import org.nonos.mesh.admin.capsule.LegJson;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.node.CheckJson;
 import org.nonos.mesh.kit.store.DiskRoom;
 
 /** How fast a fetch goes, and the first thing that is seen to hold it back. */

@@ -1,8 +1,8 @@
 package org.nonos.mesh.gateway.service.web.event;
 
 import java.time.Duration;
+import org.nonos.mesh.admin.event.NodeEvent;
 import org.nonos.mesh.gateway.service.event.EventBus;
-import org.nonos.mesh.gateway.service.event.EventBus.NodeEvent;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.capsule.FetchFailure;
 import org.springframework.http.MediaType;

@@ -4,11 +4,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.event.OperatorEventJson;
 import org.nonos.mesh.gateway.event.OperatorEventTable.KeptEvent;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -29,9 +31,9 @@ final class ListOperatorEvents {
     Page<OperatorEventJson> operatorEvents(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         String after = Params.cursor(cursor, text -> Optional.of(text).filter(CURSOR.asMatchPredicate()));
-        Page<KeptEvent> page = Page.of(events.newestFirst(), ListOperatorEvents::byAge, limit, after);
+        Page<KeptEvent> page = Paging.of(events.newestFirst(), ListOperatorEvents::byAge, limit, after);
         List<OperatorEventJson> items = page.items().stream()
-                .map(kept -> OperatorEventJson.of(kept.event(), kept.heardAtMillis(), node.nodeId()))
+                .map(kept -> OperatorEventMapper.of(kept.event(), kept.heardAtMillis(), node.nodeId()))
                 .toList();
         return new Page<>(items, page.nextCursor(), page.total());
     }

@@ -1,6 +1,9 @@
 package org.nonos.mesh.gateway.service.web.event;
 
 import com.google.protobuf.ByteString;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.event.NewOperatorEventJson;
+import org.nonos.mesh.admin.event.OperatorEventJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
@@ -32,7 +35,7 @@ final class SendOperatorEvent {
     @PostMapping("/operator-events")
     @ResponseStatus(HttpStatus.CREATED)
     Mono<OperatorEventJson> send(@RequestBody NewOperatorEventJson asked) {
-        OperatorEvent event = events.sign(asked.checkedType(), asked.checkedAttributes());
+        OperatorEvent event = events.sign(OperatorEventChecks.type(asked), OperatorEventChecks.attributes(asked));
         secrets.check("The event", event.encode());
         GossipItem item = GossipItem.newBuilder()
                 .setKind(ItemKind.OPERATOR_EVENT_ITEM)
@@ -44,10 +47,11 @@ final class SendOperatorEvent {
 
     private OperatorEventJson sent(OperatorEvent event, PublishResponse answer) {
         if (!answer.getRefused().isEmpty()) {
-            throw CallFailure.conflict("conflict", "Gossip did not take the event: " + answer.getRefused() + ".");
+            throw CallFailure.conflict(
+                    ErrorCodes.CONFLICT, "Gossip did not take the event: " + answer.getRefused() + ".");
         }
         // Gossip brings it too, but perhaps not before the caller lists the events.
         events.keep(event);
-        return OperatorEventJson.of(event, event.atMillis(), event.issuer());
+        return OperatorEventMapper.of(event, event.atMillis(), event.issuer());
     }
 }

@@ -6,6 +6,8 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.fee.BillJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.Problem;
@@ -24,7 +26,7 @@ final class Bills {
     static BillRequest named(String id) {
         String digits = Params.word(id);
         if (!digits.matches("[0-9a-f]{32}")) {
-            throw CallFailure.badRequest("bad-bill", "The id of a bill is 32 hexadecimal digits.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_BILL, "The id of a bill is 32 hexadecimal digits.");
         }
         return BillRequest.newBuilder()
                 .setBillId(ByteString.copyFrom(HexFormat.of().parseHex(digits)))
@@ -33,7 +35,7 @@ final class Bills {
 
     /** A refusal keeps the code that the trust layer has given it. */
     static Mono<BillJson> answer(Mono<BillView> call) {
-        return call.map(BillJson::of).onErrorMap(StatusRuntimeException.class, Bills::refusal);
+        return call.map(BillMapper::of).onErrorMap(StatusRuntimeException.class, Bills::refusal);
     }
 
     private static Throwable refusal(StatusRuntimeException failure) {

@@ -1,7 +1,8 @@
 package org.nonos.mesh.gateway.service.web.fee;
 
 import com.google.protobuf.ByteString;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.fee.BillJson;
+import org.nonos.mesh.admin.fee.NewBillJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -21,8 +22,6 @@ final class MakeBill {
     MakeBill(LayerCalls layers) {
         this.layers = layers;
     }
-
-    record NewBillJson(@Nullable String peer) {}
 
     @PostMapping("/fees/bills")
     @ResponseStatus(HttpStatus.CREATED)

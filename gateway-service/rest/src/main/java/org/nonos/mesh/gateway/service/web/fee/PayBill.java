@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.fee;
 
+import org.nonos.mesh.admin.fee.BillJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.fees.FeesGrpc;

@@ -1,7 +1,8 @@
 package org.nonos.mesh.gateway.service.web.fee;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.fee.AccountJson;
+import org.nonos.mesh.admin.fee.EarningsJson;
+import org.nonos.mesh.admin.fee.FeesJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -22,72 +23,49 @@ final class ShowFees {
         this.layers = layers;
     }
 
-    record EarningsJson(
-            long fromMillis, long relaying, long seeding, long proofs, long spentOnCircuits, long spentOnProofs) {
-        static EarningsJson of(EarningsView earnings) {
-            return new EarningsJson(
-                    earnings.getFromMillis(),
-                    earnings.getRelaying(),
-                    earnings.getSeeding(),
-                    earnings.getProofs(),
-                    earnings.getSpentOnCircuits(),
-                    earnings.getSpentOnProofs());
-        }
+    static EarningsJson toEarnings(EarningsView earnings) {
+        return new EarningsJson(
+                earnings.getFromMillis(),
+                earnings.getRelaying(),
+                earnings.getSeeding(),
+                earnings.getProofs(),
+                earnings.getSpentOnCircuits(),
+                earnings.getSpentOnProofs());
     }
 
-    record AccountJson(
-            String peer, long balance, long uncovered, long locked, long creditGiven, long creditGot, boolean linked) {
-        static AccountJson of(AccountView account) {
-            return new AccountJson(
-                    Params.onion(account.getPeer()),
-                    account.getBalance(),
-                    account.getUncovered(),
-                    account.getLocked(),
-                    account.getCreditGiven(),
-                    account.getCreditGot(),
-                    account.getLinked());
-        }
+    static AccountJson toAccount(AccountView account) {
+        return new AccountJson(
+                Params.onion(account.getPeer()),
+                account.getBalance(),
+                account.getUncovered(),
+                account.getLocked(),
+                account.getCreditGiven(),
+                account.getCreditGot(),
+                account.getLinked());
     }
 
-    record FeesJson(
-            boolean enabled,
-            int lowestFare,
-            int usualFare,
-            long balance,
-            long purse,
-            EarningsJson total,
-            List<EarningsJson> hours,
-            List<AccountJson> accounts,
-            int accountCount,
-            long ringsClosed,
-            long ringsFailed,
-            long ringsPassed,
-            List<BillJson> bills,
-            @Nullable PriceJson price,
-            boolean wallet) {
-        static FeesJson of(StatementView statement) {
-            return new FeesJson(
-                    statement.getEnabled(),
-                    statement.getLowestFare(),
-                    statement.getUsualFare(),
-                    statement.getBalance(),
-                    statement.getPurse(),
-                    EarningsJson.of(statement.getTotal()),
-                    statement.getHoursList().stream().map(EarningsJson::of).toList(),
-                    statement.getAccountsList().stream().map(AccountJson::of).toList(),
-                    statement.getAccountCount(),
-                    statement.getRingsClosed(),
-                    statement.getRingsFailed(),
-                    statement.getRingsPassed(),
-                    statement.getBillsList().stream().map(BillJson::of).toList(),
-                    PriceJson.of(statement),
-                    statement.getWallet());
-        }
+    static FeesJson toFees(StatementView statement) {
+        return new FeesJson(
+                statement.getEnabled(),
+                statement.getLowestFare(),
+                statement.getUsualFare(),
+                statement.getBalance(),
+                statement.getPurse(),
+                toEarnings(statement.getTotal()),
+                statement.getHoursList().stream().map(ShowFees::toEarnings).toList(),
+                statement.getAccountsList().stream().map(ShowFees::toAccount).toList(),
+                statement.getAccountCount(),
+                statement.getRingsClosed(),
+                statement.getRingsFailed(),
+                statement.getRingsPassed(),
+                statement.getBillsList().stream().map(BillMapper::of).toList(),
+                PriceMapper.of(statement),
+                statement.getWallet());
     }
 
     @GetMapping("/fees")
     Mono<FeesJson> fees() {
         return layers.fees(FeesGrpc.FeesStub::statement, Empty.getDefaultInstance(), LayerCalls.PATIENT)
-                .map(FeesJson::of);
+                .map(ShowFees::toFees);
     }
 }

@@ -1,7 +1,9 @@
 package org.nonos.mesh.gateway.service.web.fee;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.fee.FareJson;
+import org.nonos.mesh.admin.fee.MarketJson;
+import org.nonos.mesh.admin.fee.PriceJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.fees.FeesGrpc;
@@ -16,48 +18,32 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(summary = "for each fare, which relays take it and what a gigabyte over three nodes costs")
 final class ShowMarket {
 
+    private static final int NODES = 3;
+
     private final LayerCalls layers;
 
     ShowMarket(LayerCalls layers) {
         this.layers = layers;
     }
 
-    record FareJson(
-            int fare,
-            int relays,
-            double weightShare,
-            long medianBytesPerSecond,
-            int busyRelays,
-            String obstacle,
-            long gigabyteUnits,
-            @Nullable Long gigabyteAmount) {
-
-        private static final int NODES = 3;
-
-        static FareJson of(FareView fare, @Nullable PriceJson price) {
-            long units = Fares.CELLS_IN_GIGABYTE * NODES * Fares.units(fare.getFare());
-            return new FareJson(
-                    fare.getFare(),
-                    fare.getRelays(),
-                    fare.getWeightShare(),
-                    fare.getMedianBytesPerSecond(),
-                    fare.getBusyRelays(),
-                    fare.getObstacle(),
-                    units,
-                    price == null ? null : price.coinsFor(units));
-        }
+    static FareJson toFare(FareView fare, @Nullable PriceJson price) {
+        long units = Fares.CELLS_IN_GIGABYTE * NODES * Fares.units(fare.getFare());
+        return new FareJson(
+                fare.getFare(),
+                fare.getRelays(),
+                fare.getWeightShare(),
+                fare.getMedianBytesPerSecond(),
+                fare.getBusyRelays(),
+                fare.getObstacle(),
+                units,
+                price == null ? null : PriceMapper.coinsFor(price, units));
     }
 
-    record MarketJson(
-            int relays, List<FareJson> fares, @Nullable PriceJson price) {
-        static MarketJson of(MarketView market, @Nullable PriceJson price) {
-            return new MarketJson(
-                    market.getRelays(),
-                    market.getFaresList().stream()
-                            .map(fare -> FareJson.of(fare, price))
-                            .toList(),
-                    price);
-        }
+    static MarketJson toMarket(MarketView market, @Nullable PriceJson price) {
+        return new MarketJson(
+                market.getRelays(),
+                market.getFaresList().stream().map(fare -> toFare(fare, price)).toList(),
+                price);
     }
 
     @GetMapping("/market")
@@ -65,6 +51,6 @@ final class ShowMarket {
         return Mono.zip(
                 layers.routing(RoutingGrpc.RoutingStub::market, Empty.getDefaultInstance()),
                 layers.fees(FeesGrpc.FeesStub::statement, Empty.getDefaultInstance(), LayerCalls.PATIENT),
-                (market, statement) -> MarketJson.of(market, PriceJson.of(statement)));
+                (market, statement) -> toMarket(market, PriceMapper.of(statement)));
     }
 }

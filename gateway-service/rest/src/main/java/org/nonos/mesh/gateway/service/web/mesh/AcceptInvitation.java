@@ -2,6 +2,9 @@ package org.nonos.mesh.gateway.service.web.mesh;
 
 import java.util.List;
 import java.util.Objects;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.peer.InvitationJson;
+import org.nonos.mesh.admin.peer.InvitedJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -30,14 +33,11 @@ final class AcceptInvitation {
         this.layers = layers;
     }
 
-    /** @param link where to ask what has come of it, below {@code /api/v1/} */
-    record InvitedJson(String onionAddress, List<String> endpoints, String link) {}
-
     @PostMapping("/invitations/accept")
     Mono<InvitedJson> accept(@RequestBody InvitationJson invitation) {
         String uri = Objects.requireNonNullElse(invitation.uri(), "").strip();
         if (uri.isEmpty() || uri.length() > MAX_INVITATION_CHARS) {
-            throw CallFailure.badRequest("bad-invitation", "Give the invitation as {\"uri\": \"...\"}.");
+            throw CallFailure.badRequest(ErrorCodes.BAD_INVITATION, "Give the invitation as {\"uri\": \"...\"}.");
         }
         Mono<NodeRecordView> taken = layers.discovery(
                 DiscoveryGrpc.DiscoveryStub::acceptInvitation,

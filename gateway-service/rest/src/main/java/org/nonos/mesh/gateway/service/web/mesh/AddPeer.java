@@ -2,7 +2,8 @@ package org.nonos.mesh.gateway.service.web.mesh;
 
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.peer.NewLinkJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -26,8 +27,6 @@ final class AddPeer {
 
     private static final int USUAL_PORT = 40511;
 
-    record NewLinkJson(@Nullable String endpoint) {}
-
     @PutMapping("/peers/{node}/link")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void add(@PathVariable String node, @RequestBody NewLinkJson asked) {
@@ -39,7 +38,8 @@ final class AddPeer {
                 .map(Endpoint::text)
                 .toList();
         if (endpoints.isEmpty()) {
-            throw CallFailure.badRequest("bad-request", "endpoint is a host and a port, such as 192.0.2.1:40511.");
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST, "endpoint is a host and a port, such as 192.0.2.1:40511.");
         }
         links.dial(Params.node(node), endpoints, endpoints);
     }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.BanStore;
@@ -27,7 +28,7 @@ final class BanPeer {
             if (!bans.ban(Params.node(node))) {
                 throw new CallFailure(
                         CallFailure.Kind.NO_ROOM,
-                        "resource-exhausted",
+                        ErrorCodes.RESOURCE_EXHAUSTED,
                         "At most " + BanStore.MOST + " nodes can be banned; unban some.");
             }
         });

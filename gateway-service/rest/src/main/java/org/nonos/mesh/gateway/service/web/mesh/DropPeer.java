@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -23,7 +24,7 @@ final class DropPeer {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void drop(@PathVariable String node) {
         links.find(Params.node(node))
-                .orElseThrow(() -> CallFailure.notFound("not-found", "There is no link with that node."))
+                .orElseThrow(() -> CallFailure.notFound(ErrorCodes.NOT_FOUND, "There is no link with that node."))
                 .close(LinkEnd.SHUTTING_DOWN);
     }
 }

@@ -1,8 +1,10 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.peer.BanJson;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.springframework.web.bind.annotation.GetMapping;
 
 @ApiEndpoint(summary = "the nodes that the operator has banned, on one page")
@@ -14,11 +16,9 @@ final class ListBans {
         this.bans = bans;
     }
 
-    record BanJson(String onionAddress) {}
-
     @GetMapping("/bans")
     Page<BanJson> list() {
-        return Page.of(bans.all().stream()
+        return Paging.of(bans.all().stream()
                 .map(it -> new BanJson(it.onionAddress().text()))
                 .toList());
     }

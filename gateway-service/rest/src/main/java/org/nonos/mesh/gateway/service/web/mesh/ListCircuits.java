@@ -2,10 +2,11 @@ package org.nonos.mesh.gateway.service.web.mesh;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.peer.CircuitJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -28,7 +29,7 @@ final class ListCircuits {
                 .map(answer -> {
                     List<CircuitJson> page = answer.getCircuitsList().stream()
                             .limit(most)
-                            .map(CircuitJson::of)
+                            .map(CircuitMapper::of)
                             .toList();
                     return new Page<>(page, null, answer.getCircuitsCount());
                 });

@@ -1,9 +1,11 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -24,6 +26,6 @@ final class ListPeers {
     Mono<Page<PeerJson>> peers(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         String after = Params.nodeCursor(cursor);
-        return MeshSnapshot.peers(layers, self).map(all -> Page.of(all, PeerJson::onionAddress, limit, after));
+        return MeshSnapshot.peers(layers, self).map(all -> Paging.of(all, PeerJson::onionAddress, limit, after));
     }
 }

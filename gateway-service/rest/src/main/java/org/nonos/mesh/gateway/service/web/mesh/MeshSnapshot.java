@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.nonos.mesh.admin.peer.PeerJson;
+import org.nonos.mesh.admin.trust.TrustJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ThisNode;
-import org.nonos.mesh.gateway.service.web.trust.TrustJson;
+import org.nonos.mesh.gateway.service.web.trust.TrustMapper;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordsRequest;
@@ -56,7 +58,7 @@ final class MeshSnapshot {
                 byOnion.put(onion, record);
                 peers.put(
                         onion,
-                        PeerJson.known(
+                        PeerMapper.known(
                                 onion,
                                 record.getEndpointsList(),
                                 record.getChannel(),
@@ -72,7 +74,7 @@ final class MeshSnapshot {
                     : link.getLink().getEndpointsList();
             peers.put(
                     onion,
-                    PeerJson.linked(
+                    PeerMapper.linked(
                             onion,
                             link,
                             List.copyOf(endpoints),
@@ -85,6 +87,6 @@ final class MeshSnapshot {
 
     private static TrustJson trust(Map<ByteString, TrustScore> scores, ByteString node) {
         TrustScore score = scores.get(node);
-        return score == null ? TrustJson.UNKNOWN : TrustJson.of(score);
+        return score == null ? TrustMapper.UNKNOWN : TrustMapper.of(score);
     }
 }

@@ -4,12 +4,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.node.LayerJson;
+import org.nonos.mesh.admin.node.RootsJson;
+import org.nonos.mesh.admin.node.StatusJson;
+import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.ThisNode;
-import org.nonos.mesh.gateway.service.web.state.RootsJson;
+import org.nonos.mesh.gateway.service.web.state.RootsMapper;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.local.gossip.GossipGrpc;
@@ -36,29 +39,15 @@ final class ShowStatus {
         this.self = self;
     }
 
-    /** @param state null when the state layer does not answer */
-    record StatusJson(
-            String nodeId,
-            String onionAddress,
-            String version,
-            String realm,
-            long cycle,
-            long uptimeSeconds,
-            int links,
-            int peers,
-            List<LayerJson> layers,
-            @Nullable RootsJson state,
-            String anonymity) {}
-
     @GetMapping("/status")
     Mono<StatusJson> status() {
         Mono<List<LayerJson>> all = Flux.fromIterable(Arrays.asList(Layer.values()))
                 .flatMapSequential(layer -> status(layer)
-                        .map(status -> LayerJson.up(layer, status))
+                        .map(status -> LayerMapper.up(layer, status))
                         .onErrorResume(e -> Mono.just(missing(layer, e))))
                 .collectList();
         Mono<Optional<RootsJson>> roots = layers.state(StateGrpc.StateStub::roots, EMPTY, LayerCalls.QUICK)
-                .map(answer -> Optional.of(RootsJson.of(answer)))
+                .map(answer -> Optional.of(RootsMapper.of(answer)))
                 .onErrorReturn(Optional.empty());
         return Mono.zip(all, roots, MeshSnapshot.peers(layers, self)).map(parts -> {
             int linked = (int) parts.getT3().stream().filter(PeerJson::linked).count();
@@ -89,7 +78,7 @@ final class ShowStatus {
     }
 
     private static LayerJson missing(Layer layer, Throwable failure) {
-        return CallFailure.of(failure).isBusy() ? LayerJson.busy(layer) : LayerJson.down(layer);
+        return CallFailure.of(failure).isBusy() ? LayerMapper.busy(layer) : LayerMapper.down(layer);
     }
 
     /** In routing's words: those of the weakest circuit that stands, or what one would be like. */

@@ -3,12 +3,18 @@ package org.nonos.mesh.gateway.service.web.mesh;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.peer.EdgeJson;
+import org.nonos.mesh.admin.peer.NodeJson;
+import org.nonos.mesh.admin.peer.PathJson;
+import org.nonos.mesh.admin.peer.PeerJson;
+import org.nonos.mesh.admin.peer.TopologyJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.ThisNode;
-import org.nonos.mesh.gateway.service.web.capsule.TransferJson;
-import org.nonos.mesh.gateway.service.web.trust.TrustJson;
+import org.nonos.mesh.gateway.service.web.capsule.TransferMapper;
+import org.nonos.mesh.gateway.service.web.trust.TrustMapper;
 import org.nonos.mesh.local.routing.EdgeView;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
@@ -32,41 +38,28 @@ final class ShowTopology {
         this.self = self;
     }
 
-    record NodeJson(String onionAddress, String shortName, boolean linked, TrustJson trust, boolean self) {}
-
-    record EdgeJson(String a, String b, boolean bothSigned, int rttMicros) {
-        static EdgeJson of(EdgeView edge) {
-            return new EdgeJson(
-                    Params.onion(edge.getA()), Params.onion(edge.getB()), edge.getBothSigned(), edge.getRttMicros());
-        }
+    static EdgeJson toEdge(EdgeView edge) {
+        return new EdgeJson(
+                Params.onion(edge.getA()), Params.onion(edge.getB()), edge.getBothSigned(), edge.getRttMicros());
     }
-
-    record PathJson(List<String> path, String state) {}
-
-    record TopologyJson(
-            String self,
-            List<NodeJson> nodes,
-            List<EdgeJson> edges,
-            List<PathJson> circuits,
-            List<TransferJson> transfers) {}
 
     @GetMapping("/topology")
     Mono<TopologyJson> topology() {
         Mono<List<EdgeJson>> edges = layers.routing(RoutingGrpc.RoutingStub::topology, EMPTY)
                 .map(answer -> answer.getEdgesList().stream()
                         .limit(MAX_EDGES)
-                        .map(EdgeJson::of)
+                        .map(ShowTopology::toEdge)
                         .toList())
                 .onErrorReturn(List.of());
         Mono<List<PathJson>> circuits = layers.routing(RoutingGrpc.RoutingStub::circuits, EMPTY)
                 .map(answer -> answer.getCircuitsList().stream()
-                        .map(CircuitJson::of)
+                        .map(CircuitMapper::of)
                         .map(circuit -> new PathJson(circuit.path(), circuit.state()))
                         .toList())
                 .onErrorReturn(List.of());
         Mono<List<TransferJson>> transfers = layers.state(StateGrpc.StateStub::transfers, EMPTY, LayerCalls.QUICK)
                 .map(answer -> answer.getTransfersList().stream()
-                        .map(TransferJson::of)
+                        .map(TransferMapper::of)
                         .limit(Params.MAX_LIMIT)
                         .toList())
                 .onErrorReturn(List.of());
@@ -85,7 +78,7 @@ final class ShowTopology {
                 self.onionAddress(),
                 self.nodeId().shortName(),
                 false,
-                TrustJson.of(TrustScore.getDefaultInstance()),
+                TrustMapper.of(TrustScore.getDefaultInstance()),
                 true));
         peers.stream()
                 .sorted(Comparator.comparing((PeerJson peer) -> !peer.linked()))

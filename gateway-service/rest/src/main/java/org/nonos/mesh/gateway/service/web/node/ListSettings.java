@@ -1,7 +1,9 @@
 package org.nonos.mesh.gateway.service.web.node;
 
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.node.SettingJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.kit.boot.ConfigurationKeys;
 import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -15,12 +17,9 @@ final class ListSettings {
         this.environment = environment;
     }
 
-    /** Settings name the files that hold secrets. The one that may hold one itself is shown without it. */
-    record SettingJson(String key, String value) {}
-
     @GetMapping("/settings")
     Page<SettingJson> list() {
-        return Page.of(ConfigurationKeys.onClassPath(getClass().getClassLoader()).all().stream()
+        return Paging.of(ConfigurationKeys.onClassPath(getClass().getClassLoader()).all().stream()
                 .map(key -> new SettingJson(key, shown(key)))
                 .filter(it -> !it.value().isEmpty())
                 .toList());

@@ -3,7 +3,8 @@ package org.nonos.mesh.gateway.service.web.node;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.node.LogLevelJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -30,8 +31,6 @@ final class SetLogLevel {
 
     private static final List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
 
-    record LogLevelJson(@Nullable String level) {}
-
     /** Libraries' loggers are out of reach: they would write headers, and so the token. */
     @PutMapping("/log-levels/{layer}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -41,10 +40,11 @@ final class SetLogLevel {
         List<String> here = List.of(
                 environment.getProperty("mesh.layers", Layer.GATEWAY.id()).split(","));
         if (!LEVELS.contains(level)) {
-            throw CallFailure.badRequest("bad-request", "level is one of " + String.join(", ", LEVELS) + ".");
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "level is one of " + String.join(", ", LEVELS) + ".");
         }
         if (!name.equals("all") && !here.contains(name)) {
-            throw CallFailure.badRequest("bad-request", "This process logs for: all, " + String.join(", ", here) + ".");
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST, "This process logs for: all, " + String.join(", ", here) + ".");
         }
         for (String each : name.equals("all") ? here : List.of(name)) {
             logging.setLogLevel("org.nonos.mesh." + each, LogLevel.valueOf(level.toUpperCase(Locale.ROOT)));

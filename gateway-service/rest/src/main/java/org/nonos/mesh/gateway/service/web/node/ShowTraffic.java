@@ -1,7 +1,9 @@
 package org.nonos.mesh.gateway.service.web.node;
 
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.node.TrafficJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.springframework.web.bind.annotation.GetMapping;
 
 @ApiEndpoint(summary = "byte counts of the last hour, every 5 s, on one page")
@@ -14,7 +16,7 @@ final class ShowTraffic {
     }
 
     @GetMapping("/traffic")
-    Page<TrafficHistory.TrafficJson> traffic() {
-        return Page.of(history.all());
+    Page<TrafficJson> traffic() {
+        return Paging.of(history.all());
     }
 }

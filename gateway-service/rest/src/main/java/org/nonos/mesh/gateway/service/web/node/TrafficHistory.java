@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.admin.node.TrafficJson;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -14,9 +15,6 @@ public final class TrafficHistory {
     private static final int KEPT = 3_600 / EVERY_SECONDS;
 
     private final Deque<TrafficJson> samples = new ArrayDeque<>();
-
-    /** Counted since the start, in and out together. */
-    record TrafficJson(long atMillis, long allBytes, long ownBytes, long relayedBytes, long servedBytes) {}
 
     /** Samples for as long as the links' threads run. */
     public TrafficHistory(Links links, ForwardingLoop plane) {

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.web.receipt;
 
+import org.nonos.mesh.admin.receipt.EncodedJson;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.state.StateGrpc;
@@ -23,7 +25,7 @@ final class ImportReceipt {
     @PostMapping("/receipts/import")
     @ResponseStatus(HttpStatus.CREATED)
     Mono<ReceiptJson> bring(@RequestBody EncodedJson asked) {
-        return layers.state(StateGrpc.StateStub::importReceipt, asked.bytes(), LayerCalls.LONG)
-                .map(ReceiptJson::of);
+        return layers.state(StateGrpc.StateStub::importReceipt, EncodedMapper.bytes(asked), LayerCalls.LONG)
+                .map(ReceiptMapper::of);
     }
 }

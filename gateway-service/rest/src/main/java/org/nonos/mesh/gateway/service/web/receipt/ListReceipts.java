@@ -1,9 +1,11 @@
 package org.nonos.mesh.gateway.service.web.receipt;
 
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -24,8 +26,8 @@ final class ListReceipts {
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         PageRequest request = Params.page(limit, cursor);
         return layers.state(StateGrpc.StateStub::receipts, request, LayerCalls.PATIENT)
-                .map(answer -> Page.first(
-                        answer.getReceiptsList().stream().map(ReceiptJson::of).toList(),
+                .map(answer -> Paging.first(
+                        answer.getReceiptsList().stream().map(ReceiptMapper::of).toList(),
                         ReceiptJson::receiptId,
                         limit,
                         answer.getTotal()));

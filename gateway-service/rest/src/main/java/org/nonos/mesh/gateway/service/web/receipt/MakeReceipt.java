@@ -2,7 +2,8 @@ package org.nonos.mesh.gateway.service.web.receipt;
 
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.receipt.MadeReceiptJson;
+import org.nonos.mesh.admin.receipt.NewReceiptJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -34,13 +35,8 @@ final class MakeReceipt {
         this.layers = layers;
     }
 
-    record NewReceiptJson(
-            @Nullable String capsuleId, @Nullable String kind) {}
-
-    record MadeReceiptJson(ReceiptJson receipt, double provingMillis) {
-        static MadeReceiptJson of(MadeReceipt made) {
-            return new MadeReceiptJson(ReceiptJson.of(made.getReceipt()), made.getProvingMicros() / MICROS_PER_MILLI);
-        }
+    static MadeReceiptJson toMadeReceipt(MadeReceipt made) {
+        return new MadeReceiptJson(ReceiptMapper.of(made.getReceipt()), made.getProvingMicros() / MICROS_PER_MILLI);
     }
 
     @PostMapping("/receipts")
@@ -54,6 +50,6 @@ final class MakeReceipt {
                 request.getKind(), Bytes32.of(request.getCapsuleId().toByteArray())));
         return layers.state(StateGrpc.StateStub::makeReceipt, request, LayerCalls.LONG)
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
-                .map(MadeReceiptJson::of);
+                .map(MakeReceipt::toMadeReceipt);
     }
 }

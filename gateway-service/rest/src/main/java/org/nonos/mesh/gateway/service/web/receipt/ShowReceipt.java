@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.receipt;
 
+import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -24,6 +25,6 @@ final class ShowReceipt {
                 .setReceiptId(Params.id(id, "receipt"))
                 .build();
         return layers.state(StateGrpc.StateStub::receipt, request, LayerCalls.PATIENT)
-                .map(ReceiptJson::of);
+                .map(ReceiptMapper::of);
     }
 }

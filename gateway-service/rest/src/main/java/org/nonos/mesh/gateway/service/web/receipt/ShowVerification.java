@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.receipt;
 
+import org.nonos.mesh.admin.receipt.VerificationJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -21,31 +22,15 @@ final class ShowVerification {
         this.layers = layers;
     }
 
-    /**
-     * How a receipt was verified in flight.
-     *
-     * @param standing on whose word: self, proven, trusted or stranger
-     * @param verdict valid, or the reason why it is not
-     * @param batchMillis how long the verification of its batch took
-     */
-    record VerificationJson(
-            String receiptId,
-            String system,
-            String standing,
-            String verdict,
-            long verifiedAtMillis,
-            double batchMillis,
-            int batchItems) {
-        static VerificationJson of(VerificationView verification) {
-            return new VerificationJson(
-                    Params.hex(verification.getReceiptId()),
-                    verification.getSystem(),
-                    verification.getStanding(),
-                    verification.getVerdict(),
-                    verification.getVerifiedAtMillis(),
-                    verification.getBatchMicros() / MICROS_PER_MILLI,
-                    verification.getBatchItems());
-        }
+    static VerificationJson toVerification(VerificationView verification) {
+        return new VerificationJson(
+                Params.hex(verification.getReceiptId()),
+                verification.getSystem(),
+                verification.getStanding(),
+                verification.getVerdict(),
+                verification.getVerifiedAtMillis(),
+                verification.getBatchMicros() / MICROS_PER_MILLI,
+                verification.getBatchItems());
     }
 
     @GetMapping("/receipts/{id}/verification")
@@ -53,6 +38,6 @@ final class ShowVerification {
         VerificationRequest request = VerificationRequest.newBuilder()
                 .setReceiptId(Params.id(id, "receipt"))
                 .build();
-        return layers.gossip(GossipGrpc.GossipStub::verification, request).map(VerificationJson::of);
+        return layers.gossip(GossipGrpc.GossipStub::verification, request).map(ShowVerification::toVerification);
     }
 }

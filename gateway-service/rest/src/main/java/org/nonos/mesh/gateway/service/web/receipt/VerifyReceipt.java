@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.web.receipt;
 
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.receipt.EncodedJson;
+import org.nonos.mesh.admin.receipt.VerdictJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.state.ReceiptVerdict;
@@ -20,29 +21,17 @@ final class VerifyReceipt {
         this.layers = layers;
     }
 
-    /**
-     * What came of checking.
-     *
-     * @param reason short and countable; empty if it is valid
-     * @param receipt what it says, if it is valid
-     */
-    record VerdictJson(
-            boolean valid,
-            String reason,
-            double verifyingMillis,
-            @Nullable ReceiptJson receipt) {
-        static VerdictJson of(ReceiptVerdict verdict) {
-            return new VerdictJson(
-                    verdict.getValid(),
-                    verdict.getReason(),
-                    verdict.getVerifyingMicros() / MICROS_PER_MILLI,
-                    verdict.getValid() ? ReceiptJson.of(verdict.getReceipt()) : null);
-        }
+    static VerdictJson toVerdict(ReceiptVerdict verdict) {
+        return new VerdictJson(
+                verdict.getValid(),
+                verdict.getReason(),
+                verdict.getVerifyingMicros() / MICROS_PER_MILLI,
+                verdict.getValid() ? ReceiptMapper.of(verdict.getReceipt()) : null);
     }
 
     @PostMapping("/receipts/verify")
     Mono<VerdictJson> verify(@RequestBody EncodedJson asked) {
-        return layers.state(StateGrpc.StateStub::verifyReceipt, asked.bytes(), LayerCalls.LONG)
-                .map(VerdictJson::of);
+        return layers.state(StateGrpc.StateStub::verifyReceipt, EncodedMapper.bytes(asked), LayerCalls.LONG)
+                .map(VerifyReceipt::toVerdict);
     }
 }

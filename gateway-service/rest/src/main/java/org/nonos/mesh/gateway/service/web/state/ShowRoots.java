@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.state;
 
+import org.nonos.mesh.admin.node.RootsJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.shared.Empty;
@@ -19,6 +20,6 @@ final class ShowRoots {
     @GetMapping("/state")
     Mono<RootsJson> roots() {
         return layers.state(StateGrpc.StateStub::roots, Empty.getDefaultInstance(), LayerCalls.QUICK)
-                .map(RootsJson::of);
+                .map(RootsMapper::of);
     }
 }

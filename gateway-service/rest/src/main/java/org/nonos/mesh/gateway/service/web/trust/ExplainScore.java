@@ -3,6 +3,8 @@ package org.nonos.mesh.gateway.service.web.trust;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
+import org.nonos.mesh.admin.trust.ClassJson;
+import org.nonos.mesh.admin.trust.ExplanationJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -24,35 +26,24 @@ final class ExplainScore {
         this.layers = layers;
     }
 
-    record ClassJson(String evidenceClass, double alpha, double beta, double mean, double lowerBound) {
-        static ClassJson of(ClassExplanation explained) {
-            return new ClassJson(
-                    explained.getEvidenceClass().name().toLowerCase(Locale.ROOT),
-                    explained.getAlpha(),
-                    explained.getBeta(),
-                    explained.getMean(),
-                    explained.getLowerBound());
-        }
+    static ClassJson toClass(ClassExplanation explained) {
+        return new ClassJson(
+                explained.getEvidenceClass().name().toLowerCase(Locale.ROOT),
+                explained.getAlpha(),
+                explained.getBeta(),
+                explained.getMean(),
+                explained.getLowerBound());
     }
 
-    record ExplanationJson(
-            String onionAddress,
-            String verdict,
-            double score,
-            int tier,
-            List<ClassJson> classes,
-            List<String> reasons,
-            int issuers) {
-        static ExplanationJson of(String onionAddress, TrustExplanation explained) {
-            return new ExplanationJson(
-                    onionAddress,
-                    TrustJson.word(explained.getScore()),
-                    explained.getScore().getScore(),
-                    explained.getScore().getTier(),
-                    explained.getClassesList().stream().map(ClassJson::of).toList(),
-                    List.copyOf(explained.getReasonsList()),
-                    explained.getIssuers());
-        }
+    static ExplanationJson toExplanation(String onionAddress, TrustExplanation explained) {
+        return new ExplanationJson(
+                onionAddress,
+                TrustMapper.word(explained.getScore()),
+                explained.getScore().getScore(),
+                explained.getScore().getTier(),
+                explained.getClassesList().stream().map(ExplainScore::toClass).toList(),
+                List.copyOf(explained.getReasonsList()),
+                explained.getIssuers());
     }
 
     @GetMapping("/trust/{node}")
@@ -62,6 +53,6 @@ final class ExplainScore {
                 .setNodeId(ByteString.copyFrom(subject.toArray()))
                 .build();
         return layers.trust(TrustGrpc.TrustStub::explain, request)
-                .map(answer -> ExplanationJson.of(subject.onionAddress().text(), answer));
+                .map(answer -> toExplanation(subject.onionAddress().text(), answer));
     }
 }

@@ -1,10 +1,11 @@
 package org.nonos.mesh.gateway.service.web.trust;
 
-import java.util.List;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.trust.RingJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.trust.RingView;
 import org.nonos.mesh.local.trust.TrustGrpc;
@@ -20,40 +21,21 @@ final class ListRings {
         this.layers = layers;
     }
 
-    /**
-     * A ring of proof keys.
-     *
-     * @param root 64 hexadecimal digits
-     * @param members how many
-     * @param cold not yet backed by trust
-     * @param chosen this node proves with it
-     * @param threshold the score that each member had in the proposer's view; 0 if it did not trust them all
-     * @param proposers onion addresses
-     */
-    record RingJson(
-            String root,
-            long epoch,
-            int members,
-            boolean cold,
-            boolean chosen,
-            double threshold,
-            List<String> proposers) {
-        static RingJson of(RingView ring) {
-            return new RingJson(
-                    Params.hex(ring.getRoot()),
-                    ring.getEpoch(),
-                    ring.getMembersCount(),
-                    ring.getCold(),
-                    ring.getChosen(),
-                    ring.getThresholdThousandths() / 1000.0,
-                    ring.getProposersList().stream().map(Params::onion).toList());
-        }
+    static RingJson toRing(RingView ring) {
+        return new RingJson(
+                Params.hex(ring.getRoot()),
+                ring.getEpoch(),
+                ring.getMembersCount(),
+                ring.getCold(),
+                ring.getChosen(),
+                ring.getThresholdThousandths() / 1000.0,
+                ring.getProposersList().stream().map(Params::onion).toList());
     }
 
     @GetMapping("/rings")
     Mono<Page<RingJson>> rings() {
         return layers.trust(TrustGrpc.TrustStub::rings, Empty.getDefaultInstance())
-                .map(answer ->
-                        Page.of(answer.getRingsList().stream().map(RingJson::of).toList()));
+                .map(answer -> Paging.of(
+                        answer.getRingsList().stream().map(ListRings::toRing).toList()));
     }
 }

@@ -1,10 +1,12 @@
 package org.nonos.mesh.gateway.service.web.trust;
 
 import java.util.Comparator;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.trust.ScoreJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.trust.TrustGrpc;
 import org.nonos.mesh.local.trust.TrustScore;
@@ -21,11 +23,9 @@ final class ListScores {
         this.layers = layers;
     }
 
-    record ScoreJson(String onionAddress, String verdict, double score, int tier) {
-        static ScoreJson of(TrustScore score) {
-            return new ScoreJson(
-                    Params.onion(score.getNodeId()), TrustJson.word(score), score.getScore(), score.getTier());
-        }
+    static ScoreJson toScore(TrustScore score) {
+        return new ScoreJson(
+                Params.onion(score.getNodeId()), TrustMapper.word(score), score.getScore(), score.getTier());
     }
 
     @GetMapping("/trust")
@@ -34,9 +34,9 @@ final class ListScores {
         String after = Params.nodeCursor(cursor);
         return layers.trust(TrustGrpc.TrustStub::scores, Empty.getDefaultInstance())
                 .map(answer -> answer.getScoresList().stream()
-                        .map(ScoreJson::of)
+                        .map(ListScores::toScore)
                         .sorted(Comparator.comparing(ScoreJson::onionAddress))
                         .toList())
-                .map(all -> Page.of(all, ScoreJson::onionAddress, limit, after));
+                .map(all -> Paging.of(all, ScoreJson::onionAddress, limit, after));
     }
 }

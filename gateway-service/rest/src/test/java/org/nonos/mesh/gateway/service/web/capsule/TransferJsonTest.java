@@ -7,7 +7,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nonos.mesh.gateway.service.event.EventBus.NodeEvent;
+import org.nonos.mesh.admin.capsule.LegJson;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.event.NodeEvent;
 import org.nonos.mesh.local.state.LegView;
 import org.nonos.mesh.local.state.TransferView;
 
@@ -17,7 +19,7 @@ class TransferJsonTest {
         TransferView.Builder transfer = TransferView.newBuilder().setState(state);
         List.of("opening", "open", "draining", "closed", "lost", "lied")
                 .forEach(leg -> transfer.addLegs(LegView.newBuilder().setState(leg)));
-        return TransferJson.of(transfer.build());
+        return TransferMapper.of(transfer.build());
     }
 
     @Test
@@ -44,7 +46,7 @@ class TransferJsonTest {
     void aFailureIsToldWithoutCodes(String failure, String told) {
         TransferView failed =
                 TransferView.newBuilder().setState("failed").setFailure(failure).build();
-        assertThat(TransferJson.of(failed).failure()).isEqualTo(told);
+        assertThat(TransferMapper.of(failed).failure()).isEqualTo(told);
         NodeEvent event = new NodeEvent(1, "transfer-failed", 2, Map.of("failure", failure, "transferId", "7c"));
         assertThat(FetchFailure.inWords(event).attributes()).isEqualTo(Map.of("failure", told, "transferId", "7c"));
     }

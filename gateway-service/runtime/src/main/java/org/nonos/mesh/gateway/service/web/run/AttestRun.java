@@ -1,10 +1,11 @@
 package org.nonos.mesh.gateway.service.web.run;
 
+import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.gateway.service.runtime.RecordService;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
-import org.nonos.mesh.gateway.service.web.receipt.ReceiptJson;
+import org.nonos.mesh.gateway.service.web.receipt.ReceiptMapper;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -27,6 +28,7 @@ final class AttestRun {
     @PostMapping("/runs/{id}/receipt")
     @ResponseStatus(HttpStatus.CREATED)
     Mono<ReceiptJson> attest(@PathVariable String id) {
-        return Blocking.call(() -> ReceiptJson.of(records.attest(runs.find(id)).getReceipt()));
+        return Blocking.call(
+                () -> ReceiptMapper.of(records.attest(runs.find(id)).getReceipt()));
     }
 }

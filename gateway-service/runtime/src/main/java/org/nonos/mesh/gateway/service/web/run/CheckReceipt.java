@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.run;
 
+import org.nonos.mesh.admin.run.RerunJson;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.RecordService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -18,7 +19,7 @@ final class CheckReceipt {
     }
 
     @PostMapping("/receipts/{id}/rerun")
-    Mono<RecordService.RerunJson> check(@PathVariable String id) {
+    Mono<RerunJson> check(@PathVariable String id) {
         return Blocking.call(() -> records.check(Params.id(id, "receipt")));
     }
 }

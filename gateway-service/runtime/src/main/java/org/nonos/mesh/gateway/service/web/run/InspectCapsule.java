@@ -1,6 +1,6 @@
 package org.nonos.mesh.gateway.service.web.run;
 
-import java.util.List;
+import org.nonos.mesh.admin.run.RunnableJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.SandboxPool;
@@ -17,8 +17,6 @@ final class InspectCapsule {
     InspectCapsule(SandboxPool sandboxes) {
         this.sandboxes = sandboxes;
     }
-
-    record RunnableJson(String kind, List<String> asks, int memoryMib) {}
 
     @PostMapping("/capsules/{id}/inspection")
     Mono<RunnableJson> inspect(@PathVariable String id) {

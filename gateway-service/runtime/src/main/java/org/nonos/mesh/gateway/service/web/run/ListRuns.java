@@ -1,8 +1,10 @@
 package org.nonos.mesh.gateway.service.web.run;
 
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.run.RunJson;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.springframework.web.bind.annotation.GetMapping;
 
 @ApiEndpoint(summary = "the last runs, the newest first, on one page")
@@ -16,6 +18,6 @@ final class ListRuns {
 
     @GetMapping("/runs")
     Page<RunJson> list() {
-        return Page.of(runs.all().stream().map(RunJson::of).toList());
+        return Paging.of(runs.all().stream().map(RunMapper::of).toList());
     }
 }

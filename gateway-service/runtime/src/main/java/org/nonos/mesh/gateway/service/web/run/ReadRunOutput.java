@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.run;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.runtime.ProgramRun;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
@@ -23,7 +24,7 @@ final class ReadRunOutput {
     ResponseEntity<byte[]> output(@PathVariable String id, @RequestParam(defaultValue = "false") boolean errors) {
         ProgramRun run = runs.find(id);
         if (!run.result().isDone()) {
-            throw CallFailure.conflict("conflict", "The run has not ended.");
+            throw CallFailure.conflict(ErrorCodes.CONFLICT, "The run has not ended.");
         }
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_OCTET_STREAM)

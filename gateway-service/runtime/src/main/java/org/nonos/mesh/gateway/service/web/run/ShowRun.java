@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.web.run;
 
 import java.time.Duration;
+import org.nonos.mesh.admin.run.RunJson;
 import org.nonos.mesh.gateway.service.runtime.ProgramRun;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -25,6 +26,6 @@ final class ShowRun {
         ProgramRun run = runs.find(id);
         return Mono.fromFuture(run.result(), true)
                 .take(wait ? LONGEST_WAIT : Duration.ZERO)
-                .then(Mono.fromSupplier(() -> RunJson.of(run)));
+                .then(Mono.fromSupplier(() -> RunMapper.of(run)));
     }
 }

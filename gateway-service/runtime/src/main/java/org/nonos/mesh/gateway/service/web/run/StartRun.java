@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.run.RunJson;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -49,13 +51,13 @@ final class StartRun {
                 || seconds > RunTable.LONGEST.toSeconds()
                 || steps < 1) {
             throw CallFailure.badRequest(
-                    "bad-request", "A run has at most 255 arguments, 1 to 60 seconds, and a step at least.");
+                    ErrorCodes.BAD_REQUEST, "A run has at most 255 arguments, 1 to 60 seconds, and a step at least.");
         }
         return JsonBodies.bytes(request, Invocation.MOST_INPUT_BYTES, "A run's input has at most 16 MiB.")
                 .defaultIfEmpty(new byte[0])
                 .flatMap(input -> runs.start(
                         program, Invocation.of(arguments).within(steps), input, allow, Duration.ofSeconds(seconds)))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
-                .map(RunJson::of);
+                .map(RunMapper::of);
     }
 }

@@ -1,12 +1,13 @@
 package org.nonos.mesh.gateway.service.web.service;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.expose.ClientsJson;
+import org.nonos.mesh.admin.expose.ServiceJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Echo;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -23,18 +24,15 @@ final class ChangeClients {
         this.services = services;
     }
 
-    @Echo(ServiceJson.class)
-    record ClientsJson(@Nullable List<@Nullable String> clients) {}
-
     @PutMapping("/services/{id}/clients")
     Mono<ServiceJson> clients(@PathVariable String id, @RequestBody ClientsJson asked) {
         if (asked.clients() == null) {
             throw CallFailure.badRequest(
-                    "bad-request",
+                    ErrorCodes.BAD_REQUEST,
                     "Say who may know of the service: {\"clients\": [\"KEY\"]}, or {\"clients\": []} for everyone.");
         }
         List<Bytes32> keys = ClientKeys.of(asked.clients());
-        return Mono.fromCallable(() -> ServiceJson.after(services.clients(Params.word(id), keys)))
+        return Mono.fromCallable(() -> ServiceMapper.after(services.clients(Params.word(id), keys)))
                 .subscribeOn(Schedulers.boundedElastic());
     }
 }

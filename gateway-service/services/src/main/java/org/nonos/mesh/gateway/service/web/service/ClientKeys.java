@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web.service;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.protocol.text.TypedId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -19,6 +20,7 @@ final class ClientKeys {
     private static Bytes32 key(@Nullable String hex) {
         return TypedId.parse(Objects.requireNonNullElse(hex, ""))
                 .asOptional()
-                .orElseThrow(() -> CallFailure.badRequest("bad-client-key", "A client key is 64 hexadecimal digits."));
+                .orElseThrow(() ->
+                        CallFailure.badRequest(ErrorCodes.BAD_CLIENT_KEY, "A client key is 64 hexadecimal digits."));
     }
 }

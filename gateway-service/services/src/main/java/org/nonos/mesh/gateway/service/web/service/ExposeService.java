@@ -2,10 +2,10 @@ package org.nonos.mesh.gateway.service.web.service;
 
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.expose.NewServiceJson;
+import org.nonos.mesh.admin.expose.ServiceJson;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Echo;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -28,13 +28,6 @@ final class ExposeService {
         this.services = services;
     }
 
-    @Echo(ServiceJson.class)
-    record NewServiceJson(
-            @Nullable Integer targetPort,
-            @Nullable Integer port,
-            @Nullable Boolean atNode,
-            @Nullable List<@Nullable String> clients) {}
-
     @PostMapping("/services")
     @ResponseStatus(HttpStatus.CREATED)
     Mono<ServiceJson> add(@RequestBody NewServiceJson asked) {
@@ -42,7 +35,7 @@ final class ExposeService {
         int port = Objects.requireNonNullElse(asked.port(), STANDARD_PORT);
         boolean atNode = Objects.requireNonNullElse(asked.atNode(), false);
         List<Bytes32> clients = asked.clients() == null ? List.of() : ClientKeys.of(asked.clients());
-        return Mono.fromCallable(() -> ServiceJson.after(services.add(atNode, port, target, clients)))
+        return Mono.fromCallable(() -> ServiceMapper.after(services.add(atNode, port, target, clients)))
                 .subscribeOn(Schedulers.boundedElastic());
     }
 }

@@ -1,6 +1,6 @@
 package org.nonos.mesh.gateway.service.web.service;
 
-import java.util.List;
+import org.nonos.mesh.admin.expose.ServicesJson;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -17,12 +17,9 @@ final class ListServices {
         this.socks = socks;
     }
 
-    /** @param socks where the SOCKS listener answers; empty when it does not */
-    record ServicesJson(String socks, List<ServiceJson> items) {}
-
     @GetMapping("/services")
     ServicesJson services() {
         return new ServicesJson(
-                socks.address(), services.all().stream().map(ServiceJson::of).toList());
+                socks.address(), services.all().stream().map(ServiceMapper::of).toList());
     }
 }

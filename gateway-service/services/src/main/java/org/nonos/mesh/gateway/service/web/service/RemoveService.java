@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.service;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
@@ -27,7 +28,7 @@ final class RemoveService {
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMap(known -> known
                         ? Mono.empty()
-                        : Mono.error(
-                                CallFailure.notFound("no-such-service", "This node exposes no service of that id.")));
+                        : Mono.error(CallFailure.notFound(
+                                ErrorCodes.NO_SUCH_SERVICE, "This node exposes no service of that id.")));
     }
 }

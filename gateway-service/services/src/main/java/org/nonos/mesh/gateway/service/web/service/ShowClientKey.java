@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.web.service;
 
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.expose.ClientKeyJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.expose.OnionServices;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -16,14 +18,12 @@ final class ShowClientKey {
         this.services = services;
     }
 
-    record ClientKeyJson(String address, String key) {}
-
     @GetMapping("/services/client-keys/{address}")
     ClientKeyJson clientKey(@PathVariable String address) {
         ServiceAddress service = ServiceAddress.parse(address)
                 .asOptional()
                 .orElseThrow(() -> CallFailure.badRequest(
-                        "bad-service-address", "A service is named by its address: 56 characters and .mesh."));
+                        ErrorCodes.BAD_SERVICE_ADDRESS, "A service is named by its address: 56 characters and .mesh."));
         return new ClientKeyJson(
                 service.text(), services.clientKey(service).publicKey().hex());
     }

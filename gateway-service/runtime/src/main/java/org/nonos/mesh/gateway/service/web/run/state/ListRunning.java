@@ -1,10 +1,12 @@
 package org.nonos.mesh.gateway.service.web.run.state;
 
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.run.RunningJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.Page;
+import org.nonos.mesh.gateway.service.web.Paging;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
@@ -24,6 +26,6 @@ final class ListRunning {
     Mono<Page<RunningJson>> allRunning(
             @RequestParam(defaultValue = "200") int limit, @RequestParam(defaultValue = "") String cursor) {
         String after = Params.idCursor(cursor);
-        return RunningJson.all(layers, tree).map(all -> Page.of(all, RunningJson::capsuleId, limit, after));
+        return RunningMapper.all(layers, tree).map(all -> Paging.of(all, RunningJson::capsuleId, limit, after));
     }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.run.state;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
@@ -24,6 +25,6 @@ final class ReadCapsuleLog {
                 .contentType(MediaType.APPLICATION_OCTET_STREAM)
                 .body(hosted.log(Params.capsule(id))
                         .orElseThrow(() ->
-                                CallFailure.notFound(RunningJson.NOT_RUNNING, "This node serves no such capsule.")));
+                                CallFailure.notFound(ErrorCodes.NOT_RUNNING, "This node serves no such capsule.")));
     }
 }

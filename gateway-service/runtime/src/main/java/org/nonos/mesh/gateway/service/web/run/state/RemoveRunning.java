@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.run.state;
 
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -35,7 +36,7 @@ final class RemoveRunning {
                 .setCapsuleId(Params.id(id, "capsule"))
                 .build();
         Mono<Void> unreport = layers.state(StateGrpc.StateStub::removeRunning, request, LayerCalls.LONG)
-                .onErrorMap(CallFailure.unknown(RunningJson.NOT_RUNNING, RunningJson.NONE_RUNS))
+                .onErrorMap(CallFailure.unknown(ErrorCodes.NOT_RUNNING, RunningMapper.NONE_RUNS))
                 .then();
         return Blocking.call(() -> hosted.stop(Params.capsule(id)) || runs.stop(Params.capsule(id)))
                 .flatMap(stopped -> stopped ? Mono.empty() : unreport);

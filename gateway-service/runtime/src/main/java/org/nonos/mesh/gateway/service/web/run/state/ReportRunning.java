@@ -1,7 +1,7 @@
 package org.nonos.mesh.gateway.service.web.run.state;
 
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.run.RunningReport;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -22,9 +22,6 @@ final class ReportRunning {
     ReportRunning(LayerCalls layers) {
         this.layers = layers;
     }
-
-    /** What the runtime reports: 64 hexadecimal digits of what runs, and since when; 0 means now. */
-    record RunningReport(@Nullable String digest, @Nullable Long sinceMillis) {}
 
     @PutMapping("/runtime/capsules/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.web.run.state;
 
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.run.RunningJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -23,10 +25,10 @@ final class ShowRunning {
     @GetMapping("/runtime/capsules/{id}")
     Mono<RunningJson> running(@PathVariable String id) {
         String wanted = Params.hex(Params.id(id, "capsule"));
-        return RunningJson.all(layers, tree)
+        return RunningMapper.all(layers, tree)
                 .map(all -> all.stream()
                         .filter(capsule -> capsule.capsuleId().equals(wanted))
                         .findFirst()
-                        .orElseThrow(() -> CallFailure.notFound(RunningJson.NOT_RUNNING, RunningJson.NONE_RUNS)));
+                        .orElseThrow(() -> CallFailure.notFound(ErrorCodes.NOT_RUNNING, RunningMapper.NONE_RUNS)));
     }
 }

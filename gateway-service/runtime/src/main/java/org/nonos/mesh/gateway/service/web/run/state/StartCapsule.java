@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.run.state;
 
+import org.nonos.mesh.admin.run.RunningJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
@@ -37,6 +38,6 @@ final class StartCapsule {
         return Blocking.run(() -> hosted.start(capsule, atNode, allow))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .then(Mono.defer(() -> Mono.justOrEmpty(tree.activities().get(capsule))))
-                .map(it -> RunningJson.of(it, tree));
+                .map(it -> RunningMapper.of(it, tree));
     }
 }

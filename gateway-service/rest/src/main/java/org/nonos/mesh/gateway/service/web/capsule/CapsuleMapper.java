@@ -1,0 +1,31 @@
+package org.nonos.mesh.gateway.service.web.capsule;
+
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.local.state.CapsuleView;
+
+/** Builds {@link CapsuleJson}. */
+final class CapsuleMapper {
+
+    private CapsuleMapper() {}
+
+    static CapsuleJson of(CapsuleView capsule) {
+        return new CapsuleJson(
+                Params.hex(capsule.getCapsuleId()),
+                capsule.getName(),
+                capsule.getVersion(),
+                Params.onion(capsule.getPublisher()),
+                capsule.getLength(),
+                capsule.getChunks(),
+                capsule.getChunkBytes(),
+                capsule.getDataShards(),
+                capsule.getParityShards(),
+                Params.hex(capsule.getShardRoot()),
+                capsule.getHeld(),
+                capsule.getReadableBytes(),
+                capsule.getPublishedCycle(),
+                capsule.getHoldersList().stream().map(Params::onion).toList(),
+                capsule.getStoredAtMillis(),
+                capsule.getPinned());
+    }
+}

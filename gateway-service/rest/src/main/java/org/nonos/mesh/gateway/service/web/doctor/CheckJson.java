@@ -1,8 +1,0 @@
-package org.nonos.mesh.gateway.service.web.doctor;
-
-/**
- * The answer to one question about this node.
- *
- * @param remedy what to do; empty where all is well
- */
-record CheckJson(String topic, String sentence, String remedy) {}

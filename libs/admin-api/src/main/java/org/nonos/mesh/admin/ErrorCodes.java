@@ -1,0 +1,261 @@
+package org.nonos.mesh.admin;
+
+/** The values of {@link ProblemJson#code}, each with its HTTP status. Not an enum: a newer node may know more. */
+public final class ErrorCodes {
+
+    /** 401: no token, or a wrong one. */
+    public static final String TOKEN_MISSING_OR_WRONG = "token-missing-or-wrong";
+
+    /** 403: the Host header names another host. */
+    public static final String UNKNOWN_HOST = "unknown-host";
+
+    /** 403: the token may only read. */
+    public static final String READ_ONLY_TOKEN = "read-only-token";
+
+    /** 403: another site asks for a change. */
+    public static final String OTHER_ORIGIN = "other-origin";
+
+    /** 404: there is no such path. */
+    public static final String NO_SUCH_PATH = "no-such-path";
+
+    /** 405: the path does not support this method. */
+    public static final String METHOD_NOT_ALLOWED = "method-not-allowed";
+
+    /** 415: the body has a type that the path does not take. */
+    public static final String UNSUPPORTED_MEDIA_TYPE = "unsupported-media-type";
+
+    /** 406: the path cannot answer in a type that was asked for. */
+    public static final String NOT_ACCEPTABLE = "not-acceptable";
+
+    /** 413: a JSON body above 256 KiB. */
+    public static final String TOO_LARGE = "too-large";
+
+    /** 400: a parameter or body cannot be read, or a layer refused it. */
+    public static final String BAD_REQUEST = "bad-request";
+
+    /** 400: the body has a field that the request does not have. */
+    public static final String UNKNOWN_FIELD = "unknown-field";
+
+    /** 400: the query has a parameter that the request does not have. */
+    public static final String UNKNOWN_PARAMETER = "unknown-parameter";
+
+    /** 400: not 64 hexadecimal digits. */
+    public static final String BAD_ID = "bad-id";
+
+    /** 400: neither onion address nor 64 hexadecimal digits. */
+    public static final String BAD_NODE = "bad-node";
+
+    /** 400: limit outside 1 to 200. */
+    public static final String BAD_LIMIT = "bad-limit";
+
+    /** 400: a cursor is not one that this node gave. */
+    public static final String BAD_CURSOR = "bad-cursor";
+
+    /** 400: a receipt's bytes are not hexadecimal digits. */
+    public static final String BAD_RECEIPT = "bad-receipt";
+
+    /** 400: a capsule's name is blank, longer than 128 bytes of UTF-8, or has characters that do not print. */
+    public static final String BAD_NAME = "bad-name";
+
+    /** 400: a capsule's version is blank, longer than 64 bytes, or has characters that do not print. */
+    public static final String BAD_VERSION = "bad-version";
+
+    /**
+     * 400: an upload, its name, an operator event or an attested run holds a node's secret; nothing was published.
+     */
+    public static final String CONTAINS_SECRET = "contains-secret";
+
+    /** 400: the body has no invitation. */
+    public static final String BAD_INVITATION = "bad-invitation";
+
+    /** 400: an operator event has no text, or breaks one of its limits. */
+    public static final String BAD_EVENT = "bad-event";
+
+    /** 400: a port outside 1 to 65535. */
+    public static final String BAD_PORT = "bad-port";
+
+    /** 400: the node's own address has another service on that port. */
+    public static final String PORT_IN_USE = "port-in-use";
+
+    /** 400: the node exposes as many services as it may. */
+    public static final String TOO_MANY_SERVICES = "too-many-services";
+
+    /** 400: a client key is not 64 hexadecimal digits. */
+    public static final String BAD_CLIENT_KEY = "bad-client-key";
+
+    /** 400: more than 64 clients of one service. */
+    public static final String TOO_MANY_CLIENTS = "too-many-clients";
+
+    /** 400: a service at the node's own address cannot choose its clients. */
+    public static final String CLIENTS_OF_PUBLIC_SERVICE = "clients-of-public-service";
+
+    /** 400: not the address of a service. */
+    public static final String BAD_SERVICE_ADDRESS = "bad-service-address";
+
+    /** 400: not a receiver's address. */
+    public static final String BAD_RADIO_PORT = "bad-radio-port";
+
+    /** 400: a broadcast lasts from a second to 30 days. */
+    public static final String BAD_SECONDS = "bad-seconds";
+
+    /** 400: frameBytes is not 200 to 1464. */
+    public static final String BAD_FRAME_BYTES = "bad-frame-bytes";
+
+    /** 400: extraPercent is not 0 to 400. */
+    public static final String BAD_EXTRA_PERCENT = "bad-extra-percent";
+
+    /** 400: the capsule has too many bytes for frames. */
+    public static final String TOO_LONG_FOR_FRAMES = "too-long-for-frames";
+
+    /** 400: an invitation goes into a file only. */
+    public static final String NOT_FOR_THE_AIR = "not-for-the-air";
+
+    /** 400: the file holds no frames. */
+    public static final String NO_FRAMES = "no-frames";
+
+    /** 400: the file holds only foreign or invalid frames, or lacks their sender's key. */
+    public static final String NO_USABLE_FRAMES = "no-usable-frames";
+
+    /** 404: the node has no such radio port. */
+    public static final String NO_SUCH_PORT = "no-such-port";
+
+    /** 404: the node does not send that. */
+    public static final String NO_SUCH_BROADCAST = "no-such-broadcast";
+
+    /** 409: the radio port cannot transmit. */
+    public static final String ONLY_LISTENS = "only-listens";
+
+    /** 409: the limit of broadcasts is reached. */
+    public static final String TOO_MANY_BROADCASTS = "too-many-broadcasts";
+
+    /** 409: the limit of radio ports is reached. */
+    public static final String TOO_MANY_PORTS = "too-many-ports";
+
+    /** 409: a hidden node may not use the radio. */
+    public static final String NODE_IS_HIDDEN = "node-is-hidden";
+
+    /** 409: the node runs without an overlay. */
+    public static final String NO_OVERLAY = "no-overlay";
+
+    /** 409: obfs4proxy does not run. */
+    public static final String NO_TRANSPORT = "no-transport";
+
+    /** 507: symbols cannot be written to disk. */
+    public static final String DISK_REFUSES = "disk-refuses";
+
+    /** 404: this node exposes no service with that id. */
+    public static final String NO_SUCH_SERVICE = "no-such-service";
+
+    /** 404: a layer does not know it. */
+    public static final String NOT_FOUND = "not-found";
+
+    /** 400: dataShards is neither 4 nor 6. */
+    public static final String BAD_DATA_SHARDS = "bad-data-shards";
+
+    /** 400: legs is not 0 to 4. */
+    public static final String BAD_LEGS = "bad-legs";
+
+    /** 400: profile is neither frugal nor fast. */
+    public static final String BAD_PROFILE = "bad-profile";
+
+    /** 400: fare is not 0 to 3. */
+    public static final String BAD_FARE = "bad-fare";
+
+    /** 400: atMost is below 0. */
+    public static final String BAD_AT_MOST = "bad-at-most";
+
+    /** 400: the id of a bill is not 32 hexadecimal digits. */
+    public static final String BAD_BILL = "bad-bill";
+
+    /** 404: this node knows no bill with that id. */
+    public static final String UNKNOWN_BILL = "unknown-bill";
+
+    /** 409: no bill can be made: this node takes no money. */
+    public static final String NO_PRICE = "no-price";
+
+    /** 409: no bill can be made: there is no link with a peer that takes part in fees. */
+    public static final String NOT_LINKED = "not-linked";
+
+    /** 409: no bill can be made: the peer does not pay this price. */
+    public static final String NO_COMMON_PRICE = "no-common-price";
+
+    /** 409: no bill can be made: it owes less than 1,024 units or one coin. */
+    public static final String TOO_LITTLE = "too-little";
+
+    /** 409: no bill can be made: its last payment is being checked. */
+    public static final String UNDER_WAY = "under-way";
+
+    /** 409: no bill can be made: 1,024 bills are open. */
+    public static final String BILLS_FULL = "bills-full";
+
+    /** 409: the bill cannot be paid: it is this node's own. */
+    public static final String OWN_BILL = "own-bill";
+
+    /** 409: the bill cannot be paid: it was refused or has expired. */
+    public static final String NOT_OPEN = "not-open";
+
+    /** 409: the bill cannot be paid: there is no wallet program. */
+    public static final String NO_WALLET = "no-wallet";
+
+    /** 409: the bill cannot be paid: this node no longer owes that much. */
+    public static final String CLEARED = "cleared";
+
+    /** 409: only the node that made a bill can mark it paid. */
+    public static final String NOT_OWN_BILL = "not-own-bill";
+
+    /** 404: no ceremony with that id is known. */
+    public static final String NO_SUCH_CEREMONY = "no-such-ceremony";
+
+    /** 400: cyclesPerTurn is below 1. */
+    public static final String BAD_CYCLES_PER_TURN = "bad-cycles-per-turn";
+
+    /** 400: entropy has more than 1024 characters. */
+    public static final String BAD_ENTROPY = "bad-entropy";
+
+    /** 404: no capsule with that id is known. */
+    public static final String NO_SUCH_CAPSULE = "no-such-capsule";
+
+    /** 404: no transfer with that id is remembered. */
+    public static final String NO_SUCH_TRANSFER = "no-such-transfer";
+
+    /** 404: the runtime reports no such capsule. */
+    public static final String NOT_RUNNING = "not-running";
+
+    /** 404: no run with that id is remembered. */
+    public static final String NO_SUCH_RUN = "no-such-run";
+
+    /** 422: the capsule is no program or site, or is outside the profile. */
+    public static final String NOT_RUNNABLE = "not-runnable";
+
+    /** 409: the capsule asks for what {@code allow} does not name. */
+    public static final String NEEDS_PERMISSION = "needs-permission";
+
+    /** 409: this node has no run that it could attest. */
+    public static final String NOT_RUN = "not-run";
+
+    /** 409: the node does not have all of its chunks. */
+    public static final String CAPSULE_NOT_HELD = "capsule-not-held";
+
+    /** 409: a layer cannot do it in its current state. */
+    public static final String CONFLICT = "conflict";
+
+    /** 507: a limit of a layer is reached, or the disk is full. */
+    public static final String RESOURCE_EXHAUSTED = "resource-exhausted";
+
+    /**
+     * 503: the layer that the call needs timed out; the header {@code Retry-After} says after how many seconds to try
+     * again.
+     */
+    public static final String LAYER_BUSY = "layer-busy";
+
+    /** 503: the layer that the call needs cannot be reached: it is starting, or it has stopped. */
+    public static final String LAYER_UNAVAILABLE = "layer-unavailable";
+
+    /** 502: a layer failed on the call. */
+    public static final String LAYER_FAILED = "layer-failed";
+
+    /** 500: the gateway failed; its log says more. */
+    public static final String INTERNAL = "internal";
+
+    private ErrorCodes() {}
+}

@@ -1,0 +1,107 @@
+package org.nonos.mesh.admin.capsule;
+
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.Content;
+import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.PagedList;
+
+/** The calls for publishing, fetching and storing capsules. */
+public final class CapsuleApi {
+
+    /** With two parities, the coding for three circuits. */
+    public static final int DEFAULT_DATA_SHARDS = 4;
+
+    private CapsuleApi() {}
+
+    /** The capsules that the node knows. */
+    public static PagedList<CapsuleJson> list() {
+        return new PagedList<>(CapsuleJson.class, "capsules");
+    }
+
+    /** One capsule. */
+    public static Call<CapsuleJson> show(String capsuleId) {
+        return Call.get(CapsuleJson.class, "capsules/{id}", capsuleId);
+    }
+
+    /** Publishes bytes as a capsule, which is public and cannot be recalled. */
+    public static Call<PublishedJson> publish(byte[] content, String name, String version) {
+        return publish(HttpRequest.BodyPublishers.ofByteArray(content), name, version, DEFAULT_DATA_SHARDS);
+    }
+
+    /** Publishes a file or stream of any length, coded with 4 or 6 data shards. */
+    public static Call<PublishedJson> publish(
+            HttpRequest.BodyPublisher content, String name, String version, int dataShards) {
+        // A disk takes a mebibyte in a second, however slow; whoever writes into a pipe may take a day.
+        long length = content.contentLength();
+        Duration timeout = length < 0 ? Duration.ofDays(1) : Call.LONG_TIMEOUT.plusSeconds(length >> 20);
+        return Call.post(PublishedJson.class, "capsules")
+                .query("name", name)
+                .query("version", version)
+                .query("dataShards", dataShards, DEFAULT_DATA_SHARDS)
+                .bytes(content)
+                .timeout(timeout);
+    }
+
+    /** Starts a fetch, or returns the one that runs; {@code conflict} if the node holds the capsule. */
+    public static Call<TransferJson> fetch(String capsuleId, FetchOptions options) {
+        return Call.post(TransferJson.class, "capsules/{id}/fetch", capsuleId)
+                .query("fare", options.fare())
+                .query("atMost", options.atMost())
+                .query("legs", options.legs(), 0)
+                .query("profile", options.profile(), FetchOptions.DEFAULT.profile())
+                .query("unlisted", options.unlisted(), false)
+                .repeatable();
+    }
+
+    /** Ends a fetch; received data is kept. */
+    public static Call<NoContent> cancelFetch(String capsuleId) {
+        return Call.delete("capsules/{id}/fetch", capsuleId);
+    }
+
+    /** The bytes of a capsule that the node holds. */
+    public static Call<Content> content(String capsuleId) {
+        return Call.get(Content.class, "capsules/{id}/content", capsuleId);
+    }
+
+    /** The verified beginning of a capsule that is still being fetched. */
+    public static Call<Content> partialContent(String capsuleId) {
+        return content(capsuleId).query("partial", true);
+    }
+
+    /** Deletes the node's copy. */
+    public static Call<NoContent> remove(String capsuleId) {
+        return Call.delete("capsules/{id}", capsuleId);
+    }
+
+    /** Protects a capsule from eviction. */
+    public static Call<NoContent> pin(String capsuleId) {
+        return Call.put(NoContent.class, "capsules/{id}/pin", capsuleId);
+    }
+
+    /** Allows a capsule to be evicted. */
+    public static Call<NoContent> unpin(String capsuleId) {
+        return Call.delete("capsules/{id}/pin", capsuleId);
+    }
+
+    /** Fetches, the newest first. */
+    public static PagedList<TransferJson> transfers() {
+        return new PagedList<>(TransferJson.class, "transfers");
+    }
+
+    /** One fetch. */
+    public static Call<TransferJson> transfer(String transferId) {
+        return Call.get(TransferJson.class, "transfers/{id}", transferId);
+    }
+
+    /** Disk usage and limits. */
+    public static Call<StorageJson> storage() {
+        return Call.get(StorageJson.class, "storage");
+    }
+
+    /** Evicts or refuses as publishing so many bytes would; reserves nothing. */
+    public static Call<NoContent> makeRoom(long bytes) {
+        return Call.post(NoContent.class, "storage/room").query("bytes", bytes).repeatable();
+    }
+}

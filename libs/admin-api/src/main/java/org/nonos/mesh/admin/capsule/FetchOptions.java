@@ -1,0 +1,26 @@
+package org.nonos.mesh.admin.capsule;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How to fetch a capsule.
+ *
+ * @param legs 1 to 4 parallel circuits; 0: as many as the capsule's coding is made for
+ * @param profile frugal (parities only for late chunks) or fast
+ * @param unlisted whether the copy is offered to nobody
+ * @param fare priority class, 0 to 3; null: that of ordinary circuits
+ * @param atMost units to spend before the fetch continues as free traffic; null: no limit
+ */
+public record FetchOptions(
+        int legs,
+        String profile,
+        boolean unlisted,
+        @Nullable Integer fare,
+        @Nullable Long atMost) {
+
+    /** The node's defaults. */
+    public static final FetchOptions DEFAULT = new FetchOptions(0, "frugal", false, null, null);
+
+    /** The defaults, for a copy that is offered to nobody. */
+    public static final FetchOptions UNLISTED = new FetchOptions(0, "frugal", true, null, null);
+}

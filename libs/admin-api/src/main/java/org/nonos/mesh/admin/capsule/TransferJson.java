@@ -1,0 +1,49 @@
+package org.nonos.mesh.admin.capsule;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fetch.
+ *
+ * @param state running, done or failed
+ * @param readableBytes content that may be read already, from the beginning
+ * @param failure a sentence, or null
+ * @param endedAtMillis null while it runs
+ * @param anonymity says "2 of 3 legs" when there are fewer than wanted
+ * @param path of the first leg
+ * @param fare {@code fare N} or {@code free}, optionally followed by a colon and a reason; empty while unknown
+ * @param waitingFor slot, holder or room; null unless it waits
+ */
+public record TransferJson(
+        String transferId,
+        String capsuleId,
+        String state,
+        long doneBytes,
+        long totalBytes,
+        long readableBytes,
+        int verifiedChunks,
+        int rebuiltChunks,
+        int refusedShards,
+        @Nullable String failure,
+        List<String> holders,
+        long startedAtMillis,
+        @Nullable Long endedAtMillis,
+        String anonymity,
+        String profile,
+        int legsWanted,
+        List<LegJson> legs,
+        List<String> path,
+        String fare,
+        @Nullable String waitingFor) {
+
+    private static final Pattern PAID = Pattern.compile("fare (\\d)\\b");
+
+    /** The priority class in {@link #fare}; 0 for free traffic, and while it is unknown. */
+    public int paidFare() {
+        Matcher paid = PAID.matcher(fare);
+        return paid.lookingAt() ? Integer.parseInt(paid.group(1)) : 0;
+    }
+}

@@ -1,0 +1,5 @@
+/** Groth16 key ceremonies. */
+@NullMarked
+package org.nonos.mesh.admin.ceremony;
+
+import org.jspecify.annotations.NullMarked;

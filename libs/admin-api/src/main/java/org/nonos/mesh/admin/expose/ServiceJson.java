@@ -1,0 +1,22 @@
+package org.nonos.mesh.admin.expose;
+
+import java.util.List;
+
+/**
+ * A service that this node exposes.
+ *
+ * @param state public, starting or reachable
+ * @param directories nodes that hold its descriptor
+ * @param keepers deprecated name of directories
+ */
+public record ServiceJson(
+        String id,
+        String address,
+        boolean atNode,
+        int port,
+        int targetPort,
+        List<String> clients,
+        String state,
+        int introductionPoints,
+        int directories,
+        int keepers) {}

@@ -1,0 +1,5 @@
+/** TCP services exposed in the mesh. */
+@NullMarked
+package org.nonos.mesh.admin.expose;
+
+import org.jspecify.annotations.NullMarked;

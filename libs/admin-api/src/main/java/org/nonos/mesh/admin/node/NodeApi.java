@@ -1,0 +1,41 @@
+package org.nonos.mesh.admin.node;
+
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.Page;
+
+/** The calls for status, diagnostics and settings of the node itself. */
+public final class NodeApi {
+
+    private NodeApi() {}
+
+    /** The node and its layers; answers even while a layer is down. */
+    public static Call<StatusJson> status() {
+        return Call.get(StatusJson.class, "status");
+    }
+
+    /** Checks reachability, router, clock and fetches. */
+    public static Call<DiagnosisJson> diagnosis() {
+        return Call.get(DiagnosisJson.class, "doctor");
+    }
+
+    /** The state roots, and which peers agree. */
+    public static Call<RootsJson> roots() {
+        return Call.get(RootsJson.class, "state");
+    }
+
+    /** All settings that the gateway's process was given. */
+    public static Call<Page<SettingJson>> settings() {
+        return Call.page(SettingJson.class, "settings");
+    }
+
+    /** Byte counts of the last hour. */
+    public static Call<Page<TrafficJson>> traffic() {
+        return Call.page(TrafficJson.class, "traffic");
+    }
+
+    /** Sets the log level of a layer, or of {@code all}, until the next start. */
+    public static Call<NoContent> setLogLevel(String layer, String level) {
+        return Call.put(NoContent.class, "log-levels/{layer}", layer).json(new LogLevelJson(level));
+    }
+}

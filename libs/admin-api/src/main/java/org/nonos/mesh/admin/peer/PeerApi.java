@@ -1,0 +1,74 @@
+package org.nonos.mesh.admin.peer;
+
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.PagedList;
+
+/** The calls for peers, links, invitations, bans and circuits. */
+public final class PeerApi {
+
+    private PeerApi() {}
+
+    /** The nodes that this one is linked to or has heard of. */
+    public static PagedList<PeerJson> list() {
+        return new PagedList<>(PeerJson.class, "peers");
+    }
+
+    /** Whether there is a link with a node, or why there is none. */
+    public static Call<LinkJson> link(String node) {
+        return Call.get(LinkJson.class, "peers/{node}/link", node);
+    }
+
+    /** Dials a node; {@link #link} reports the outcome. */
+    public static Call<NoContent> dial(String node, String endpoint) {
+        return Call.put(NoContent.class, "peers/{node}/link", node).json(new NewLinkJson(endpoint));
+    }
+
+    /** Closes a link; either node may dial again. */
+    public static Call<NoContent> drop(String node) {
+        return Call.delete("peers/{node}/link", node);
+    }
+
+    /** All nodes that the operator has banned. */
+    public static Call<Page<BanJson>> bans() {
+        return Call.page(BanJson.class, "bans");
+    }
+
+    /** Bans a node, even across restarts. */
+    public static Call<NoContent> ban(String node) {
+        return Call.put(NoContent.class, "bans/{node}", node);
+    }
+
+    /** Lifts a ban. */
+    public static Call<NoContent> unban(String node) {
+        return Call.delete("bans/{node}", node);
+    }
+
+    /** Makes an invitation. */
+    public static Call<InvitationJson> invite() {
+        return Call.post(InvitationJson.class, "invitations").repeatable();
+    }
+
+    /** Accepts an invitation; {@link #link} reports the outcome. */
+    public static Call<InvitedJson> accept(String uri) {
+        return Call.post(InvitedJson.class, "invitations/accept")
+                .json(new InvitationJson(uri, null, null))
+                .repeatable();
+    }
+
+    /** All circuits that start at the node. */
+    public static Call<Page<CircuitJson>> circuits() {
+        return Call.page(CircuitJson.class, "circuits");
+    }
+
+    /** The first 1 to 200 of the circuits. */
+    public static Call<Page<CircuitJson>> circuits(int limit) {
+        return circuits().query("limit", limit);
+    }
+
+    /** Nodes, links, circuits and transfers. */
+    public static Call<TopologyJson> topology() {
+        return Call.get(TopologyJson.class, "topology");
+    }
+}

@@ -1,0 +1,42 @@
+package org.nonos.mesh.admin.receipt;
+
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.PagedList;
+
+/** The calls for proof receipts. */
+public final class ReceiptApi {
+
+    private ReceiptApi() {}
+
+    /** The stored receipts. */
+    public static PagedList<ReceiptJson> list() {
+        return new PagedList<>(ReceiptJson.class, "receipts");
+    }
+
+    /** One receipt, with what it proves. */
+    public static Call<ReceiptJson> show(String receiptId) {
+        return Call.get(ReceiptJson.class, "receipts/{id}", receiptId);
+    }
+
+    /** How gossip verified a recent receipt. */
+    public static Call<VerificationJson> verification(String receiptId) {
+        return Call.get(VerificationJson.class, "receipts/{id}/verification", receiptId);
+    }
+
+    /** Attests that the node executed, published, relayed or seeded a capsule. */
+    public static Call<MadeReceiptJson> prove(String capsuleId, String kind) {
+        return Call.post(MadeReceiptJson.class, "receipts").json(new NewReceiptJson(capsuleId, kind));
+    }
+
+    /** Verifies a receipt given in hexadecimal digits; stores nothing. */
+    public static Call<VerdictJson> verify(String encoded) {
+        return Call.post(VerdictJson.class, "receipts/verify")
+                .json(new EncodedJson(encoded))
+                .repeatable();
+    }
+
+    /** Verifies, stores and gossips a receipt given in hexadecimal digits. */
+    public static Call<ReceiptJson> importReceipt(String encoded) {
+        return Call.post(ReceiptJson.class, "receipts/import").json(new EncodedJson(encoded));
+    }
+}

@@ -1,0 +1,21 @@
+package org.nonos.mesh.admin.run;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How to run a program.
+ *
+ * @param allow empty, clock, random or clock,random
+ * @param seconds time limit, 1 to 60; null: 60
+ * @param steps step limit; null: the node's
+ */
+public record RunOptions(
+        List<String> arguments,
+        String allow,
+        @Nullable Integer seconds,
+        @Nullable Long steps) {
+
+    /** No arguments, no permissions, and the node's limits. */
+    public static final RunOptions DEFAULT = new RunOptions(List.of(), "", null, null);
+}

@@ -1,0 +1,8 @@
+package org.nonos.mesh.admin.trust;
+
+/**
+ * The trust score of a node.
+ *
+ * @param verdict as in Trust
+ */
+public record ScoreJson(String onionAddress, String verdict, double score, int tier) {}
