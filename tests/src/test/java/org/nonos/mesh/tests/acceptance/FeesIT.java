@@ -141,7 +141,7 @@ class FeesIT {
                 free.millis(), free.freeShare(), paid.millis(), paid.freeShare());
         assertThat(free.freeShare()).as("four of five free fetches").isBetween(0.7, 0.9);
         assertThat(paid.freeShare()).as("four free fetches beside a paid one").isBetween(0.22, 0.35);
-        assertThat(paid.transfer().path("fare").asString("")).startsWith("fare 1");
+        assertThat(paid.transfer().fare()).startsWith("fare 1");
         books.awaitAddingUp();
         assertThat(fees(holder).path("total").path("seeding").asLong(0) - earnedBefore)
                 .as("a unit for each cell of the paid fetch but its first few")

@@ -10,6 +10,8 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.radio.BroadcastJson;
+import org.nonos.mesh.admin.radio.RadioApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
@@ -21,7 +23,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Sends something where no network is. */
 @Command(
@@ -83,9 +84,9 @@ final class BroadcastCommand implements Callable<Integer> {
         if ((time != null && port == null) || (file == null && (frameBytes != null || extraPercent != null))) {
             throw new CtlFailure(ExitCode.USAGE, "--for goes with --on; --frame-bytes and --extra go with --to");
         }
-        String name = NodeClient.encode(TypedText.word(what));
+        String name = TypedText.word(what);
         if (stop) {
-            return node.change("ended", client -> client.delete("radio/broadcasts/" + name));
+            return node.change("ended", RadioApi.endBroadcast(name));
         }
         long seconds = seconds(time == null ? "1h" : time);
         try (NodeClient client = node.connect()) {
@@ -93,11 +94,7 @@ final class BroadcastCommand implements Callable<Integer> {
                 write(client, name, file);
             } else if (port != null) {
                 node.show(
-                        System.out,
-                        client.post(
-                                "radio/broadcasts/" + name + "?port=" + NodeClient.encode(port) + "&seconds=" + seconds,
-                                ""),
-                        BroadcastCommand::print);
+                        System.out, client.exchange(RadioApi.broadcast(name, port, seconds)), BroadcastCommand::print);
             }
         }
         return ExitCode.OK;
@@ -119,13 +116,11 @@ final class BroadcastCommand implements Callable<Integer> {
                 Integer.MAX_VALUE, Math.round(Double.parseDouble(span.group(1).replace(',', '.')) * unit));
     }
 
-    private static void print(JsonNode broadcast) {
-        System.out.println(
-                "on " + RadioCommand.text(broadcast, "port") + " for " + RadioCommand.span(broadcast, "leftMillis")
-                        + "; a listener needs " + RadioCommand.text(broadcast, "symbolsNeeded")
-                        + " symbols, which take " + RadioCommand.span(broadcast, "passMillis"));
-        if (broadcast.path("passMillis").asLong(0)
-                > broadcast.path("leftMillis").asLong(0)) {
+    private static void print(BroadcastJson broadcast) {
+        System.out.println("on " + broadcast.port() + " for " + RadioCommand.span(broadcast.leftMillis())
+                + "; a listener needs " + broadcast.symbolsNeeded()
+                + " symbols, which take " + RadioCommand.span(broadcast.passMillis()));
+        if (broadcast.passMillis() > broadcast.leftMillis()) {
             System.err.println("note: it ends before anybody can have it all; give a longer --for");
         }
     }
@@ -134,8 +129,7 @@ final class BroadcastCommand implements Callable<Integer> {
         boolean sheet = to.toString().toLowerCase(Locale.ROOT).matches(".*\\.html?");
         int bytes = frameBytes != null ? frameBytes : sheet ? QrSheet.FRAME_BYTES : AirFrame.MAX_BYTES;
         byte[] frames;
-        try (InputStream in = client.make("radio/frames/" + name + "?frameBytes=" + bytes
-                + (extraPercent == null ? "" : "&extraPercent=" + extraPercent))) {
+        try (InputStream in = client.send(RadioApi.frames(name, bytes, extraPercent)).stream()) {
             frames = in.readNBytes(FrameFile.MAX_BYTES);
         }
         try {
@@ -148,7 +142,7 @@ final class BroadcastCommand implements Callable<Integer> {
         node.show(
                 System.out,
                 client.json().put("file", to.toString()).put("frames", count).put("frameBytes", bytes),
-                _ -> System.out.println("wrote " + to
+                () -> System.out.println("wrote " + to
                         + (sheet
                                 ? ": print it from a browser; mesh receive reads scans of it"
                                 : ": " + count + " frames of " + bytes + " bytes; mesh receive reads it")));

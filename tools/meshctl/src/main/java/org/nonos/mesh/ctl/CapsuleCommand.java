@@ -4,6 +4,11 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -20,7 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Publishing, listing, fetching and keeping capsules. */
 @Command(
@@ -50,21 +54,19 @@ final class CapsuleCommand {
         public Integer call() {
             try (NodeClient client = node.connect()) {
                 Table capsules = new Table("CAPSULE", "NAME", "VERSION", "SIZE", "HERE", "HOLDERS");
-                node.showAll(System.out, client, "capsules", capsules, List::row);
+                node.showAll(System.out, client, CapsuleApi.list(), capsules, List::row);
             }
             return ExitCode.OK;
         }
 
-        private static String[] row(JsonNode capsule) {
+        private static String[] row(CapsuleJson capsule) {
             return new String[] {
-                capsule.path("capsuleId").asString(""),
-                capsule.path("name").asString(""),
-                capsule.path("version").asString(""),
-                Sizes.bytes(capsule.path("length").asLong(0)),
-                capsule.path("held").asBoolean(false)
-                        ? capsule.path("pinned").asBoolean(false) ? "pinned" : "yes"
-                        : "no",
-                String.valueOf(capsule.path("holders").size())
+                capsule.capsuleId(),
+                capsule.name(),
+                capsule.version(),
+                Sizes.bytes(capsule.length()),
+                capsule.held() ? capsule.pinned() ? "pinned" : "yes" : "no",
+                String.valueOf(capsule.holders().size())
             };
         }
     }
@@ -121,30 +123,31 @@ final class CapsuleCommand {
             PrintStream out = target != null && target.isStandardOutput() ? System.err : System.out;
             boolean terminal = Terminal.isInteractive() && !node.json;
             try (NodeClient client = node.connect()) {
-                JsonNode done = new CapsuleFetch(client, id, System.err)
-                        .run(query(), waitSeconds, new ProgressBar(System.err, terminal, "fetching "));
+                Answer<TransferJson> done = new CapsuleFetch(client, id, System.err)
+                        .run(
+                                new FetchOptions(legs, profile, false, fare.fare, fare.atMost),
+                                waitSeconds,
+                                new ProgressBar(System.err, terminal, "fetching "));
                 if (target != null) {
                     save(client, id, target, terminal);
                 }
                 node.show(out, done, answer -> {
-                    out.println(summary(answer));
+                    out.println(CapsuleFetch.isHeld(done) ? "this node holds the capsule already" : summary(answer));
                     fare.tell(out, answer);
                 });
             }
             return ExitCode.OK;
         }
 
-        private static String summary(JsonNode transfer) {
-            return CapsuleFetch.isHeld(transfer)
-                    ? "this node holds the capsule already"
-                    : "verified " + transfer.path("verifiedChunks").asInt(0) + " chunks, rebuilt "
-                            + transfer.path("rebuiltChunks").asInt(0) + " of them from parities, refused "
-                            + transfer.path("refusedShards").asInt(0) + " shards";
+        private static String summary(TransferJson transfer) {
+            return "verified " + transfer.verifiedChunks() + " chunks, rebuilt "
+                    + transfer.rebuiltChunks() + " of them from parities, refused "
+                    + transfer.refusedShards() + " shards";
         }
 
         private static void save(NodeClient client, String id, Target target, boolean terminal) {
             TransferBar bar = new TransferBar(System.err, terminal, "writing  ");
-            try (Download download = client.download("capsules/" + id + "/content")) {
+            try (Download download = client.download(CapsuleApi.content(id))) {
                 bar.expect(download.length());
                 if (download.endsWith(FolderCapsule.ENDING)) {
                     target.saveFolder(download, bar);
@@ -155,48 +158,34 @@ final class CapsuleCommand {
                 bar.clear();
             }
         }
-
-        private String query() {
-            java.util.List<String> wanted = new java.util.ArrayList<>(fare.parameters());
-            if (legs != 0) {
-                wanted.add("legs=" + legs);
-            }
-            if (!profile.equals("frugal")) {
-                wanted.add("profile=" + java.net.URLEncoder.encode(profile, java.nio.charset.StandardCharsets.UTF_8));
-            }
-            return wanted.isEmpty() ? "" : "?" + String.join("&", wanted);
-        }
     }
 
     @Command(name = "remove", mixinStandardHelpOptions = true, description = "Deletes this node's copy.")
     int remove(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
-        return node.change(
-                "removed from this node; others keep their copies", client -> client.delete("capsules/" + id(capsule)));
+        return node.change("removed from this node; others keep their copies", CapsuleApi.remove(id(capsule)));
     }
 
     @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Cancels a fetch; received data is kept.")
     int cancel(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
-        return node.change(
-                "cancelled; mesh capsule remove deletes what came",
-                client -> client.delete("capsules/" + id(capsule) + "/fetch"));
+        return node.change("cancelled; mesh capsule remove deletes what came", CapsuleApi.cancelFetch(id(capsule)));
     }
 
     @Command(name = "pin", mixinStandardHelpOptions = true, description = "Protects a capsule from eviction.")
     int pin(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
-        return node.change("pinned", client -> client.put("capsules/" + id(capsule) + "/pin", "{}"));
+        return node.change("pinned", CapsuleApi.pin(id(capsule)));
     }
 
     @Command(name = "unpin", mixinStandardHelpOptions = true, description = "Allows a capsule to be evicted.")
     int unpin(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
-        return node.change("unpinned", client -> client.delete("capsules/" + id(capsule) + "/pin"));
+        return node.change("unpinned", CapsuleApi.unpin(id(capsule)));
     }
 
     static String id(String typed) {

@@ -1,6 +1,11 @@
 package org.nonos.mesh.ctl;
 
 import java.io.PrintStream;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.ProgressBar;
@@ -16,6 +21,9 @@ final class CapsuleFetch {
 
     private static final long POLL_MILLIS = 250;
 
+    /** A field of {@code --json} that no node sends. */
+    private static final String HELD = "held";
+
     private final NodeClient client;
     private final String capsuleId;
     private final PrintStream err;
@@ -27,34 +35,33 @@ final class CapsuleFetch {
     }
 
     /**
-     * @param query of the call that starts it
      * @param waitSeconds how long the capsule's manifest may be on its way
      * @return the transfer when it is done
      */
-    JsonNode run(String query, int waitSeconds, ProgressBar bar) {
-        JsonNode started = start(query, waitSeconds);
-        return isHeld(started) ? started : TransferProgress.follow(client, started, bar);
+    Answer<TransferJson> run(FetchOptions options, int waitSeconds, ProgressBar bar) {
+        Answer<TransferJson> started = start(options, waitSeconds);
+        return isHeld(started) ? started : TransferProgress.follow(client, started.value(), bar);
     }
 
     /** For a capsule that is to be run: the copy is offered to nobody. Answers its id. */
     static String unlisted(NodeClient client, String typed) {
         String id = CapsuleCommand.id(typed);
         new CapsuleFetch(client, id, System.err)
-                .run("?unlisted=true", 15, new ProgressBar(System.err, Terminal.isInteractive(), "fetching "));
+                .run(FetchOptions.UNLISTED, 15, new ProgressBar(System.err, Terminal.isInteractive(), "fetching "));
         return id;
     }
 
     /** Whether there was nothing to fetch. */
-    static boolean isHeld(JsonNode transfer) {
-        return transfer.path("held").asBoolean(false);
+    static boolean isHeld(Answer<TransferJson> transfer) {
+        return transfer.json().has(HELD);
     }
 
-    private JsonNode start(String query, int waitSeconds) {
+    private Answer<TransferJson> start(FetchOptions options, int waitSeconds) {
         long begun = System.nanoTime();
         boolean told = false;
         while (true) {
             try {
-                return client.postRepeatable("capsules/" + capsuleId + "/fetch" + query, "{}");
+                return client.exchange(CapsuleApi.fetch(capsuleId, options));
             } catch (CtlFailure refusal) {
                 if (refusal.exitCode() == ExitCode.FAILED) {
                     return held(refusal);
@@ -74,27 +81,28 @@ final class CapsuleFetch {
     }
 
     /** A transfer that had nothing to do, if the node refused because it holds the capsule. */
-    private JsonNode held(CtlFailure refusal) {
-        JsonNode capsule;
+    private Answer<TransferJson> held(CtlFailure refusal) {
+        CapsuleJson capsule;
         try {
-            capsule = client.get("capsules/" + capsuleId);
+            capsule = client.send(CapsuleApi.show(capsuleId));
         } catch (CtlFailure e) {
             throw refusal;
         }
-        if (!capsule.path("held").asBoolean(false)) {
+        if (!capsule.held()) {
             throw refusal;
         }
-        long length = capsule.path("length").asLong(0);
-        return client.json()
+        long length = capsule.length();
+        JsonNode done = client.json()
                 .put("capsuleId", capsuleId)
                 .put("state", "done")
-                .put("held", true)
+                .put(HELD, true)
                 .put("doneBytes", length)
                 .put("totalBytes", length)
                 .put("readableBytes", length)
                 .put("verifiedChunks", 0)
                 .put("rebuiltChunks", 0)
                 .put("refusedShards", 0);
+        return Answer.read(done, TransferJson.class);
     }
 
     private static void pause() {

@@ -15,9 +15,8 @@ final class CapsuleToRun {
             description = "clock, random or clock,random, for a capsule that asks for the real ones")
     String allowed = "";
 
-    /** Fetches the capsule if need be. The path ends in a query, to which more can be added. */
-    String path(NodeClient client, String resource) {
-        return "capsules/" + CapsuleFetch.unlisted(client, capsule) + "/" + resource + "?allow="
-                + NodeClient.encode(allowed);
+    /** Fetches the capsule if need be, and returns its id. */
+    String fetch(NodeClient client) {
+        return CapsuleFetch.unlisted(client, capsule);
     }
 }

@@ -1,9 +1,16 @@
 package org.nonos.mesh.ctl;
 
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.ceremony.CeremoniesJson;
+import org.nonos.mesh.admin.ceremony.CeremonyApi;
+import org.nonos.mesh.admin.ceremony.CeremonyJson;
+import org.nonos.mesh.admin.ceremony.ContributionJson;
+import org.nonos.mesh.admin.ceremony.JoinJson;
+import org.nonos.mesh.admin.ceremony.NewCeremonyJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -18,8 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /** Making Groth16 keys together. */
 @Command(
@@ -37,8 +42,6 @@ import tools.jackson.databind.ObjectMapper;
             CeremonyCommand.Export.class
         })
 final class CeremonyCommand {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private CeremonyCommand() {}
 
@@ -83,21 +86,18 @@ final class CeremonyCommand {
 
         @Override
         public Integer call() {
-            Map<String, Object> body = new LinkedHashMap<>();
-            body.put("circuit", circuit);
-            body.put(
-                    "participants",
-                    participants.stream().map(CeremonyCommand::participant).toList());
-            body.put("cyclesPerTurn", cyclesPerTurn);
-            try (NodeClient client = node.connect()) {
-                node.show(System.out, client.post("ceremony", JSON.writeValueAsString(body)), answer -> {
-                    String id = answer.path("ceremonyId").asString("");
-                    System.out.println("ceremony  " + id);
-                    System.out.println("next      each participant runs: mesh ceremony join " + id);
-                    System.out.println("          and you watch it with: mesh ceremony status --follow " + id);
-                });
-            }
-            return ExitCode.OK;
+            NewCeremonyJson plan = new NewCeremonyJson(
+                    circuit,
+                    new ArrayList<@Nullable String>(participants.stream()
+                            .map(CeremonyCommand::participant)
+                            .toList()),
+                    cyclesPerTurn);
+            return node.ask(CeremonyApi.start(plan), answer -> {
+                String id = answer.ceremonyId();
+                System.out.println("ceremony  " + id);
+                System.out.println("next      each participant runs: mesh ceremony join " + id);
+                System.out.println("          and you watch it with: mesh ceremony status --follow " + id);
+            });
         }
     }
 
@@ -126,9 +126,7 @@ final class CeremonyCommand {
 
         @Override
         public Integer call() {
-            Map<String, Object> body = new LinkedHashMap<>();
-            body.put("contribute", true);
-            body.put("entropy", new String(entropy));
+            JoinJson body = new JoinJson(true, new String(entropy));
             java.util.Arrays.fill(entropy, ' ');
             return joined(node, ceremonyId, body, !detach);
         }
@@ -151,14 +149,14 @@ final class CeremonyCommand {
 
         @Override
         public Integer call() {
-            return joined(node, ceremonyId, Map.of("contribute", false), true);
+            return joined(node, ceremonyId, new JoinJson(false, null), true);
         }
     }
 
-    private static int joined(NodeOptions node, String typedId, Map<String, Object> body, boolean wait) {
+    private static int joined(NodeOptions node, String typedId, JoinJson body, boolean wait) {
         String ceremonyId = checked(typedId);
         try (NodeClient client = node.connect()) {
-            JsonNode answer = client.post("ceremony/" + ceremonyId + "/join", JSON.writeValueAsString(body));
+            Answer<CeremonyJson> answer = client.exchange(CeremonyApi.join(ceremonyId, body));
             if (!wait) {
                 node.show(System.out, answer, CeremonyCommand::print);
                 return ExitCode.OK;
@@ -169,10 +167,10 @@ final class CeremonyCommand {
 
     private static int followed(NodeOptions node, NodeClient client, String ceremonyId) {
         boolean quiet = node.json;
-        JsonNode end =
+        Answer<CeremonyJson> end =
                 CeremonyProgress.follow(client, ceremonyId, System.err, Terminal.isInteractive() && !quiet, quiet);
         node.show(System.out, end, CeremonyCommand::print);
-        return end.path("state").asString("").equals("failed") ? ExitCode.FAILED : ExitCode.OK;
+        return end.value().state().equals("failed") ? ExitCode.FAILED : ExitCode.OK;
     }
 
     @Command(
@@ -194,11 +192,12 @@ final class CeremonyCommand {
         public Integer call() {
             try (NodeClient client = node.connect()) {
                 if (ceremonyId.isEmpty()) {
-                    node.show(System.out, client.get("ceremony"), CeremonyCommand::list);
+                    node.show(System.out, client.exchange(CeremonyApi.list()), CeremonyCommand::list);
                 } else if (follow) {
                     return followed(node, client, checked(ceremonyId));
                 } else {
-                    node.show(System.out, client.get("ceremony/" + checked(ceremonyId)), CeremonyCommand::print);
+                    node.show(
+                            System.out, client.exchange(CeremonyApi.show(checked(ceremonyId))), CeremonyCommand::print);
                 }
             }
             return ExitCode.OK;
@@ -225,48 +224,44 @@ final class CeremonyCommand {
         public Integer call() {
             Target target = Target.of(output);
             try (NodeClient client = node.connect();
-                    Download key = client.download("ceremony/" + checked(ceremonyId) + "/key")) {
+                    Download key = client.download(CeremonyApi.key(checked(ceremonyId)))) {
                 target.save(key, written -> {});
             }
             return ExitCode.OK;
         }
     }
 
-    private static void list(JsonNode answer) {
+    private static void list(CeremoniesJson answer) {
         Table ceremonies = new Table("CEREMONY", "CIRCUIT", "STATE", "CONTRIBUTIONS", "NEXT");
-        for (JsonNode ceremony : answer.path("items")) {
+        for (CeremonyJson ceremony : answer.items()) {
             ceremonies.row(
-                    ceremony.path("ceremonyId").asString(""),
-                    ceremony.path("circuit").asString(""),
-                    ceremony.path("state").asString(""),
-                    String.valueOf(ceremony.path("contributions").size()),
-                    ceremony.path("next").asString(""));
+                    ceremony.ceremonyId(),
+                    ceremony.circuit(),
+                    ceremony.state(),
+                    String.valueOf(ceremony.contributions().size()),
+                    ceremony.next());
         }
         ceremonies.print(System.out, "");
-        StringBuilder circuits = new StringBuilder();
-        for (JsonNode circuit : answer.path("circuits")) {
-            circuits.append(circuits.isEmpty() ? "" : ", ").append(circuit.asString(""));
-        }
+        String circuits = String.join(", ", answer.circuits());
         System.out.println("circuits known here: " + (circuits.isEmpty() ? "none" : circuits));
     }
 
-    private static void print(JsonNode ceremony) {
-        System.out.println("ceremony  " + ceremony.path("ceremonyId").asString(""));
-        System.out.println("circuit   " + ceremony.path("circuit").asString("") + ", 2^"
-                + ceremony.path("logSize").asInt(0) + " rows");
-        System.out.println("state     " + ceremony.path("state").asString(""));
-        if (ceremony.path("keyId").isString()) {
-            System.out.println("key       " + ceremony.path("keyId").asString(""));
+    private static void print(CeremonyJson ceremony) {
+        System.out.println("ceremony  " + ceremony.ceremonyId());
+        System.out.println("circuit   " + ceremony.circuit() + ", 2^" + ceremony.logSize() + " rows");
+        System.out.println("state     " + ceremony.state());
+        if (ceremony.keyId() != null) {
+            System.out.println("key       " + ceremony.keyId());
         }
         Table contributions = new Table("TURN", "PHASE", "CONTRIBUTOR", "CYCLE");
-        for (JsonNode made : ceremony.path("contributions")) {
+        for (ContributionJson made : ceremony.contributions()) {
             contributions.row(
-                    String.valueOf(made.path("turn").asInt(0)),
-                    String.valueOf(made.path("phase").asInt(0)),
-                    made.path("contributor").asString(""),
-                    String.valueOf(made.path("cycle").asLong(0)));
+                    String.valueOf(made.turn()),
+                    String.valueOf(made.phase()),
+                    made.contributor(),
+                    String.valueOf(made.cycle()));
         }
         contributions.print(System.out, "");
-        System.out.println("next      " + ceremony.path("next").asString(""));
+        System.out.println("next      " + ceremony.next());
     }
 }

@@ -1,12 +1,14 @@
 package org.nonos.mesh.ctl;
 
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.run.RerunJson;
+import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Checks an <i>executed</i> receipt. */
 @Command(
@@ -28,14 +30,13 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (NodeClient client = node.connect()) {
             System.err.println("fetching and running what it names");
-            JsonNode answer = rerun(client);
-            String verdict = answer.path("verdict").asString("");
-            node.show(System.out, answer, _ -> {
-                System.out.println(verdict.replace('-', ' ') + ": "
-                        + answer.path("sentence").asString(""));
+            Answer<RerunJson> answer = rerun(client);
+            String verdict = answer.value().verdict();
+            node.show(System.out, answer, rerun -> {
+                System.out.println(verdict.replace('-', ' ') + ": " + rerun.sentence());
                 if (verdict.equals("same")) {
-                    System.out.println("to attest it too: mesh receipt prove --kind executed --capsule "
-                            + answer.path("recordId").asString(""));
+                    System.out.println(
+                            "to attest it too: mesh receipt prove --kind executed --capsule " + rerun.recordId());
                 }
             });
             return switch (verdict) {
@@ -46,10 +47,10 @@ final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    private JsonNode rerun(NodeClient client) throws InterruptedException {
+    private Answer<RerunJson> rerun(NodeClient client) throws InterruptedException {
         for (int tries = 1; ; tries++) {
             try {
-                return client.postBytes("receipts/" + NodeClient.encode(receipt.strip()) + "/rerun", new byte[0]);
+                return client.exchange(RunApi.rerun(receipt.strip()));
             } catch (CtlFailure e) {
                 if (e.exitCode() != ExitCode.NOT_FOUND || tries == TRIES) {
                     throw e;

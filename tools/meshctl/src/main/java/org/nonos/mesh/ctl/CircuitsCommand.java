@@ -1,12 +1,13 @@
 package org.nonos.mesh.ctl;
 
 import java.util.concurrent.Callable;
-import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.peer.CircuitJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.databind.JsonNode;
 
 /** Lists the circuits that start at this node. */
 @Command(
@@ -20,43 +21,34 @@ final class CircuitsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (NodeClient client = node.connect()) {
-            node.show(System.out, client.get("circuits"), CircuitsCommand::print);
-        }
-        return ExitCode.OK;
+        return node.ask(PeerApi.circuits(), CircuitsCommand::print);
     }
 
-    private static void print(JsonNode answer) {
+    private static void print(Page<CircuitJson> answer) {
         Table circuits =
                 new Table("CIRCUIT", "STATE", "PATH", "BUILT IN", "IN", "OUT", "STREAMS", "CYCLE", "FARE", "PRIVACY");
-        for (JsonNode circuit : answer.path("items")) {
+        for (CircuitJson circuit : answer.items()) {
             circuits.row(
-                    circuit.path("handle").asString(""),
-                    circuit.path("state").asString(""),
-                    String.join(
-                            " > ",
-                            circuit.path("path")
-                                    .valueStream()
-                                    .map(hop -> Sizes.brief(hop.asString("")))
-                                    .toList()),
-                    Sizes.seconds(circuit.path("buildMillis").asLong(0)),
-                    Sizes.bytes(circuit.path("bytesIn").asLong(0)),
-                    Sizes.bytes(circuit.path("bytesOut").asLong(0)),
-                    circuit.path("openStreams").asString("0"),
-                    circuit.path("proven").asBoolean(false) ? "proven" : "unproven",
+                    circuit.handle(),
+                    circuit.state(),
+                    String.join(" > ", circuit.path().stream().map(Sizes::brief).toList()),
+                    Sizes.seconds(circuit.buildMillis()),
+                    Sizes.bytes(circuit.bytesIn()),
+                    Sizes.bytes(circuit.bytesOut()),
+                    String.valueOf(circuit.openStreams()),
+                    circuit.proven() ? "proven" : "unproven",
                     fare(circuit),
-                    circuit.path("anonymity").asString(""));
+                    circuit.anonymity());
         }
         circuits.print(System.out, "");
     }
 
-    private static String fare(JsonNode circuit) {
-        int fare = circuit.path("fare").asInt(0);
-        long spent = circuit.path("spentUnits").asLong(0);
+    private static String fare(CircuitJson circuit) {
+        int fare = circuit.fare();
+        long spent = circuit.spentUnits();
         String paid = fare == 0
                 ? "free"
-                : fare + ", " + circuit.path("paidHops").asInt(0) + " of "
-                        + circuit.path("path").size() + " hops paid";
+                : fare + ", " + circuit.paidHops() + " of " + circuit.path().size() + " hops paid";
         return spent == 0 ? paid : paid + ", " + Sizes.count(spent) + " units";
     }
 }

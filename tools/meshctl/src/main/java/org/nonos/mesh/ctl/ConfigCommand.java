@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeProcess;
 import picocli.CommandLine.Command;
@@ -44,15 +44,8 @@ final class ConfigCommand {
             mixinStandardHelpOptions = true,
             description = "Lists the settings that the running node was given.")
     int show(@Mixin NodeOptions node) {
-        try (NodeClient client = node.connect()) {
-            node.show(
-                    System.out,
-                    client.get("settings"),
-                    all -> all.path("items")
-                            .forEach(it -> System.out.println(it.path("key").asString("") + "="
-                                    + it.path("value").asString(""))));
-        }
-        return ExitCode.OK;
+        return node.ask(
+                NodeApi.settings(), all -> all.items().forEach(it -> System.out.println(it.key() + "=" + it.value())));
     }
 
     @Command(name = "log", mixinStandardHelpOptions = true, description = "Sets the running node's log level.")
@@ -60,10 +53,6 @@ final class ConfigCommand {
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "LEVEL", description = "error, warn, info, debug or trace") String level,
             @Option(names = "--layer", paramLabel = "LAYER", defaultValue = "all") String layer) {
-        return node.change(
-                "set until the next start",
-                client -> client.put(
-                        "log-levels/" + NodeClient.encode(layer),
-                        client.json().put("level", level).toString()));
+        return node.change("set until the next start", NodeApi.setLogLevel(layer, level));
     }
 }

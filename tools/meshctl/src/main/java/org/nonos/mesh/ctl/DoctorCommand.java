@@ -1,14 +1,17 @@
 package org.nonos.mesh.ctl;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.node.CheckJson;
+import org.nonos.mesh.admin.node.DiagnosisJson;
+import org.nonos.mesh.admin.node.LayerJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.node.StatusJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.NodeClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Says how the node stands in its network, and what to do about it. */
 @Command(
@@ -27,32 +30,33 @@ final class DoctorCommand implements Callable<Integer> {
     public Integer call() {
         try (NodeClient client = node.connect()) {
             if (peer.isBlank()) {
-                node.show(System.out, client.get("doctor"), answer -> print(answer, client.get("status")));
+                node.show(
+                        System.out,
+                        client.exchange(NodeApi.diagnosis()),
+                        answer -> print(answer, client.send(NodeApi.status())));
             } else {
                 node.show(
                         System.out,
-                        client.get("peers/" + URLEncoder.encode(peer.strip(), StandardCharsets.UTF_8) + "/link"),
-                        link -> print("link", link));
+                        client.exchange(PeerApi.link(peer.strip())),
+                        link -> print("link", link.sentence(), link.remedy()));
             }
         }
         return ExitCode.OK;
     }
 
     /** With the layers' findings, such as a port that is taken. */
-    private static void print(JsonNode diagnosis, JsonNode status) {
-        diagnosis.path("checks").forEach(check -> print(check.path("topic").asString(""), check));
-        List<String> said = diagnosis.findValuesAsString("sentence");
-        for (JsonNode layer : status.path("layers")) {
-            layer.path("findings")
-                    .valueStream()
-                    .filter(finding -> !said.contains(finding.path("sentence").asString("")))
-                    .forEach(finding -> print(layer.path("name").asString(""), finding));
+    private static void print(DiagnosisJson diagnosis, StatusJson status) {
+        diagnosis.checks().forEach(check -> print(check.topic(), check.sentence(), check.remedy()));
+        List<String> said = diagnosis.checks().stream().map(CheckJson::sentence).toList();
+        for (LayerJson layer : status.layers()) {
+            layer.findings().stream()
+                    .filter(finding -> !said.contains(finding.sentence()))
+                    .forEach(finding -> print(layer.name(), finding.sentence(), finding.remedy()));
         }
     }
 
-    private static void print(String topic, JsonNode check) {
-        System.out.printf("%-10s %s%n", topic, check.path("sentence").asString(""));
-        String remedy = check.path("remedy").asString("");
+    private static void print(String topic, String sentence, String remedy) {
+        System.out.printf("%-10s %s%n", topic, sentence);
         if (!remedy.isEmpty()) {
             System.out.printf("%-10s -> %s%n", "", remedy);
         }

@@ -6,6 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.event.EventApi;
+import org.nonos.mesh.admin.event.NewOperatorEventJson;
+import org.nonos.mesh.admin.event.OperatorEventJson;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -14,8 +18,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Operator events: short signed notices to all nodes. */
 @Command(
@@ -45,16 +47,9 @@ final class EventCommand {
 
         @Override
         public Integer call() {
-            try (NodeClient client = node.connect()) {
-                ObjectNode event = client.json().put("type", type).put("text", String.join(" ", words));
-                attributes.forEach(event.putObject("attributes")::put);
-                node.show(
-                        System.out,
-                        client.post("operator-events", event.toString()),
-                        sent -> System.out.println(
-                                "sent as " + sent.path("issuer").asString("")));
-            }
-            return ExitCode.OK;
+            NewOperatorEventJson event = new NewOperatorEventJson(
+                    type, String.join(" ", words), new LinkedHashMap<String, @Nullable String>(attributes));
+            return node.ask(EventApi.send(event), sent -> System.out.println("sent as " + sent.issuer()));
         }
     }
 
@@ -70,24 +65,24 @@ final class EventCommand {
         public Integer call() {
             try (NodeClient client = node.connect()) {
                 Table events = new Table("SENT", "FROM", "TYPE", "TEXT");
-                node.showAll(System.out, client, "operator-events", events, Listing::row, "This node knows no events.");
+                node.showAll(
+                        System.out,
+                        client,
+                        EventApi.operatorEvents(),
+                        events,
+                        Listing::row,
+                        "This node knows no events.");
             }
             return ExitCode.OK;
         }
 
-        private static String[] row(JsonNode event) {
-            StringBuilder text = new StringBuilder(event.path("text").asString(""));
-            for (Map.Entry<String, JsonNode> attribute :
-                    event.path("attributes").properties()) {
-                text.append(" [%s=%s]"
-                        .formatted(attribute.getKey(), attribute.getValue().asString("")));
-            }
+        private static String[] row(OperatorEventJson event) {
+            StringBuilder text = new StringBuilder(event.text());
+            event.attributes().forEach((name, value) -> text.append(" [%s=%s]".formatted(name, value)));
             return new String[] {
-                Instant.ofEpochSecond(event.path("atMillis").asLong(0) / 1_000).toString(),
-                event.path("own").asBoolean(false)
-                        ? "this node"
-                        : Sizes.brief(event.path("issuer").asString("")),
-                PeerText.plain(event.path("type").asString("")),
+                Instant.ofEpochSecond(event.atMillis() / 1_000).toString(),
+                event.own() ? "this node" : Sizes.brief(event.issuer()),
+                PeerText.plain(event.type()),
                 PeerText.plain(text)
             };
         }

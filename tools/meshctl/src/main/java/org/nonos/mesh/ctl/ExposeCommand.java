@@ -1,14 +1,20 @@
 package org.nonos.mesh.ctl;
 
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.expose.ExposeApi;
+import org.nonos.mesh.admin.expose.NewServiceJson;
+import org.nonos.mesh.admin.expose.ServiceJson;
+import org.nonos.mesh.admin.expose.ServicesJson;
+import org.nonos.mesh.admin.overlay.OverlayApi;
+import org.nonos.mesh.admin.overlay.OverlayServiceJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.ServiceReach;
@@ -19,9 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Makes a TCP service of this machine reachable in the mesh; without a port, lists those that are. */
 @Command(
@@ -36,7 +39,6 @@ final class ExposeCommand implements Callable<Integer> {
     private static final int STANDARD_PORT = 80;
     private static final String USUAL_SOCKS_PORT = "40513";
     private static final Pattern SERVICE_ID = Pattern.compile("[0-9a-f]{16}");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @Mixin
     NodeOptions node = new NodeOptions();
@@ -94,20 +96,19 @@ final class ExposeCommand implements Callable<Integer> {
             if (targetPort != null) {
                 add(client, targetPort);
             } else if (!changed.isEmpty()) {
-                String body = JSON.writeValueAsString(Map.of("clients", clients));
-                node.show(System.out, client.put("services/" + changed + "/clients", body), answer -> {
+                node.show(System.out, client.exchange(ExposeApi.allow(changed, clients)), answer -> {
                     System.out.println(name(answer));
                     System.out.println(audience(answer));
                 });
             } else if (!removed.isEmpty()) {
-                client.delete("services/" + removed);
+                client.send(ExposeApi.remove(removed));
             } else if (!foreign.isEmpty()) {
                 node.show(
                         System.out,
-                        client.get("services/client-keys/" + foreign),
-                        answer -> System.out.println(answer.path("key").asString("")));
+                        client.exchange(ExposeApi.clientKey(foreign)),
+                        answer -> System.out.println(answer.key()));
             } else {
-                node.show(System.out, client.get("services"), ExposeCommand::print);
+                node.show(System.out, client.exchange(ExposeApi.list()), ExposeCommand::print);
             }
         }
         return ExitCode.OK;
@@ -163,27 +164,25 @@ final class ExposeCommand implements Callable<Integer> {
     }
 
     private void add(NodeClient client, int target) {
-        if (overlay && client.get("overlay").path("network").asString("").isEmpty()) {
+        if (overlay && client.send(OverlayApi.show()).network().isEmpty()) {
             throw new CtlFailure(ExitCode.FAILED, OverlayCommand.NONE);
         }
-        Map<String, Object> asked = new LinkedHashMap<>();
-        asked.put("targetPort", target);
-        asked.put("port", port == null ? STANDARD_PORT : port);
-        asked.put("atNode", atNode);
-        asked.put("clients", clients);
-        JsonNode added = client.post("services", JSON.writeValueAsString(asked));
-        if (overlay && added instanceof ObjectNode service) {
-            service.set("overlay", client.put("services/" + added.path("id").asString("") + "/overlay", "{}"));
+        Answer<ServiceJson> added = client.exchange(ExposeApi.add(new NewServiceJson(
+                target, port == null ? STANDARD_PORT : port, atNode, new ArrayList<@Nullable String>(clients))));
+        Answer<OverlayServiceJson> inOverlay =
+                overlay ? client.exchange(OverlayApi.expose(added.value().id())) : null;
+        if (inOverlay != null) {
+            added.json().asObject().set("overlay", inOverlay.json());
         }
-        String socks = client.get("services").path("socks").asString("");
+        String socks = client.send(ExposeApi.list()).socks();
         node.show(System.out, added, answer -> {
             System.out.println(name(answer) + " reaches 127.0.0.1:" + target);
-            if (overlay) {
-                System.out.println(OverlayCommand.service(answer.path("overlay")));
+            if (inOverlay != null) {
+                System.out.println(OverlayCommand.service(inOverlay.value()));
             }
             System.out.println(audience(answer));
-            String address = answer.path("address").asString("");
-            int named = answer.path("port").asInt(STANDARD_PORT);
+            String address = answer.address();
+            int named = answer.port();
             System.out.println((clients.isEmpty() ? "From any node: " : "From a client's node: ")
                     + ServiceReach.command(address, named, target, "127.0.0.1:" + USUAL_SOCKS_PORT));
             System.out.println("Where a node's SOCKS port is not " + USUAL_SOCKS_PORT + ", name its own" + own(socks));
@@ -200,13 +199,13 @@ final class ExposeCommand implements Callable<Integer> {
     }
 
     /** Port 80 goes without saying. */
-    private static String name(JsonNode service) {
-        int port = service.path("port").asInt(0);
-        return service.path("address").asString("") + (port == STANDARD_PORT ? "" : ":" + port);
+    private static String name(ServiceJson service) {
+        int port = service.port();
+        return service.address() + (port == STANDARD_PORT ? "" : ":" + port);
     }
 
-    private static String audience(JsonNode service) {
-        int clients = service.path("clients").size();
+    private static String audience(ServiceJson service) {
+        int clients = service.clients().size();
         return clients == 0
                 ? "It is open to everyone who has the address."
                 : "It is for " + clients(clients) + " only; nobody else can find it.";
@@ -216,19 +215,19 @@ final class ExposeCommand implements Callable<Integer> {
         return count == 1 ? "1 client" : count + " clients";
     }
 
-    private static void print(JsonNode answer) {
+    private static void print(ServicesJson answer) {
         Table services = new Table("ID", "ADDRESS", "REACHES", "STATE", "FOR");
-        for (JsonNode service : answer.path("items")) {
-            int clients = service.path("clients").size();
+        for (ServiceJson service : answer.items()) {
+            int clients = service.clients().size();
             services.row(
-                    service.path("id").asString(""),
+                    service.id(),
                     name(service),
-                    "127.0.0.1:" + service.path("targetPort").asInt(0),
-                    service.path("state").asString(""),
+                    "127.0.0.1:" + service.targetPort(),
+                    service.state(),
                     clients == 0 ? "everyone" : clients(clients));
         }
         services.print(System.out, "");
-        String socks = answer.path("socks").asString("");
+        String socks = answer.socks();
         System.out.println(
                 socks.isEmpty() ? "SOCKS5 does not listen." : "SOCKS5 for programs of this machine: " + socks);
     }

@@ -1,13 +1,11 @@
 package org.nonos.mesh.ctl;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.protocol.fee.Fares;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 
 /** What the circuits of a fetch are to pay. */
 final class FareOptions {
@@ -39,22 +37,10 @@ final class FareOptions {
         }
     }
 
-    /** Of the call that starts the fetch. */
-    List<String> parameters() {
-        List<String> parameters = new ArrayList<>();
-        if (fare != null) {
-            parameters.add("fare=" + fare);
-        }
-        if (atMost != null) {
-            parameters.add("atMost=" + atMost);
-        }
-        return parameters;
-    }
-
     /** That a fetch was free is no news to somebody who has not asked for a fare. */
-    void tell(PrintStream out, JsonNode transfer) {
-        String paid = transfer.path("fare").asString("");
-        if (!paid.isEmpty() && (fare != null || atMost != null || !paid.startsWith("free"))) {
+    void tell(PrintStream out, TransferJson transfer) {
+        String paid = transfer.fare();
+        if (!paid.isEmpty() && (fare != null || atMost != null || transfer.paidFare() > 0)) {
             out.println("circuits: " + paid);
         }
     }

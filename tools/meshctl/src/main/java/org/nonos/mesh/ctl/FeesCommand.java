@@ -3,7 +3,8 @@ package org.nonos.mesh.ctl;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
+import org.nonos.mesh.admin.fee.AccountJson;
+import org.nonos.mesh.admin.fee.FeeApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.FeeStatement;
@@ -12,7 +13,6 @@ import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** What the node has earned, spent and owes; its bills. */
 @Command(
@@ -28,10 +28,7 @@ final class FeesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (NodeClient client = statement.connect()) {
-            statement.show(System.out, client.get("fees"), new FeeStatement(System.out)::print);
-        }
-        return ExitCode.OK;
+        return statement.ask(FeeApi.statement(), new FeeStatement(System.out)::print);
     }
 
     @Command(
@@ -42,11 +39,13 @@ final class FeesCommand implements Callable<Integer> {
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "PEER", description = "its onion address, or the prefix that mesh fees shows")
                     String peer) {
-        return change(
-                node,
-                client -> client.post(
-                        "fees/bills",
-                        client.json().put("peer", address(client, peer)).toString()));
+        try (NodeClient client = node.connect()) {
+            node.show(
+                    System.out,
+                    client.exchange(FeeApi.bill(address(client, peer))),
+                    new FeeStatement(System.out)::printBill);
+        }
+        return ExitCode.OK;
     }
 
     @Command(
@@ -54,8 +53,7 @@ final class FeesCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description = "Has the wallet program pay a peer's bill, regardless of the daily limit.")
     int pay(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
-        String path = path(bill);
-        return change(node, client -> client.post(path + "/payment", "{}"));
+        return node.ask(FeeApi.pay(id(bill)), new FeeStatement(System.out)::printBill);
     }
 
     @Command(
@@ -63,24 +61,16 @@ final class FeesCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description = "Marks one of this node's bills as paid. It cannot be undone.")
     int paid(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
-        String path = path(bill);
-        return change(node, client -> client.put(path + "/paid", "{}"));
+        return node.ask(FeeApi.markPaid(id(bill)), new FeeStatement(System.out)::printBill);
     }
 
-    private static int change(NodeOptions node, Function<NodeClient, JsonNode> call) {
-        try (NodeClient client = node.connect()) {
-            node.show(System.out, call.apply(client), new FeeStatement(System.out)::printBill);
-        }
-        return ExitCode.OK;
-    }
-
-    private static String path(String bill) {
+    private static String id(String bill) {
         String id = word(bill);
         if (!id.matches("[0-9a-f]{32}")) {
             throw new CtlFailure(
                     ExitCode.USAGE, "\"" + bill + "\" is no bill's id; one has 32 hexadecimal digits, see mesh fees");
         }
-        return "fees/bills/" + id;
+        return id;
     }
 
     private static String address(NodeClient client, String typed) {
@@ -88,7 +78,8 @@ final class FeesCommand implements Callable<Integer> {
             return typed;
         }
         String beginning = word(typed);
-        List<String> fitting = client.get("fees").path("accounts").findValuesAsString("peer").stream()
+        List<String> fitting = client.send(FeeApi.statement()).accounts().stream()
+                .map(AccountJson::peer)
                 .filter(peer -> !beginning.isEmpty() && peer.startsWith(beginning))
                 .toList();
         return switch (fitting.size()) {

@@ -1,7 +1,7 @@
 package org.nonos.mesh.ctl;
 
 import java.util.concurrent.Callable;
-import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.admin.peer.PeerApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -17,14 +17,11 @@ final class InviteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (NodeClient client = node.connect()) {
-            node.show(System.out, client.postRepeatable("invitations", "{}"), answer -> {
-                System.out.println(answer.path("uri").asString(""));
-                if (answer.hasNonNull("warning")) {
-                    System.err.println("note: " + answer.path("warning").asString(""));
-                }
-            });
-        }
-        return ExitCode.OK;
+        return node.ask(PeerApi.invite(), answer -> {
+            System.out.println(answer.uri());
+            if (answer.warning() != null) {
+                System.err.println("note: " + answer.warning());
+            }
+        });
     }
 }

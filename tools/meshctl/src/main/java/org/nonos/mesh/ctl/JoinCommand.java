@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.peer.InvitedJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.protocol.discovery.InvitationText;
@@ -17,8 +19,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /** Takes an invitation. */
 @Command(
@@ -49,21 +49,15 @@ final class JoinCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         String uri = uri(String.join(" ", invitation));
         try (NodeClient client = node.connect()) {
-            JsonNode invited = client.postRepeatable(
-                    "invitations/accept", new ObjectMapper().writeValueAsString(Map.of("uri", uri)));
+            Answer<InvitedJson> invited = client.exchange(PeerApi.accept(uri));
             node.show(
                     System.out,
                     invited,
                     answer -> System.out.println("invited by "
-                            + answer.path("onionAddress").asString("") + "; dialling "
-                            + String.join(
-                                    " ",
-                                    answer.path("endpoints")
-                                            .valueStream()
-                                            .map(e -> e.asString(""))
-                                            .toList())));
+                            + answer.onionAddress() + "; dialling "
+                            + String.join(" ", answer.endpoints())));
             if (!noWait) {
-                JoinOutcome.await(client, invited);
+                JoinOutcome.await(client, invited.value());
             }
         }
         return ExitCode.OK;

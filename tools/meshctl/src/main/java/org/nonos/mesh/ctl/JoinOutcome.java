@@ -1,8 +1,10 @@
 package org.nonos.mesh.ctl;
 
+import org.nonos.mesh.admin.peer.InvitedJson;
+import org.nonos.mesh.admin.peer.LinkJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
-import tools.jackson.databind.JsonNode;
 
 /** Waits for what comes of an invitation that the node has taken. */
 final class JoinOutcome {
@@ -16,29 +18,24 @@ final class JoinOutcome {
     private JoinOutcome() {}
 
     /** @throws CtlFailure where no link comes about. A node of an earlier release does not tell, and is not waited for */
-    static void await(NodeClient client, JsonNode invited) throws InterruptedException {
-        await(client, invited, "no link yet; the node goes on trying.");
+    static void await(NodeClient client, InvitedJson invited) throws InterruptedException {
+        if (!invited.link().isEmpty()) {
+            await(client, invited.onionAddress(), "no link yet; the node goes on trying.");
+        }
     }
 
-    static void await(NodeClient client, JsonNode invited, String otherwise) throws InterruptedException {
-        if (!invited.has("link")) {
-            return;
-        }
+    static void await(NodeClient client, String peer, String otherwise) throws InterruptedException {
         int failed = 0;
         for (int look = 1; ; look++) {
-            JsonNode link = client.get(invited.path("link").asString(""));
-            String state = link.path("state").asString("");
+            LinkJson link = client.send(PeerApi.link(peer));
+            String state = link.state();
             if (state.equals("linked")) {
-                System.err.println(link.path("sentence").asString(""));
+                System.err.println(link.sentence());
                 return;
             }
             if (state.equals("failed") && ++failed == FAILED_LOOKS || look == MOST_LOOKS) {
                 throw new CtlFailure(
-                        ExitCode.FAILED,
-                        (otherwise + " "
-                                        + link.path("sentence").asString("") + " "
-                                        + link.path("remedy").asString(""))
-                                .strip());
+                        ExitCode.FAILED, (otherwise + " " + link.sentence() + " " + link.remedy()).strip());
             }
             Thread.sleep(LOOK_MILLIS);
         }

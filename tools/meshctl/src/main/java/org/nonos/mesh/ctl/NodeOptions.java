@@ -5,13 +5,17 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.client.Pages;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.publish.NodeSecrets;
 import org.nonos.mesh.ctl.run.NodeFolder;
@@ -90,45 +94,51 @@ public final class NodeOptions {
         }
     }
 
-    /** For a change that has no answer of its own. */
-    int change(String done, Consumer<NodeClient> call) {
+    /** For a command that makes one call and shows its answer. */
+    <T> int ask(Call<T> call, Consumer<T> view) {
         try (NodeClient client = connect()) {
-            call.accept(client);
-            show(System.out, client.json(), _ -> System.out.println(done));
+            show(System.out, client.exchange(call), view);
         }
         return ExitCode.OK;
     }
 
+    /** For a change that has no answer of its own. */
+    int change(String done, Call<NoContent> call) {
+        return ask(call, _ -> System.out.println(done));
+    }
+
     /** Prints the answer as JSON when asked to, else as the view does. */
-    void show(PrintStream out, JsonNode answer, Consumer<JsonNode> view) {
+    <T> void show(PrintStream out, Answer<T> answer, Consumer<T> view) {
+        show(out, answer.json(), () -> view.accept(answer.value()));
+    }
+
+    /** The same for JSON that the command has composed. */
+    void show(PrintStream out, JsonNode answer, Runnable view) {
         if (json) {
             out.println(PRETTY.writeValueAsString(answer));
         } else {
-            view.accept(answer);
+            view.run();
         }
     }
 
     /** Every item of a list, however many pages it has: a row of the table each, or as JSON one long page. */
-    void showAll(PrintStream out, NodeClient client, String list, Table table, Function<JsonNode, String[]> row) {
+    <T> void showAll(PrintStream out, NodeClient client, PagedList<T> list, Table table, Function<T, String[]> row) {
         showAll(out, client, list, table, row, "");
     }
 
     /** @param none what to say instead of an empty table */
-    void showAll(
+    <T> void showAll(
             PrintStream out,
             NodeClient client,
-            String list,
+            PagedList<T> list,
             Table table,
-            Function<JsonNode, String[]> row,
+            Function<T, String[]> row,
             String none) {
-        Pages pages = new Pages(client, list);
         if (json) {
-            printAll(out, pages);
+            printAll(out, list.pages(client::exchange));
             return;
         }
-        while (pages.hasNext()) {
-            pages.next().path("items").forEach(item -> table.row(row.apply(item)));
-        }
+        client.list(list).forEach(item -> table.row(row.apply(item)));
         if (table.isEmpty() && !none.isEmpty()) {
             out.println(none);
         } else {
@@ -137,8 +147,8 @@ public final class NodeOptions {
     }
 
     /** Page by page, since a hundred thousand receipts need more memory than this process should take. */
-    private static void printAll(PrintStream out, Pages pages) {
-        JsonNode page = pages.next();
+    private static void printAll(PrintStream out, Iterator<? extends Answer<?>> pages) {
+        JsonNode page = pages.next().json();
         if (!pages.hasNext()) {
             out.println(PRETTY.writeValueAsString(page));
             return;
@@ -153,7 +163,7 @@ public final class NodeOptions {
                 if (!pages.hasNext() || out.checkError()) {
                     break;
                 }
-                page = pages.next();
+                page = pages.next().json();
             }
             json.writeEndArray();
             page.properties().stream()

@@ -2,10 +2,11 @@ package org.nonos.mesh.ctl;
 
 import java.time.Instant;
 import java.util.concurrent.Callable;
-import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.admin.overlay.OverlayApi;
+import org.nonos.mesh.admin.overlay.OverlayJson;
+import org.nonos.mesh.admin.overlay.OverlayServiceJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.databind.JsonNode;
 
 /** Shows how the node stands with Tor or Anyone. */
 @Command(
@@ -22,40 +23,33 @@ final class OverlayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (NodeClient client = node.connect()) {
-            node.show(System.out, client.get("overlay"), OverlayCommand::print);
-        }
-        return ExitCode.OK;
+        return node.ask(OverlayApi.show(), OverlayCommand::print);
     }
 
-    private static void print(JsonNode overlay) {
-        String network = overlay.path("network").asString("");
+    private static void print(OverlayJson overlay) {
+        String network = overlay.network();
         if (network.isEmpty()) {
             System.out.println(NONE);
         } else {
-            String trouble = overlay.path("trouble").asString("");
-            long since = overlay.path("reachableSinceMillis").asLong(0);
+            String trouble = overlay.trouble();
+            long since = overlay.reachableSinceMillis();
             System.out.println("network    " + network
-                    + (overlay.path("only").asBoolean(false)
-                            ? ", and no other way in or out"
-                            : ", besides direct links"));
-            System.out.println("daemon     " + overlay.path("control").asString("") + ", "
-                    + (trouble.isEmpty() ? "version " + overlay.path("version").asString("") : trouble));
-            System.out.println("address    " + overlay.path("address").asString(""));
+                    + (overlay.only() ? ", and no other way in or out" : ", besides direct links"));
+            System.out.println("daemon     " + overlay.control() + ", "
+                    + (trouble.isEmpty() ? "version " + overlay.version() : trouble));
+            System.out.println("address    " + overlay.address());
             System.out.println(
                     "reachable  " + (since == 0 ? "not yet" : "since " + Instant.ofEpochSecond(since / 1_000)));
         }
-        System.out.println("links      " + overlay.path("links").asInt(0) + " over an overlay or a bridge");
-        overlay.path("services")
-                .forEach(service -> System.out.println("service    " + service(service)
-                        + (service.path("reachable").asBoolean(false) ? "" : " (not published yet)")));
+        System.out.println("links      " + overlay.links() + " over an overlay or a bridge");
+        overlay.services()
+                .forEach(service -> System.out.println(
+                        "service    " + service(service) + (service.reachable() ? "" : " (not published yet)")));
     }
 
-    static String service(JsonNode service) {
-        String address = service.path("address").asString("");
-        return (address.isEmpty()
-                        ? "an address that the daemon will give"
-                        : address + ":" + service.path("port").asInt(0))
-                + " reaches 127.0.0.1:" + service.path("targetPort").asInt(0);
+    static String service(OverlayServiceJson service) {
+        String address = service.address();
+        return (address.isEmpty() ? "an address that the daemon will give" : address + ":" + service.port())
+                + " reaches 127.0.0.1:" + service.targetPort();
     }
 }

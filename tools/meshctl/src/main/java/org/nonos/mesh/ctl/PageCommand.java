@@ -21,7 +21,7 @@ final class PageCommand implements Callable<Integer> {
             node.show(
                     System.out,
                     client.json().put("url", client.loginUrl()),
-                    _ -> System.out.println(client.loginUrl()));
+                    () -> System.out.println(client.loginUrl()));
         }
         return ExitCode.OK;
     }

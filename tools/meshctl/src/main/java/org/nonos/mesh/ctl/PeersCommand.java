@@ -2,13 +2,15 @@ package org.nonos.mesh.ctl;
 
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.admin.peer.PeerJson;
+import org.nonos.mesh.admin.trust.TrustJson;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Lists the nodes that this node knows. */
 @Command(name = "peers", mixinStandardHelpOptions = true, description = "Lists the nodes that this node knows.")
@@ -24,7 +26,7 @@ final class PeersCommand implements Callable<Integer> {
             listing.showAll(
                     System.out,
                     client,
-                    "peers",
+                    PeerApi.list(),
                     peers,
                     PeersCommand::row,
                     "no other node is known yet; start one in the same network, or: mesh join INVITATION");
@@ -32,25 +34,17 @@ final class PeersCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private static String[] row(JsonNode peer) {
-        JsonNode trust = peer.path("trust");
+    private static String[] row(PeerJson peer) {
+        TrustJson trust = peer.trust();
         return new String[] {
-            Sizes.brief(peer.path("onionAddress").asString("")),
-            peer.path("linked").asBoolean(false) ? peer.path("inbound").asBoolean(false) ? "in" : "out" : "-",
-            peer.path("rttMillis").isNumber()
-                    ? String.format(
-                            Locale.ROOT, "%.1f ms", peer.path("rttMillis").asDouble(0))
-                    : "-",
-            peer.path("postQuantum").asBoolean(false) ? "yes" : "-",
-            trust.path("verdict").asString("unscored")
-                    + String.format(Locale.ROOT, " %.2f", trust.path("score").asDouble(0)),
-            peer.path("channel").asString(""),
-            String.join(
-                    " ",
-                    peer.path("endpoints")
-                            .valueStream()
-                            .map(e -> e.asString(""))
-                            .toList())
+            Sizes.brief(peer.onionAddress()),
+            peer.linked() ? Boolean.TRUE.equals(peer.inbound()) ? "in" : "out" : "-",
+            peer.rttMillis() != null ? String.format(Locale.ROOT, "%.1f ms", peer.rttMillis()) : "-",
+            Boolean.TRUE.equals(peer.postQuantum()) ? "yes" : "-",
+            (trust.verdict().isEmpty() ? "unscored" : trust.verdict())
+                    + String.format(Locale.ROOT, " %.2f", trust.score()),
+            peer.channel(),
+            String.join(" ", peer.endpoints())
         };
     }
 
@@ -61,8 +55,8 @@ final class PeersCommand implements Callable<Integer> {
             @Parameters(paramLabel = "ENDPOINT", description = "HOST or HOST:PORT") String endpoint)
             throws InterruptedException {
         try (NodeClient client = node.connect()) {
-            client.put(link(other), client.json().put("endpoint", endpoint).toString());
-            JoinOutcome.await(client, client.json().put("link", link(other)), "no link.");
+            client.send(PeerApi.dial(other.strip(), endpoint));
+            JoinOutcome.await(client, other.strip(), "no link.");
         }
         return ExitCode.OK;
     }
@@ -70,18 +64,18 @@ final class PeersCommand implements Callable<Integer> {
     @Command(name = "drop", mixinStandardHelpOptions = true, description = "Closes a link; either node may dial again.")
     int drop(
             @Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
-        return node.change("dropped", client -> client.delete(link(other)));
+        return node.change("dropped", PeerApi.drop(other.strip()));
     }
 
     @Command(name = "ban", mixinStandardHelpOptions = true, description = "Bans a node, even across restarts.")
     int ban(@Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
-        return node.change("banned", client -> client.put("bans/" + NodeClient.encode(other.strip()), "{}"));
+        return node.change("banned", PeerApi.ban(other.strip()));
     }
 
     @Command(name = "unban", mixinStandardHelpOptions = true, description = "Lifts a ban.")
     int unban(
             @Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
-        return node.change("unbanned", client -> client.delete("bans/" + NodeClient.encode(other.strip())));
+        return node.change("unbanned", PeerApi.unban(other.strip()));
     }
 
     @Command(
@@ -89,16 +83,6 @@ final class PeersCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true,
             description = "Lists the nodes that the operator has banned.")
     int bans(@Mixin NodeOptions node) {
-        try (NodeClient client = node.connect()) {
-            node.show(
-                    System.out,
-                    client.get("bans"),
-                    all -> all.findValuesAsString("onionAddress").forEach(System.out::println));
-        }
-        return ExitCode.OK;
-    }
-
-    private static String link(String other) {
-        return "peers/" + NodeClient.encode(other.strip()) + "/link";
+        return node.ask(PeerApi.bans(), all -> all.items().forEach(ban -> System.out.println(ban.onionAddress())));
     }
 }

@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
@@ -22,7 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Publishes a capsule, or shows what it would hold. Never prompts. */
 @Command(
@@ -102,12 +104,12 @@ final class PublishCommand implements Callable<Integer> {
     private void preview(String label) throws IOException {
         try (Source source = open(_ -> {})) {
             Preview preview = source.preview(label);
-            node.show(System.out, preview.toJson(), _ -> preview.print(System.out));
+            node.show(System.out, preview.toJson(), () -> preview.print(System.out));
             System.err.println(NOTICE);
         }
     }
 
-    private JsonNode publish(String label) {
+    private Answer<PublishedJson> publish(String label) {
         try (NodeClient client = node.connect();
                 Source source = open(client::makeRoom)) {
             Preview.printOmitted(source.omitted(), System.err);
@@ -142,13 +144,11 @@ final class PublishCommand implements Callable<Integer> {
         return Files.isDirectory(file);
     }
 
-    private static void print(JsonNode answer) {
-        JsonNode capsule = answer.path("capsule");
-        System.out.println("capsule  " + capsule.path("capsuleId").asString(""));
-        System.out.println("size     " + Sizes.bytes(capsule.path("length").asLong(0)) + " in "
-                + capsule.path("chunks").asInt(0) + " chunks");
-        System.out.println(
-                "receipt  " + answer.path("receipt").path("receiptId").asString(""));
+    private static void print(PublishedJson answer) {
+        CapsuleJson capsule = answer.capsule();
+        System.out.println("capsule  " + capsule.capsuleId());
+        System.out.println("size     " + Sizes.bytes(capsule.length()) + " in " + capsule.chunks() + " chunks");
+        System.out.println("receipt  " + answer.receipt().receiptId());
     }
 
     private String nameOfFile() {

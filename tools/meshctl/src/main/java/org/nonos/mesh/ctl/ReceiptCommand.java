@@ -8,6 +8,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.receipt.MadeReceiptJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.admin.receipt.VerdictJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
@@ -19,7 +24,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** One proof receipt: make it, verify it, show what it is worth, take it in from elsewhere. */
 @Command(
@@ -69,21 +73,15 @@ final class ReceiptCommand {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                JsonNode made = client.post(
-                        "receipts",
-                        client.json()
-                                .put("capsuleId", id(capsuleId).orElse(capsuleId))
-                                .put("kind", TypedText.word(kind).toLowerCase(Locale.ROOT))
-                                .toString());
-                JsonNode receipt = made.path("receipt");
+                Answer<MadeReceiptJson> made = client.exchange(ReceiptApi.prove(
+                        id(capsuleId).orElse(capsuleId), TypedText.word(kind).toLowerCase(Locale.ROOT)));
+                ReceiptJson receipt = made.value().receipt();
                 if (output != null) {
                     write(output, receipt);
                 }
                 node.show(System.out, made, answer -> {
                     print(receipt);
-                    System.out.printf(
-                            "proved    in %.1f ms%n",
-                            answer.path("provingMillis").asDouble(0));
+                    System.out.printf("proved    in %.1f ms%n", answer.provingMillis());
                 });
             }
             return ExitCode.OK;
@@ -105,17 +103,14 @@ final class ReceiptCommand {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                JsonNode verdict = client.postRepeatable("receipts/verify", body(client, subject));
-                boolean valid = verdict.path("valid").asBoolean(false);
+                Answer<VerdictJson> verdict = client.exchange(ReceiptApi.verify(encodedOf(client, subject)));
+                boolean valid = verdict.value().valid();
                 node.show(System.out, verdict, answer -> {
                     System.out.printf(
                             "%s, in %.1f ms%n",
-                            valid
-                                    ? "valid"
-                                    : "not valid: " + answer.path("reason").asString(""),
-                            answer.path("verifyingMillis").asDouble(0));
-                    if (valid) {
-                        print(answer.path("receipt"));
+                            valid ? "valid" : "not valid: " + answer.reason(), answer.verifyingMillis());
+                    if (answer.receipt() != null) {
+                        print(answer.receipt());
                     }
                 });
                 return valid ? ExitCode.OK : ExitCode.FAILED;
@@ -147,9 +142,9 @@ final class ReceiptCommand {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                JsonNode receipt = receipt(client, subject);
+                Answer<ReceiptJson> receipt = receipt(client, subject);
                 if (output != null) {
-                    write(output, receipt);
+                    write(output, receipt.value());
                 }
                 node.show(System.out, receipt, ReceiptCommand::print);
             }
@@ -176,42 +171,38 @@ final class ReceiptCommand {
             try (NodeClient client = node.connect()) {
                 node.show(
                         System.out,
-                        client.post("receipts/import", encoded(client, Path.of(file))),
+                        client.exchange(ReceiptApi.importReceipt(encoded(Path.of(file)))),
                         ReceiptCommand::print);
             }
             return ExitCode.OK;
         }
     }
 
-    private static String body(NodeClient client, String subject) {
+    private static String encodedOf(NodeClient client, String subject) {
         return heldId(subject)
-                .map(id -> client.json()
-                        .put(
-                                "encoded",
-                                client.get("receipts/" + id).path("encoded").asString(""))
-                        .toString())
-                .orElseGet(() -> encoded(client, Path.of(subject)));
+                .map(id -> client.send(ReceiptApi.show(id)).encoded())
+                .orElseGet(() -> encoded(Path.of(subject)));
     }
 
     /** A file's is what the node reads in it once it has verified it. */
-    private static JsonNode receipt(NodeClient client, String subject) {
+    private static Answer<ReceiptJson> receipt(NodeClient client, String subject) {
         Optional<String> id = heldId(subject);
         if (id.isPresent()) {
-            return client.get("receipts/" + id.get());
+            return client.exchange(ReceiptApi.show(id.get()));
         }
         if (!Files.exists(Path.of(subject))) {
             throw new CtlFailure(
                     ExitCode.FAILED,
                     "\"" + subject + "\" is no receipt's id, which has 64 hexadecimal digits, and no file");
         }
-        JsonNode verdict = client.postRepeatable("receipts/verify", encoded(client, Path.of(subject)));
-        if (!verdict.path("valid").asBoolean(false)) {
+        Answer<VerdictJson> verdict = client.exchange(ReceiptApi.verify(encoded(Path.of(subject))));
+        if (!verdict.value().valid()) {
             throw new CtlFailure(
                     ExitCode.FAILED,
                     "the receipt in " + subject + " is not valid: "
-                            + verdict.path("reason").asString(""));
+                            + verdict.value().reason());
         }
-        return verdict.path("receipt");
+        return Answer.read(verdict.json().required("receipt"), ReceiptJson.class);
     }
 
     /** The id, if this is one and not the name of a file. */
@@ -223,30 +214,28 @@ final class ReceiptCommand {
         return TypedId.parse(typed).asOptional().map(Bytes32::hex);
     }
 
-    private static String encoded(NodeClient client, Path file) {
-        return client.json()
-                .put("encoded", HexFormat.of().formatHex(ReceiptFile.read(file)))
-                .toString();
+    private static String encoded(Path file) {
+        return HexFormat.of().formatHex(ReceiptFile.read(file));
     }
 
-    private static void write(Path file, JsonNode receipt) {
+    private static void write(Path file, ReceiptJson receipt) {
         try {
-            Files.write(file, HexFormat.of().parseHex(receipt.path("encoded").asString("")));
+            Files.write(file, HexFormat.of().parseHex(receipt.encoded()));
         } catch (IOException e) {
             throw FileTrouble.writing(file, e);
         }
     }
 
-    private static void print(JsonNode receipt) {
-        String prover = receipt.path("prover").asString("");
-        System.out.println("receipt   " + receipt.path("receiptId").asString(""));
-        System.out.println("kind      " + receipt.path("kind").asString("") + ", capsule "
-                + Sizes.brief(receipt.path("capsuleId").asString("")) + ", cycle "
-                + receipt.path("cycle").asString("") + " to "
-                + receipt.path("expiresCycle").asString(""));
-        System.out.println("system    " + receipt.path("system").asString(""));
+    private static void print(ReceiptJson receipt) {
+        String prover = receipt.prover();
+        System.out.println("receipt   " + receipt.receiptId());
+        System.out.println("kind      " + receipt.kind() + ", capsule "
+                + Sizes.brief(receipt.capsuleId()) + ", cycle "
+                + receipt.cycle() + " to "
+                + receipt.expiresCycle());
+        System.out.println("system    " + receipt.system());
         System.out.println("made by   " + (prover.isEmpty() ? "one of a ring, who is not told" : prover));
-        receipt.path("proves").forEach(sentence -> System.out.println("proves    " + sentence.asString("")));
-        receipt.path("doesNotProve").forEach(sentence -> System.out.println("not       " + sentence.asString("")));
+        receipt.proves().forEach(sentence -> System.out.println("proves    " + sentence));
+        receipt.doesNotProve().forEach(sentence -> System.out.println("not       " + sentence));
     }
 }

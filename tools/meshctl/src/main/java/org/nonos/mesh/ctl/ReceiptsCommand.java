@@ -1,12 +1,13 @@
 package org.nonos.mesh.ctl;
 
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.databind.JsonNode;
 
 /** Lists the proof receipts that this node holds, all of them verified. */
 @Command(
@@ -22,19 +23,19 @@ final class ReceiptsCommand implements Callable<Integer> {
     public Integer call() {
         try (NodeClient client = node.connect()) {
             Table receipts = new Table("RECEIPT", "KIND", "CAPSULE", "PROVER", "CYCLE", "EXPIRES");
-            node.showAll(System.out, client, "receipts", receipts, ReceiptsCommand::row);
+            node.showAll(System.out, client, ReceiptApi.list(), receipts, ReceiptsCommand::row);
         }
         return ExitCode.OK;
     }
 
-    private static String[] row(JsonNode receipt) {
+    private static String[] row(ReceiptJson receipt) {
         return new String[] {
-            Sizes.brief(receipt.path("receiptId").asString("")),
-            receipt.path("kind").asString(""),
-            Sizes.brief(receipt.path("capsuleId").asString("")),
-            prover(receipt.path("prover").asString("")),
-            receipt.path("cycle").asString(""),
-            receipt.path("expiresCycle").asString("")
+            Sizes.brief(receipt.receiptId()),
+            receipt.kind(),
+            Sizes.brief(receipt.capsuleId()),
+            prover(receipt.prover()),
+            String.valueOf(receipt.cycle()),
+            String.valueOf(receipt.expiresCycle())
         };
     }
 

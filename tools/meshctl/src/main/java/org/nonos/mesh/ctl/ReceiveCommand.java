@@ -14,6 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.radio.AirObjectJson;
+import org.nonos.mesh.admin.radio.RadioApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
@@ -27,7 +31,6 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Takes in what came without a network. */
@@ -55,23 +58,22 @@ final class ReceiveCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (NodeClient client = node.connect()) {
-            Map<String, JsonNode> objects = new LinkedHashMap<>();
+            Map<String, Answer<AirObjectJson>> objects = new LinkedHashMap<>();
             for (String source : sources) {
-                for (JsonNode object : source.toLowerCase(Locale.ROOT).startsWith("udp:")
-                        ? List.of(listen(client, source))
-                        : read(client, source, objects.values())) {
-                    objects.merge(
-                            RadioCommand.text(object, "id"),
-                            object,
-                            (before, now) -> is(before, "taken") ? before : now);
+                for (Answer<AirObjectJson> object :
+                        source.toLowerCase(Locale.ROOT).startsWith("udp:")
+                                ? List.of(listen(client, source))
+                                : read(client, source, objects.values())) {
+                    objects.merge(object.value().id(), object, (before, now) -> is(before, "taken") ? before : now);
                 }
             }
             ObjectNode answer = client.json();
-            answer.putArray("objects").addAll(objects.values());
+            answer.putArray("objects")
+                    .addAll(objects.values().stream().map(Answer::json).toList());
             node.show(
                     System.out,
                     answer,
-                    _ -> objects.values().forEach(object -> System.out.println(RadioCommand.outcome(object))));
+                    () -> objects.values().forEach(object -> System.out.println(RadioCommand.outcome(object.value()))));
             if (objects.values().stream().anyMatch(object -> is(object, "receiving"))) {
                 throw new CtlFailure(
                         ExitCode.FAILED, "symbols are missing; the node keeps these, and mesh receive adds any others");
@@ -80,11 +82,12 @@ final class ReceiveCommand implements Callable<Integer> {
         }
     }
 
-    private static boolean is(JsonNode object, String state) {
-        return RadioCommand.text(object, "state").equals(state);
+    private static boolean is(Answer<AirObjectJson> object, String state) {
+        return object.value().state().equals(state);
     }
 
-    private List<JsonNode> read(NodeClient client, String source, Collection<JsonNode> before) {
+    private List<Answer<AirObjectJson>> read(
+            NodeClient client, String source, Collection<Answer<AirObjectJson>> before) {
         byte[] bytes;
         try (InputStream in = source.equals("-") ? System.in : Files.newInputStream(Path.of(source))) {
             bytes = in.readNBytes(FrameFile.MAX_BYTES + 1);
@@ -102,7 +105,7 @@ final class ReceiveCommand implements Callable<Integer> {
         System.err.println(source + ": " + frames.size() + " frames");
         Set<String> taken = before.stream()
                 .filter(it -> is(it, "taken"))
-                .map(it -> RadioCommand.text(it, "id"))
+                .map(it -> it.value().id())
                 .collect(Collectors.toSet());
         // The last pages of a sheet are spare, and would begin the same object again.
         if (!taken.isEmpty()
@@ -111,38 +114,38 @@ final class ReceiveCommand implements Callable<Integer> {
                                 || taken.contains(symbol.head().name()))) {
             return List.of();
         }
-        return client.postBytes("radio/frames", file)
-                .path("objects")
-                .valueStream()
-                .toList();
+        return objectsOf(client.exchange(RadioApi.receive(file))).toList();
     }
 
-    private static JsonNode listen(NodeClient client, String address) throws InterruptedException {
-        Set<JsonNode> old = client.get("radio").path("objects").valueStream().collect(Collectors.toSet());
-        String name = RadioCommand.text(client.post("radio/ports?address=" + NodeClient.encode(address), ""), "name");
+    /** Each with its own JSON, since --json prints a selection of them. */
+    private static Stream<Answer<AirObjectJson>> objectsOf(Answer<?> answer) {
+        return answer.json().required("objects").valueStream().map(json -> Answer.read(json, AirObjectJson.class));
+    }
+
+    private static Answer<AirObjectJson> listen(NodeClient client, String address) throws InterruptedException {
+        Set<AirObjectJson> old = Set.copyOf(client.send(RadioApi.show()).objects());
+        String name = client.send(RadioApi.listen(address)).name();
         System.err.println("the node listens on " + name + " until it stops; Ctrl-C ends only this view");
         long shown = 0;
         ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "symbols");
         while (true) {
             Thread.sleep(LOOK_MILLIS);
-            JsonNode radio = client.get("radio");
-            List<JsonNode> moved = radio.path("objects")
-                    .valueStream()
-                    .filter(it -> !old.contains(it))
+            List<Answer<AirObjectJson>> moved = objectsOf(client.exchange(RadioApi.show()))
+                    .filter(it -> !old.contains(it.value()))
                     .toList();
-            Optional<JsonNode> whole =
+            Optional<Answer<AirObjectJson>> whole =
                     moved.stream().filter(it -> !is(it, "receiving")).findFirst();
             if (whole.isPresent()) {
                 bar.clear();
                 return whole.get();
             }
-            for (JsonNode object : moved.subList(0, Math.min(1, moved.size()))) {
-                long symbols = object.path("symbols").asLong(0);
-                long needed = object.path("symbolsNeeded").asLong(1);
-                bar.update(symbols, needed, RadioCommand.outcome(object));
+            for (Answer<AirObjectJson> object : moved.subList(0, Math.min(1, moved.size()))) {
+                long symbols = object.value().symbols();
+                long needed = Math.max(1, object.value().symbolsNeeded());
+                bar.update(symbols, needed, RadioCommand.outcome(object.value()));
                 if (!Terminal.isInteractive() && shown != 10 * symbols / needed) {
                     shown = 10 * symbols / needed;
-                    System.err.println(RadioCommand.outcome(object));
+                    System.err.println(RadioCommand.outcome(object.value()));
                 }
             }
         }

@@ -5,9 +5,14 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.admin.run.RunApi;
+import org.nonos.mesh.admin.run.RunJson;
+import org.nonos.mesh.admin.run.RunOptions;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
@@ -17,7 +22,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Runs a program capsule. */
@@ -56,33 +60,28 @@ final class RunCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         byte[] bytes = input == null ? new byte[0] : read(input);
         try (NodeClient client = node.connect()) {
-            String query = arguments.stream()
-                    .map(it -> "&arg=" + NodeClient.encode(it))
-                    .collect(Collectors.joining());
-            JsonNode run = client.postBytes(capsule.path(client, "runs") + query, bytes);
-            String path = "runs/" + run.path("runId").asString("");
-            while (run.path("state").asString("").equals("running")) {
-                run = client.get(path + "?wait=true");
+            RunOptions options = new RunOptions(arguments, capsule.allowed, null, null);
+            Answer<RunJson> run = client.exchange(RunApi.start(capsule.fetch(client), bytes, options));
+            while (run.value().state().equals("running")) {
+                run = client.exchange(RunApi.await(run.value().runId()));
             }
-            return report(client, path, run.asObject());
+            return report(client, run.value(), run.json().asObject());
         }
     }
 
-    private int report(NodeClient client, String path, ObjectNode run) throws IOException {
-        CapsuleOutput.print(client, path + "/output", node.json ? System.err : System.out);
-        CapsuleOutput.print(client, path + "/output?errors=true", System.err);
-        if (run.hasNonNull("failure")) {
-            throw new CtlFailure(
-                    ExitCode.STOPPED,
-                    "the program was stopped: " + run.path("failure").asString(""));
+    private int report(NodeClient client, RunJson run, ObjectNode json) throws IOException {
+        CapsuleOutput.print(client, RunApi.output(run.runId()), node.json ? System.err : System.out);
+        CapsuleOutput.print(client, RunApi.errors(run.runId()), System.err);
+        if (run.failure() != null) {
+            throw new CtlFailure(ExitCode.STOPPED, "the program was stopped: " + run.failure());
         }
         if (receipt) {
-            run.set("receipt", client.post(path + "/receipt", "{}"));
-            System.err.println(
-                    "receipt  " + run.path("receipt").path("receiptId").asString(""));
+            Answer<ReceiptJson> attested = client.exchange(RunApi.attest(run.runId()));
+            json.set("receipt", attested.json());
+            System.err.println("receipt  " + attested.value().receiptId());
         }
-        node.show(System.out, run, _ -> {});
-        return run.path("exitCode").asInt(0);
+        node.show(System.out, json, () -> {});
+        return Objects.requireNonNullElse(run.exitCode(), 0);
     }
 
     /** A receipt publishes the input. */

@@ -3,13 +3,14 @@ package org.nonos.mesh.ctl;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.run.RunApi;
+import org.nonos.mesh.admin.run.RunningJson;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Sites and web capsules. */
 final class ServiceCommands {
@@ -35,12 +36,10 @@ final class ServiceCommands {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                JsonNode started = client.postBytes(capsule.path(client, "service") + "&atNode=" + atNode, new byte[0]);
                 node.show(
                         System.out,
-                        started,
-                        _ -> System.out.println(
-                                "http://" + started.path("address").asString("") + "/"));
+                        client.exchange(RunApi.serve(capsule.fetch(client), capsule.allowed, atNode)),
+                        started -> System.out.println("http://" + started.address() + "/"));
             }
             return ExitCode.OK;
         }
@@ -57,7 +56,7 @@ final class ServiceCommands {
 
         @Override
         public Integer call() {
-            return node.change("stopped", client -> client.delete("runtime/capsules/" + CapsuleCommand.id(capsule)));
+            return node.change("stopped", RunApi.stopCapsule(CapsuleCommand.id(capsule)));
         }
     }
 
@@ -73,7 +72,7 @@ final class ServiceCommands {
                 node.showAll(
                         System.out,
                         client,
-                        "runtime/capsules",
+                        RunApi.running(),
                         new Table("CAPSULE", "KIND", "SINCE", "ADDRESS"),
                         Ps::row,
                         "nothing runs");
@@ -81,14 +80,13 @@ final class ServiceCommands {
             return ExitCode.OK;
         }
 
-        private static String[] row(JsonNode it) {
+        private static String[] row(RunningJson it) {
             return new String[] {
-                it.path("capsuleId").asString(""),
-                it.path("reported").asBoolean(true)
-                        ? "reported"
-                        : it.path("kind").asString(""),
-                Instant.ofEpochSecond(it.path("sinceMillis").asLong(0) / 1_000).toString(),
-                it.path("address").asString("")
+                it.capsuleId(),
+                // Release 0.1.0 has neither field, and only reported capsules.
+                it.reported() || it.kind().isEmpty() ? "reported" : it.kind(),
+                Instant.ofEpochSecond(it.sinceMillis() / 1_000).toString(),
+                it.address()
             };
         }
     }
@@ -108,7 +106,7 @@ final class ServiceCommands {
         @Override
         public Integer call() throws IOException {
             try (NodeClient client = node.connect()) {
-                CapsuleOutput.print(client, "runtime/capsules/" + CapsuleCommand.id(capsule) + "/logs", System.out);
+                CapsuleOutput.print(client, RunApi.log(CapsuleCommand.id(capsule)), System.out);
             }
             return ExitCode.OK;
         }

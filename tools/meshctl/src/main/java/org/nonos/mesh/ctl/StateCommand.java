@@ -1,12 +1,13 @@
 package org.nonos.mesh.ctl;
 
 import java.util.concurrent.Callable;
-import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.node.PeerRootJson;
+import org.nonos.mesh.admin.node.RootsJson;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import tools.jackson.databind.JsonNode;
 
 /** Shows the state roots and which peers agree. */
 @Command(name = "state", mixinStandardHelpOptions = true, description = "Shows the state roots and which peers agree.")
@@ -17,33 +18,19 @@ final class StateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (NodeClient client = node.connect()) {
-            node.show(System.out, client.get("state"), StateCommand::print);
-        }
-        return ExitCode.OK;
+        return node.ask(NodeApi.roots(), StateCommand::print);
     }
 
-    private static void print(JsonNode answer) {
+    private static void print(RootsJson answer) {
         Table roots = new Table("TREE", "ITEMS", "ROOT");
-        roots.row(
-                "running capsules",
-                answer.path("running").asString("0"),
-                answer.path("runningRoot").asString(""));
-        roots.row(
-                "manifests",
-                answer.path("manifests").asString("0"),
-                answer.path("manifestsRoot").asString(""));
-        roots.row(
-                "receipts",
-                answer.path("receipts").asString("0"),
-                answer.path("receiptsRoot").asString(""));
-        roots.row("all", "", answer.path("root").asString(""));
+        roots.row("running capsules", String.valueOf(answer.running()), answer.runningRoot());
+        roots.row("manifests", String.valueOf(answer.manifests()), answer.manifestsRoot());
+        roots.row("receipts", String.valueOf(answer.receipts()), answer.receiptsRoot());
+        roots.row("all", "", answer.root());
         roots.print(System.out, "");
-        System.out.println("cycle " + answer.path("cycle").asLong(0) + ", anchor "
-                + Sizes.brief(answer.path("anchor").asString("none")));
-        for (JsonNode peer : answer.path("peers")) {
-            System.out.println((peer.path("agrees").asBoolean(false) ? "agrees    " : "differs   ")
-                    + Sizes.brief(peer.path("onionAddress").asString("")));
+        System.out.println("cycle " + answer.cycle() + ", anchor " + Sizes.brief(answer.anchor()));
+        for (PeerRootJson peer : answer.peers()) {
+            System.out.println((peer.agrees() ? "agrees    " : "differs   ") + Sizes.brief(peer.onionAddress()));
         }
     }
 }

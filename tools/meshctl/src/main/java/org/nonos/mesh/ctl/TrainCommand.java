@@ -1,10 +1,13 @@
 package org.nonos.mesh.ctl;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoProgram;
@@ -37,12 +40,13 @@ final class TrainCommand implements Callable<Integer> {
     private static void exercise(Path node, Path peer) throws InterruptedException {
         try (NodeClient one = NodeClient.ofDataFolder(node, "");
                 NodeClient other = NodeClient.ofDataFolder(peer, "")) {
-            String invitation = one.postRepeatable("invitations", "{}").toString();
-            JoinOutcome.await(other, other.postRepeatable("invitations/accept", invitation));
+            String invitation =
+                    Objects.requireNonNull(one.send(PeerApi.invite()).uri());
+            JoinOutcome.await(other, other.send(PeerApi.accept(invitation)));
             cross(one, other);
             String transfer = cross(other, one);
             for (int look = 0; look < LOOKS; look++) {
-                one.get("transfers/" + transfer);
+                one.send(CapsuleApi.transfer(transfer));
             }
         }
         ask(node);
@@ -52,16 +56,13 @@ final class TrainCommand implements Callable<Integer> {
     private static String cross(NodeClient from, NodeClient to) {
         String id = publish(from, new byte[CAPSULE_BYTES], "training");
         return new CapsuleFetch(to, id, System.err)
-                .run("", WAIT_SECONDS, new ProgressBar(System.err, false, "fetching "))
-                .path("transferId")
-                .asString("");
+                .run(FetchOptions.DEFAULT, WAIT_SECONDS, new ProgressBar(System.err, false, "fetching "))
+                .value()
+                .transferId();
     }
 
     private static String publish(NodeClient client, byte[] content, String name) {
-        return client.publish(new ByteArrayInputStream(content), content.length, name, "1", 4)
-                .path("capsule")
-                .path("capsuleId")
-                .asString("");
+        return client.send(CapsuleApi.publish(content, name, "1")).capsule().capsuleId();
     }
 
     /** Where no runner starts, the node still gets its cache. */

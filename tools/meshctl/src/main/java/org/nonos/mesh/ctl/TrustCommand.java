@@ -2,13 +2,18 @@ package org.nonos.mesh.ctl;
 
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.trust.ClassJson;
+import org.nonos.mesh.admin.trust.ExplanationJson;
+import org.nonos.mesh.admin.trust.RingJson;
+import org.nonos.mesh.admin.trust.ScoreJson;
+import org.nonos.mesh.admin.trust.TrustApi;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Scores of all known nodes, or one node's with its reasons. */
 @Command(
@@ -33,9 +38,9 @@ final class TrustCommand implements Callable<Integer> {
         try (NodeClient client = node.connect()) {
             if (subject.isEmpty()) {
                 Table scores = new Table("NODE", "VERDICT", "SCORE", "TIER");
-                node.showAll(System.out, client, "trust", scores, TrustCommand::row);
+                node.showAll(System.out, client, TrustApi.scores(), scores, TrustCommand::row);
             } else {
-                node.show(System.out, client.get("trust/" + subject), TrustCommand::printOne);
+                node.show(System.out, client.exchange(TrustApi.explain(subject)), TrustCommand::printOne);
             }
         }
         return ExitCode.OK;
@@ -53,54 +58,48 @@ final class TrustCommand implements Callable<Integer> {
 
         @Override
         public Integer call() {
-            try (NodeClient client = node.connect()) {
-                node.show(System.out, client.get("rings"), Rings::print);
-            }
-            return ExitCode.OK;
+            return node.ask(TrustApi.rings(), Rings::print);
         }
 
-        private static void print(JsonNode answer) {
+        private static void print(Page<RingJson> answer) {
             Table rings = new Table("RING", "EPOCH", "MEMBERS", "THRESHOLD", "");
-            for (JsonNode ring : answer.path("items")) {
-                boolean cold = ring.path("cold").asBoolean(false);
+            for (RingJson ring : answer.items()) {
+                boolean cold = ring.cold();
                 rings.row(
-                        Sizes.brief(ring.path("root").asString("")),
-                        ring.path("epoch").asString(""),
-                        ring.path("members").asString(""),
-                        cold ? "cold" : number(ring.path("threshold")),
-                        ring.path("chosen").asBoolean(false) ? "proves with it" : "");
+                        Sizes.brief(ring.root()),
+                        String.valueOf(ring.epoch()),
+                        String.valueOf(ring.members()),
+                        cold ? "cold" : number(ring.threshold()),
+                        ring.chosen() ? "proves with it" : "");
             }
             rings.print(System.out, "");
         }
     }
 
-    private static String[] row(JsonNode score) {
+    private static String[] row(ScoreJson score) {
         return new String[] {
-            Sizes.brief(score.path("onionAddress").asString("")),
-            score.path("verdict").asString(""),
-            number(score.path("score")),
-            score.path("tier").asString("")
+            Sizes.brief(score.onionAddress()), score.verdict(), number(score.score()), String.valueOf(score.tier())
         };
     }
 
-    private static void printOne(JsonNode answer) {
-        System.out.println(answer.path("verdict").asString("") + ", score " + number(answer.path("score")));
+    private static void printOne(ExplanationJson answer) {
+        System.out.println(answer.verdict() + ", score " + number(answer.score()));
         Table classes = new Table("CLASS", "ALPHA", "BETA", "MEAN", "LOWER 5 %");
-        for (JsonNode row : answer.path("classes")) {
+        for (ClassJson row : answer.classes()) {
             classes.row(
-                    row.path("evidenceClass").asString(""),
-                    number(row.path("alpha")),
-                    number(row.path("beta")),
-                    number(row.path("mean")),
-                    number(row.path("lowerBound")));
+                    row.evidenceClass(),
+                    number(row.alpha()),
+                    number(row.beta()),
+                    number(row.mean()),
+                    number(row.lowerBound()));
         }
         classes.print(System.out, "");
-        for (JsonNode reason : answer.path("reasons")) {
-            System.out.println("- " + reason.asString(""));
+        for (String reason : answer.reasons()) {
+            System.out.println("- " + reason);
         }
     }
 
-    private static String number(JsonNode value) {
-        return String.format(Locale.ROOT, "%.3f", value.asDouble(0));
+    private static String number(double value) {
+        return String.format(Locale.ROOT, "%.3f", value);
     }
 }

@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.InvitedJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.run.NodeFolder;
@@ -19,8 +22,6 @@ import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /** Runs one node in the foreground, until Ctrl-C. */
 @Command(name = "up", mixinStandardHelpOptions = true, description = "Runs one node until Ctrl-C.")
@@ -133,12 +134,10 @@ final class UpCommand implements Callable<Integer> {
 
     private void greet() throws InterruptedException {
         try (NodeClient client = NodeClient.ofDataFolder(data, "")) {
-            System.out.println(
-                    "node  " + client.get("status").path("onionAddress").asString(""));
+            System.out.println("node  " + client.send(NodeApi.status()).onionAddress());
             System.out.println("page  " + client.pageHint(Terminal.isInteractive()));
             if (invitation != null) {
-                JsonNode invited = client.postRepeatable(
-                        "invitations/accept", new ObjectMapper().writeValueAsString(Map.of("uri", invitation)));
+                InvitedJson invited = client.send(PeerApi.accept(invitation));
                 System.out.println("took the invitation");
                 JoinOutcome.await(client, invited);
             }

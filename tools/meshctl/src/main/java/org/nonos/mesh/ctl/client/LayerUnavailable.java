@@ -1,5 +1,8 @@
 package org.nonos.mesh.ctl.client;
 
+import java.time.Duration;
+import org.nonos.mesh.admin.AdminException;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.ctl.ExitCode;
 
 /** The node answered, but one of its layers was not there in time (HTTP 503); asking again later may help. */
@@ -8,10 +11,16 @@ public final class LayerUnavailable extends CtlFailure {
     private static final long serialVersionUID = 1;
 
     private final boolean busy;
+    private final Duration retryAfter;
 
-    LayerUnavailable(String message, boolean busy) {
-        super(ExitCode.FAILED, message);
-        this.busy = busy;
+    LayerUnavailable(AdminException.Refused refused) {
+        super(ExitCode.FAILED, String.valueOf(refused.getMessage()));
+        this.busy = refused.code().equals(ErrorCodes.LAYER_BUSY);
+        this.retryAfter = refused.retryAfter().orElse(Duration.ofSeconds(1));
+    }
+
+    Duration retryAfter() {
+        return retryAfter;
     }
 
     /** Whether the layer is there and has too much to do, so that it is worth to wait for it. */

@@ -9,7 +9,6 @@ import org.nonos.mesh.ctl.ExitCode;
 final class Patience {
 
     private static final Duration LONGEST = Duration.ofSeconds(60);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Consumer<String> notes;
 
@@ -32,14 +31,14 @@ final class Patience {
                     String layer = String.valueOf(late.getMessage()).replaceFirst("(; try again)?\\.$", "");
                     notes.accept(layer + "; trying again for up to " + LONGEST.toSeconds() + " s");
                 }
+                pause(Math.min(late.retryAfter().toMillis(), LONGEST.toMillis()));
             }
-            pause();
         }
     }
 
-    private static void pause() {
+    private static void pause(long millis) {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CtlFailure(ExitCode.FAILED, "interrupted");

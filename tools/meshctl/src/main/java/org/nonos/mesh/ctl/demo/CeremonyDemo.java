@@ -3,16 +3,27 @@ package org.nonos.mesh.ctl.demo;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.ceremony.CeremonyApi;
+import org.nonos.mesh.admin.ceremony.CeremonyJson;
+import org.nonos.mesh.admin.ceremony.JoinJson;
+import org.nonos.mesh.admin.ceremony.NewCeremonyJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.admin.trust.RingJson;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The other way to prove, shown: nodes make a Groth16 key together, each accepts it, and the next receipt is proved with it.
@@ -68,16 +79,16 @@ public final class CeremonyDemo {
     }
 
     private boolean isInRingOfAll(DemoNode node) {
-        JsonNode ring = ReceiptSteps.chosenRing(node);
-        return ring != null && ring.path("members").asInt(0) == mesh.nodes().size();
+        RingJson ring = ReceiptSteps.chosenRing(node);
+        return ring != null && ring.members() == mesh.nodes().size();
     }
 
     private void publish(Path file) throws IOException, InterruptedException {
         title("Node 1 publishes " + file.getFileName() + "; no key yet, so its receipt is one of the ring system");
-        JsonNode published = mesh.node(1).publish(file);
-        String id = published.path("capsule").path("capsuleId").asString("");
-        out.println("  receipt  " + published.path("receipt").path("system").asString(""));
-        waiting.until("manifest", mesh.nodes().size(), "nodes", () -> count(node -> isHere(node, "capsules/" + id)));
+        PublishedJson published = mesh.node(1).publish(file);
+        String id = published.capsule().capsuleId();
+        out.println("  receipt  " + published.receipt().system());
+        waiting.until("manifest", mesh.nodes().size(), "nodes", () -> count(node -> isHere(node, CapsuleApi.show(id))));
     }
 
     private String ceremony() throws InterruptedException {
@@ -85,9 +96,10 @@ public final class CeremonyDemo {
         long begun = System.nanoTime();
         String id = started(mesh.node(1));
         out.println("  ceremony " + id);
-        waiting.until("plan    ", mesh.nodes().size(), "nodes", () -> count(node -> isHere(node, "ceremony/" + id)));
+        waiting.until(
+                "plan    ", mesh.nodes().size(), "nodes", () -> count(node -> isHere(node, CeremonyApi.show(id))));
         for (DemoNode node : mesh.nodes().subList(1, mesh.nodes().size())) {
-            node.client().post("ceremony/" + id + "/join", "{\"contribute\":true}");
+            node.client().send(CeremonyApi.join(id, new JoinJson(true, null)));
         }
         int turns = 2 * mesh.nodes().size();
         waiting.until("turns   ", turns, "contributions", CEREMONY_MILLIS, () -> contributions(id));
@@ -96,12 +108,11 @@ public final class CeremonyDemo {
                 mesh.nodes().size(),
                 "nodes",
                 CEREMONY_MILLIS,
-                () -> count(node -> look(node, id).path("state").asString("").equals("accepted")));
-        String keyId = look(mesh.node(1), id).path("keyId").asString("");
+                () -> count(node -> look(node, id).state().equals("accepted")));
+        String keyId = Objects.requireNonNull(look(mesh.node(1), id).keyId());
         require(
                 mesh.nodes().stream()
-                        .allMatch(node ->
-                                look(node, id).path("keyId").asString("").equals(keyId)),
+                        .allMatch(node -> keyId.equals(look(node, id).keyId())),
                 "the nodes have different keys");
         out.println("  key      " + keyId + ", the same at every node, after "
                 + Sizes.seconds((System.nanoTime() - begun) / 1_000_000));
@@ -110,48 +121,46 @@ public final class CeremonyDemo {
 
     private String started(DemoNode starter) {
         NodeClient client = starter.client();
-        ObjectNode body = client.json().put("circuit", "receipt-" + depth);
-        ArrayNode participants = body.putArray("participants");
+        List<@Nullable String> participants = new ArrayList<>();
         mesh.nodes()
-                .forEach(node -> participants.add(
-                        node.client().get("status").path("onionAddress").asString("")));
-        return client.post("ceremony", body.toString()).path("ceremonyId").asString("");
+                .forEach(node ->
+                        participants.add(node.client().send(NodeApi.status()).onionAddress()));
+        return client.send(CeremonyApi.start(new NewCeremonyJson("receipt-" + depth, participants, null)))
+                .ceremonyId();
     }
 
     private int contributions(String id) {
         return mesh.nodes().stream()
-                .mapToInt(node -> look(node, id).path("contributions").size())
+                .mapToInt(node -> look(node, id).contributions().size())
                 .min()
                 .orElse(0);
     }
 
-    private static JsonNode look(DemoNode node, String id) {
-        return node.client().get("ceremony/" + id);
+    private static CeremonyJson look(DemoNode node, String id) {
+        return node.client().send(CeremonyApi.show(id));
     }
 
     private void attest(String keyId) throws IOException, InterruptedException {
         title("Node 2 repeats a run of node 3 and attests it, as a member of the ring's tree, with that key");
         ReceiptSteps steps = new ReceiptSteps(mesh, out);
         RunSteps runs = new RunSteps(out, waiting);
-        JsonNode receipt = steps.prove(
+        ReceiptJson receipt = steps.prove(
                 mesh.node(2),
                 runs.runAndCheck(runs.publishProgram(mesh.node(1), mesh.node(3)), mesh.node(3), mesh.node(2)));
-        require(
-                receipt.path("system").asString("").equals(SYSTEM),
-                "the receipt is of " + receipt.path("system").asString(""));
-        require(receipt.path("encoded").asString("").contains(keyId), "the receipt does not name the ceremony's key");
-        String id = receipt.path("receiptId").asString("");
+        require(receipt.system().equals(SYSTEM), "the receipt is of " + receipt.system());
+        require(receipt.encoded().contains(keyId), "the receipt does not name the ceremony's key");
+        String id = receipt.receiptId();
         waiting.until("verified", mesh.nodes().size(), "nodes", () -> count(node -> ReceiptSteps.isVerified(node, id)));
         steps.tellHowItWasVerified(id);
-        for (JsonNode sentence : mesh.node(3).client().get("receipts/" + id).path("proves")) {
-            out.println("  shows    " + sentence.asString(""));
+        for (String sentence : mesh.node(3).client().send(ReceiptApi.show(id)).proves()) {
+            out.println("  shows    " + sentence);
         }
         steps.forge(mesh.node(3), receipt);
     }
 
-    private static boolean isHere(DemoNode node, String path) {
+    private static boolean isHere(DemoNode node, Call<?> lookup) {
         try {
-            node.client().get(path);
+            node.client().send(lookup);
             return true;
         } catch (CtlFailure e) {
             if (e.exitCode() == ExitCode.NOT_FOUND) {

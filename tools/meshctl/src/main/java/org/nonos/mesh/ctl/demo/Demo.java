@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,13 +15,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.capsule.LegJson;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.node.RootsJson;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.admin.peer.PeerJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferProgress;
-import tools.jackson.databind.JsonNode;
 
 /** The steps of the demo. Each checks what it says; the first that does not hold ends the demo. */
 public final class Demo {
@@ -49,9 +62,9 @@ public final class Demo {
         try {
             start();
             discover();
-            JsonNode published = publish(mesh.node(1), file);
-            String capsuleId = published.path("capsule").path("capsuleId").asString("");
-            gossip(capsuleId, published.path("receipt").path("receiptId").asString(""));
+            PublishedJson published = publish(mesh.node(1), file);
+            String capsuleId = published.capsule().capsuleId();
+            gossip(capsuleId, published.receipt().receiptId());
             fetch(capsuleId, file);
             agree();
             title("Node 5 runs " + (isProgram ? "what it fetched" : "a program of node 1")
@@ -80,7 +93,7 @@ public final class Demo {
         await("ready", mesh.nodes().size(), "nodes", ready ->
                 (int) mesh.nodes().stream().filter(DemoNode::isReady).count());
         for (DemoNode node : mesh.nodes()) {
-            String address = node.client().get("status").path("onionAddress").asString("");
+            String address = node.client().send(NodeApi.status()).onionAddress();
             names.put(address, "node " + node.number());
             out.println("  node " + node.number() + "  " + address + "  pid " + node.pid());
         }
@@ -97,27 +110,28 @@ public final class Demo {
                 ignored -> mesh.nodes().stream()
                         .mapToInt(node -> linkedPeers(node).size())
                         .sum());
-        JsonNode peer = mesh.node(1).client().get("peers?limit=1").path("items").path(0);
+        PeerJson peer =
+                mesh.node(1).client().send(PeerApi.list().page(1, "")).items().getFirst();
         out.println("  each link: mutually authenticated TLS 1.3"
-                + (peer.path("postQuantum").asBoolean(false) ? " with X25519MLKEM768" : "")
+                + (Boolean.TRUE.equals(peer.postQuantum()) ? " with X25519MLKEM768" : "")
                 + ", bound to both identity keys");
     }
 
-    private JsonNode publish(DemoNode node, Path file) throws IOException {
+    private PublishedJson publish(DemoNode node, Path file) throws IOException {
         title("Node " + node.number() + " publishes " + file.getFileName() + " as a capsule, with a proof receipt");
         long begun = System.nanoTime();
-        JsonNode answer = node.publish(file);
+        PublishedJson answer = node.publish(file);
         long millis = (System.nanoTime() - begun) / 1_000_000;
-        JsonNode capsule = answer.path("capsule");
-        JsonNode receipt = answer.path("receipt");
-        long length = capsule.path("length").asLong(0);
-        out.println("  capsule " + capsule.path("capsuleId").asString(""));
-        out.println("  " + Sizes.bytes(length) + " in " + capsule.path("chunks").asInt(0)
-                + " chunks, on the disk after " + Sizes.seconds(millis) + " (" + Sizes.rate(length, millis) + ")");
-        out.println("  receipt " + Sizes.brief(receipt.path("receiptId").asString("")) + ", kind "
-                + receipt.path("kind").asString("") + ", cycle "
-                + receipt.path("cycle").asString("") + ", proof system "
-                + receipt.path("system").asString(""));
+        CapsuleJson capsule = answer.capsule();
+        ReceiptJson receipt = answer.receipt();
+        long length = capsule.length();
+        out.println("  capsule " + capsule.capsuleId());
+        out.println("  " + Sizes.bytes(length) + " in " + capsule.chunks() + " chunks, on the disk after "
+                + Sizes.seconds(millis) + " (" + Sizes.rate(length, millis) + ")");
+        out.println("  receipt " + Sizes.brief(receipt.receiptId()) + ", kind "
+                + receipt.kind() + ", cycle "
+                + receipt.cycle() + ", proof system "
+                + receipt.system());
         require(length == Files.size(file), "the capsule has " + length + " bytes, the file " + Files.size(file));
         return answer;
     }
@@ -125,8 +139,12 @@ public final class Demo {
     private void gossip(String capsuleId, String receiptId) throws InterruptedException {
         title("Gossip: the manifest and the receipt reach every node, each verified before it is passed on");
         int size = mesh.nodes().size();
-        await("manifest", size, "nodes", ignored -> count(node -> has(node, "capsules", "capsuleId", capsuleId)));
-        await("receipt ", size, "nodes", ignored -> count(node -> has(node, "receipts", "receiptId", receiptId)));
+        await(
+                "manifest",
+                size,
+                "nodes",
+                ignored -> count(node -> capsuleIds(node).contains(capsuleId)));
+        await("receipt ", size, "nodes", ignored -> count(node -> hasReceipt(node, receiptId)));
         await("verified", size, "nodes", ignored -> count(node -> ReceiptSteps.isVerified(node, receiptId)));
         new ReceiptSteps(mesh, out).tellHowItWasVerified(receiptId);
     }
@@ -136,8 +154,8 @@ public final class Demo {
         title("Zero knowledge: node 2 attests the same run, as one of the mesh's operators");
         await("ring    ", 1, "node in a ring", ignored -> ReceiptSteps.chosenRing(mesh.node(2)) == null ? 0 : 1);
         ReceiptSteps steps = new ReceiptSteps(mesh, out);
-        JsonNode receipt = steps.prove(mesh.node(2), capsuleId);
-        String id = receipt.path("receiptId").asString("");
+        ReceiptJson receipt = steps.prove(mesh.node(2), capsuleId);
+        String id = receipt.receiptId();
         await("verified", size, "nodes", ignored -> count(node -> ReceiptSteps.isVerified(node, id)));
         steps.tellHowItWasVerified(id);
         steps.forge(mesh.node(3), receipt);
@@ -147,27 +165,28 @@ public final class Demo {
         DemoNode fetcher = mesh.node(mesh.nodes().size());
         title("Node " + fetcher.number() + ", which does not hold it, fetches it over several onion circuits at once;"
                 + " a relay of one is killed meanwhile");
-        JsonNode before = fetcher.client().get("capsules/" + capsuleId);
-        require(!before.path("held").asBoolean(true), "node " + fetcher.number() + " holds the capsule already");
+        CapsuleJson before = fetcher.client().send(CapsuleApi.show(capsuleId));
+        require(!before.held(), "node " + fetcher.number() + " holds the capsule already");
         RelayKiller killer = new RelayKiller();
         long firstCycle = cycle(fetcher);
-        JsonNode done = TransferProgress.follow(
-                fetcher.client(),
-                fetcher.client().postRepeatable("capsules/" + capsuleId + "/fetch", "{}"),
-                new ProgressBar(out, terminal, "fetching"),
-                killer);
+        TransferJson done = TransferProgress.follow(
+                        fetcher.client(),
+                        fetcher.client().send(CapsuleApi.fetch(capsuleId, FetchOptions.DEFAULT)),
+                        new ProgressBar(out, terminal, "fetching"),
+                        killer)
+                .value();
         int legs = 0;
-        for (JsonNode leg : done.path("legs")) {
+        for (LegJson leg : done.legs()) {
             tell(leg, fetcher);
-            legs += leg.path("shards").asInt(0) > 0 ? 1 : 0;
+            legs += leg.shards() > 0 ? 1 : 0;
         }
         long cycles = cycle(fetcher) - firstCycle + 1;
         out.println("  came over " + legs + " legs, in " + (cycles == 1 ? "one proof cycle" : cycles + " proof cycles")
                 + " (number " + firstCycle + (cycles == 1 ? ")" : " and on)"));
-        out.println("  verified " + done.path("verifiedChunks").asInt(0) + " chunks against the signed manifest, "
-                + done.path("rebuiltChunks").asInt(0) + " of them rebuilt from parities, refused "
-                + done.path("refusedShards").asInt(0) + " shards");
-        out.println("  circuits " + done.path("anonymity").asString(""));
+        out.println("  verified " + done.verifiedChunks() + " chunks against the signed manifest, "
+                + done.rebuiltChunks() + " of them rebuilt from parities, refused "
+                + done.refusedShards() + " shards");
+        out.println("  circuits " + done.anonymity());
         killer.report();
         try (InputStream ours = new BufferedInputStream(Files.newInputStream(file));
                 InputStream theirs = new BufferedInputStream(fetcher.client().content(capsuleId))) {
@@ -178,40 +197,40 @@ public final class Demo {
     }
 
     private static long cycle(DemoNode node) {
-        return node.client().get("status").path("cycle").asLong(0);
+        return node.client().send(NodeApi.status()).cycle();
     }
 
-    private void tell(JsonNode leg, DemoNode fetcher) {
+    private void tell(LegJson leg, DemoNode fetcher) {
         List<String> path = new ArrayList<>();
-        leg.path("path").forEach(hop -> path.add(names.getOrDefault(hop.asString(""), "?")));
-        if (leg.path("shards").asInt(0) == 0) {
+        leg.path().forEach(hop -> path.add(names.getOrDefault(hop, "?")));
+        if (leg.shards() == 0) {
             return;
         }
-        out.println("  leg " + leg.path("number").asInt(0) + "    node " + fetcher.number() + " > "
-                + String.join(" > ", path) + ": " + leg.path("shards").asInt(0) + " shards"
-                + (leg.path("state").asString("").equals("lost") ? ", lost" : ""));
+        out.println("  leg " + leg.number() + "    node " + fetcher.number() + " > "
+                + String.join(" > ", path) + ": " + leg.shards() + " shards"
+                + (leg.state().equals("lost") ? ", lost" : ""));
         require(path.size() == 3, "the circuit had " + path.size() + " hops instead of 3");
         require(new HashSet<>(path).size() == 3, "a relay stands twice on the circuit");
     }
 
     /** Kills a relay of a leg in the middle of a fetch, once, and starts it again afterwards. */
-    private final class RelayKiller implements Consumer<JsonNode> {
+    private final class RelayKiller implements Consumer<TransferJson> {
 
         private @Nullable DemoNode victim;
         private int leg;
 
         @Override
-        public void accept(JsonNode transfer) {
-            long done = transfer.path("doneBytes").asLong(0);
-            if (victim != null || done < transfer.path("totalBytes").asLong(0) / 5) {
+        public void accept(TransferJson transfer) {
+            long done = transfer.doneBytes();
+            if (victim != null || done < transfer.totalBytes() / 5) {
                 return;
             }
-            for (JsonNode candidate : transfer.path("legs")) {
-                JsonNode path = candidate.path("path");
-                boolean serves = candidate.path("state").asString("").equals("open") && path.size() > 1;
+            for (LegJson candidate : transfer.legs()) {
+                List<String> path = candidate.path();
+                boolean serves = candidate.state().equals("open") && path.size() > 1;
                 if (serves && victim == null) {
-                    leg = candidate.path("number").asInt(0);
-                    victim = nodeOf(path.path(0).asString(""));
+                    leg = candidate.number();
+                    victim = nodeOf(path.getFirst());
                     kill(victim);
                 }
             }
@@ -255,78 +274,69 @@ public final class Demo {
         title("State: five Merkle roots over running capsules, manifests and receipts");
         await("agreement", mesh.nodes().size(), "nodes", ignored -> agreeing());
         for (DemoNode node : mesh.nodes()) {
-            JsonNode state = node.client().get("state");
-            out.println("  node " + node.number() + "  " + state.path("root").asString("") + "  "
-                    + state.path("manifests").asInt(0) + " manifests, "
-                    + state.path("receipts").asInt(0) + " receipts");
+            RootsJson state = node.client().send(NodeApi.roots());
+            out.println("  node " + node.number() + "  " + state.root() + "  "
+                    + state.manifests() + " manifests, "
+                    + state.receipts() + " receipts");
         }
     }
 
     private void killAndReturn() throws IOException, InterruptedException {
         DemoNode victim = mesh.node(3);
         title("Node 3 (pid " + victim.pid() + ") is stopped with kill -9; the others go on; it comes back");
-        Set<String> before = ids(victim, "capsules", "capsuleId");
+        Set<String> before = capsuleIds(victim);
         victim.kill();
-        Path note = Files.createTempFile("written-while-node-3-was-away-", ".txt");
-        try {
-            Files.writeString(note, "node 3 was away when this was published\n");
-            JsonNode published = mesh.node(2).client().publish(note, "while-node-3-was-away", "1");
-            out.println("  node 2 published "
-                    + Sizes.brief(published.path("capsule").path("capsuleId").asString("")) + " meanwhile");
-        } finally {
-            Files.delete(note);
-        }
+        byte[] note = "node 3 was away when this was published\n".getBytes(StandardCharsets.UTF_8);
+        PublishedJson published = mesh.node(2)
+                .client()
+                .send(CapsuleApi.publish(note, "while-node-3-was-away", "1").repeatable());
+        out.println("  node 2 published " + Sizes.brief(published.capsule().capsuleId()) + " meanwhile");
+
         victim.start(NarrowLink.CAP);
         await("ready", 1, "node", ignored -> victim.isReady() ? 1 : 0);
         Set<String> after = new HashSet<>();
         await("answers", 1, "node", ignored -> {
-            after.addAll(ids(victim, "capsules", "capsuleId"));
+            after.addAll(capsuleIds(victim));
             return 1;
         });
         require(after.containsAll(before), "node 3 lost a manifest");
         await("agreement", mesh.nodes().size(), "nodes", ignored -> agreeing());
-        out.println(
-                "  root     " + mesh.node(3).client().get("state").path("root").asString(""));
+        out.println("  root     " + mesh.node(3).client().send(NodeApi.roots()).root());
     }
 
     /** How many nodes share the most common root, counting only roots over the same cycle's view. */
     private int agreeing() {
         Map<String, Integer> roots = new HashMap<>();
         for (DemoNode node : mesh.nodes()) {
-            JsonNode state = node.client().get("state");
-            int manifests = state.path("manifests").asInt(0);
+            RootsJson state = node.client().send(NodeApi.roots());
+            int manifests = state.manifests();
             if (manifests > 0) {
-                roots.merge(state.path("root").asString(""), 1, Integer::sum);
+                roots.merge(state.root(), 1, Integer::sum);
             }
         }
         return roots.values().stream().max(Integer::compare).orElse(0);
     }
 
     private static List<String> linkedPeers(DemoNode node) {
-        List<String> linked = new ArrayList<>();
-        for (JsonNode peer : node.client().get("peers?limit=200").path("items")) {
-            if (peer.path("linked").asBoolean(false)) {
-                linked.add(peer.path("onionAddress").asString(""));
-            }
-        }
-        return linked;
+        return node.client()
+                .list(PeerApi.list())
+                .filter(PeerJson::linked)
+                .map(PeerJson::onionAddress)
+                .toList();
     }
 
     private int count(java.util.function.Predicate<DemoNode> test) {
         return (int) mesh.nodes().stream().filter(test).count();
     }
 
-    private static boolean has(DemoNode node, String collection, String key, String id) {
-        return ids(node, collection, key).contains(id);
+    private static boolean hasReceipt(DemoNode node, String id) {
+        return node.client()
+                .list(ReceiptApi.list())
+                .anyMatch(it -> it.receiptId().equals(id));
     }
 
-    private static Set<String> ids(DemoNode node, String collection, String key) {
-        Set<String> ids = new HashSet<>();
-        node.client()
-                .get(collection + "?limit=200")
-                .path("items")
-                .forEach(item -> ids.add(item.path(key).asString("")));
-        return ids;
+    private static Set<String> capsuleIds(DemoNode node) {
+        return node.client().list(CapsuleApi.list()).map(CapsuleJson::capsuleId).collect(Collectors.toSet());
     }
 
     private void title(String text) {

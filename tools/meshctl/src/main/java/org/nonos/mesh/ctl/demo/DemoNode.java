@@ -7,12 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.ctl.run.NodeProcess;
-import tools.jackson.databind.JsonNode;
 
 /** One node of the demo: its folder, its process, and a client once it is ready. */
 public final class DemoNode {
@@ -103,11 +104,16 @@ public final class DemoNode {
     }
 
     /** With the checks of {@code mesh capsule publish}. */
-    JsonNode publish(Path file) {
+    PublishedJson publish(Path file) {
         return client().whileBusy(() -> {
             try (Source source = Source.ofFile(file, Source.Checks.FORMATS_ONLY)) {
                 return source.publish(
-                        client(), String.valueOf(file.getFileName()), "1", NodeClient.DEFAULT_DATA_SHARDS, _ -> {});
+                                client(),
+                                String.valueOf(file.getFileName()),
+                                "1",
+                                CapsuleApi.DEFAULT_DATA_SHARDS,
+                                _ -> {})
+                        .value();
             }
         });
     }

@@ -4,12 +4,17 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.nonos.mesh.admin.fee.AccountJson;
+import org.nonos.mesh.admin.fee.FeeApi;
+import org.nonos.mesh.admin.fee.FeesJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.EdgeJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.demo.NarrowLink.Race;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
-import tools.jackson.databind.JsonNode;
 
 /** What the demo shows of fees: node 5 pays for priority on the link from node 3, which runs with its cap, to node 2. */
 record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
@@ -25,7 +30,7 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
         List<DemoNode> others = List.of(mesh.node(1), mesh.node(4), mesh.node(5));
         NarrowLink link = new NarrowLink(holder, mesh.node(5), others.subList(0, 2));
         waiting.until("capsules", 1, "set known to all who fetch", () -> link.isKnown() ? 1 : 0);
-        others.forEach(other -> holder.client().put("bans/" + address(other), "{}"));
+        others.forEach(other -> holder.client().send(PeerApi.ban(address(other))));
         waiting.until("one link", others.size(), "nodes see it", () -> (int) others.stream()
                 .filter(other -> linksOf(address(holder), other) == 1)
                 .count());
@@ -33,7 +38,7 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
                 (int) mesh.nodes().stream().filter(FeeSteps::hasCredit).count());
         compare(tell("free  ", link.race(0)), tell("fare 1", link.race(1)));
         addUp();
-        others.forEach(other -> holder.client().delete("bans/" + address(other)));
+        others.forEach(other -> holder.client().send(PeerApi.unban(address(other))));
         out.println("  node 3 takes links again, and keeps its cap");
     }
 
@@ -45,8 +50,8 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
     }
 
     private void compare(Race free, Race paid) {
-        String fare = paid.transfer().path("fare").asString("");
-        require(fare.startsWith("fare 1"), "the circuit did not pay: " + fare);
+        String fare = paid.transfer().fare();
+        require(paid.transfer().paidFare() == 1, "the circuit did not pay: " + fare);
         require(
                 2 * paid.millis() <= free.millis(),
                 "paying did not halve the time; on a machine too busy to fill the link, priority buys nothing");
@@ -58,69 +63,57 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
     }
 
     private void addUp() throws InterruptedException {
-        List<JsonNode> statements = new ArrayList<>();
+        List<FeesJson> statements = new ArrayList<>();
         waiting.until("cheques ", 1, "sum at zero", () -> {
             statements.clear();
-            mesh.nodes().forEach(node -> statements.add(node.client().get("fees")));
+            mesh.nodes().forEach(node -> statements.add(node.client().send(FeeApi.statement())));
             boolean covered = statements.stream()
-                    .flatMap(fees -> fees.path("accounts").valueStream())
-                    .allMatch(account -> account.path("uncovered").asLong(0) == 0);
+                    .flatMap(fees -> fees.accounts().stream())
+                    .allMatch(account -> account.uncovered() == 0);
             return covered && sum(statements) == 0 ? 1 : 0;
         });
         Table table = new Table("UNITS", "RELAYING", "SEEDING", "PROOFS", "SPENT", "BALANCE WITHOUT PROOFS");
         for (DemoNode node : mesh.nodes()) {
-            JsonNode fees = statements.get(node.number() - 1);
+            FeesJson fees = statements.get(node.number() - 1);
             table.row(
                     "node " + node.number(),
-                    Sizes.count(total(fees, "relaying")),
-                    Sizes.count(total(fees, "seeding")),
-                    Sizes.count(total(fees, "proofs")),
-                    Sizes.count(total(fees, "spentOnCircuits") + total(fees, "spentOnProofs")),
+                    Sizes.count(fees.total().relaying()),
+                    Sizes.count(fees.total().seeding()),
+                    Sizes.count(fees.total().proofs()),
+                    Sizes.count(fees.total().spentOnCircuits() + fees.total().spentOnProofs()),
                     Sizes.count(balance(fees)));
         }
         table.row("sum", "", "", "", "", Sizes.count(sum(statements))).print(out, "  ");
-        require(total(statements.get(4), "spentOnCircuits") > 0, "node 5 has spent nothing");
-        require(total(statements.get(1), "relaying") > 0, "node 2 has earned nothing by relaying");
-        require(total(statements.get(2), "seeding") > 0, "node 3 has earned nothing by seeding");
+        require(statements.get(4).total().spentOnCircuits() > 0, "node 5 has spent nothing");
+        require(statements.get(1).total().relaying() > 0, "node 2 has earned nothing by relaying");
+        require(statements.get(2).total().seeding() > 0, "node 3 has earned nothing by seeding");
     }
 
-    private static long sum(List<JsonNode> statements) {
+    private static long sum(List<FeesJson> statements) {
         return statements.stream().mapToLong(FeeSteps::balance).sum();
     }
 
     /** Receipts never stop coming, so some cheques for proofs are always under way. */
-    private static long balance(JsonNode fees) {
-        return fees.path("balance").asLong(0) + total(fees, "spentOnProofs") - total(fees, "proofs");
-    }
-
-    private static long total(JsonNode fees, String what) {
-        return fees.path("total").path(what).asLong(0);
+    private static long balance(FeesJson fees) {
+        return fees.balance() + fees.total().spentOnProofs() - fees.total().proofs();
     }
 
     private static boolean hasCredit(DemoNode node) {
-        List<JsonNode> linked = node.client()
-                .get("fees")
-                .path("accounts")
-                .valueStream()
-                .filter(account -> account.path("linked").asBoolean(false))
+        List<AccountJson> linked = node.client().send(FeeApi.statement()).accounts().stream()
+                .filter(AccountJson::linked)
                 .toList();
-        return !linked.isEmpty()
-                && linked.stream().allMatch(account -> account.path("creditGot").asLong(0) >= CREDIT_UNITS);
+        return !linked.isEmpty() && linked.stream().allMatch(account -> account.creditGot() >= CREDIT_UNITS);
     }
 
     private static long linksOf(String address, DemoNode viewer) {
-        return viewer.client()
-                .get("topology")
-                .path("edges")
-                .valueStream()
-                .filter(edge -> edge.path("bothSigned").asBoolean(false))
-                .filter(edge -> address.equals(edge.path("a").asString(""))
-                        || address.equals(edge.path("b").asString("")))
+        return viewer.client().send(PeerApi.topology()).edges().stream()
+                .filter(EdgeJson::bothSigned)
+                .filter(edge -> address.equals(edge.a()) || address.equals(edge.b()))
                 .count();
     }
 
     private static String address(DemoNode node) {
-        return node.client().get("status").path("onionAddress").asString("");
+        return node.client().send(NodeApi.status()).onionAddress();
     }
 
     private static void require(boolean held, String otherwise) {

@@ -1,13 +1,17 @@
 package org.nonos.mesh.ctl.demo;
 
-import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Fetches that compete for the only link of a holder whose bandwidth is capped: one of a payer, and two free ones of each
@@ -42,11 +46,10 @@ public final class NarrowLink {
      * @param transfer as it ended
      * @param freeShare of all bytes on the link during the last three quarters of it, those that were not its content
      */
-    public record Race(JsonNode transfer, double freeShare) {
+    public record Race(TransferJson transfer, double freeShare) {
 
         public long millis() {
-            return transfer.path("endedAtMillis").asLong(0)
-                    - transfer.path("startedAtMillis").asLong(0);
+            return Objects.requireNonNull(transfer.endedAtMillis()) - transfer.startedAtMillis();
         }
     }
 
@@ -54,25 +57,22 @@ public final class NarrowLink {
 
         /** Any fare that is named, 0 too, gets fresh circuits, so that none is ahead for having been quiet. */
         static Fetch start(DemoNode node, String capsule, int fare) {
-            JsonNode started = node.client()
-                    .postRepeatable("capsules/" + capsule + "/fetch?legs=1&unlisted=true&fare=" + fare, "{}");
-            return new Fetch(node, capsule, started.path("transferId").asString(""));
+            TransferJson started =
+                    node.client().send(CapsuleApi.fetch(capsule, new FetchOptions(1, "frugal", true, fare, null)));
+            return new Fetch(node, capsule, started.transferId());
         }
 
-        JsonNode look() {
-            JsonNode now = node.client().get("transfers/" + transfer);
-            if (now.path("state").asString("").equals("failed")) {
-                throw new CtlFailure(
-                        ExitCode.FAILED,
-                        "a fetch of node " + node.number() + " failed: "
-                                + now.path("failure").asString(""));
+        TransferJson look() {
+            TransferJson now = node.client().send(CapsuleApi.transfer(transfer));
+            if (now.state().equals("failed")) {
+                throw new CtlFailure(ExitCode.FAILED, "a fetch of node " + node.number() + " failed: " + now.failure());
             }
             return now;
         }
 
         void cancel() {
-            if (look().path("state").asString("").equals("running")) {
-                node.client().delete("capsules/" + capsule + "/fetch");
+            if (look().state().equals("running")) {
+                node.client().send(CapsuleApi.cancelFetch(capsule));
             }
         }
 
@@ -80,7 +80,7 @@ public final class NarrowLink {
         void forget() throws InterruptedException {
             for (long waitedMillis = 0; ; waitedMillis += POLL_MILLIS) {
                 try {
-                    node.client().delete("capsules/" + capsule);
+                    node.client().send(CapsuleApi.remove(capsule));
                     return;
                 } catch (CtlFailure refusal) {
                     if (refusal.exitCode() != ExitCode.FAILED || waitedMillis >= PATIENCE_MILLIS / 4) {
@@ -105,10 +105,9 @@ public final class NarrowLink {
         byte[] bytes = new byte[length];
         new Random(name.hashCode()).nextBytes(bytes);
         return holder.client()
-                .publish(new ByteArrayInputStream(bytes), length, name, "1", 4)
-                .path("capsule")
-                .path("capsuleId")
-                .asString("");
+                .send(CapsuleApi.publish(bytes, name, "1"))
+                .capsule()
+                .capsuleId();
     }
 
     /** Whether all who are to fetch have heard of their capsules. */
@@ -118,11 +117,9 @@ public final class NarrowLink {
 
     private static boolean knows(DemoNode node, List<String> capsules) {
         return node.client()
-                .get("capsules?limit=200")
-                .path("items")
-                .valueStream()
-                .filter(capsule -> !capsule.path("holders").isEmpty())
-                .map(capsule -> capsule.path("capsuleId").asString(""))
+                .list(CapsuleApi.list())
+                .filter(capsule -> !capsule.holders().isEmpty())
+                .map(CapsuleJson::capsuleId)
                 .toList()
                 .containsAll(capsules);
     }
@@ -148,12 +145,12 @@ public final class NarrowLink {
         @Nullable Progress last = null;
         long begun = System.nanoTime();
         while (System.nanoTime() - begun < PATIENCE_MILLIS * 1_000_000) {
-            JsonNode transfer = paid.look();
-            if (transfer.path("state").asString("").equals("done")) {
+            TransferJson transfer = paid.look();
+            if (transfer.state().equals("done")) {
                 return new Race(transfer, freeShare(first, last));
             }
             // A fetch counts whole chunks, so it is compared with the link just after one has come.
-            long paidBytes = transfer.path("doneBytes").asLong(0);
+            long paidBytes = transfer.doneBytes();
             if (paidBytes >= SETTLED_BYTES && (last == null || paidBytes > last.paidBytes())) {
                 last = new Progress(paidBytes, linkBytes());
                 first = first == null ? last : first;
@@ -165,10 +162,8 @@ public final class NarrowLink {
 
     private long linkBytes() {
         return holder.client()
-                .get("peers")
-                .path("items")
-                .valueStream()
-                .mapToLong(peer -> peer.path("bytesOut").asLong(0))
+                .list(PeerApi.list())
+                .mapToLong(peer -> Objects.requireNonNullElse(peer.bytesOut(), 0L))
                 .sum();
     }
 

@@ -3,11 +3,17 @@ package org.nonos.mesh.ctl.demo;
 import java.io.PrintStream;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.receipt.MadeReceiptJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.admin.receipt.VerdictJson;
+import org.nonos.mesh.admin.receipt.VerificationJson;
+import org.nonos.mesh.admin.trust.RingJson;
+import org.nonos.mesh.admin.trust.TrustApi;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.Sizes;
-import tools.jackson.databind.JsonNode;
 
 /** What the demo shows of proofs: one is made, each node tells how it verified it, forged ones are refused. */
 final class ReceiptSteps {
@@ -21,34 +27,30 @@ final class ReceiptSteps {
     }
 
     /** The ring that a node proves with; null while it has none. */
-    static @Nullable JsonNode chosenRing(DemoNode node) {
-        for (JsonNode ring : node.client().get("rings").path("items")) {
-            if (ring.path("chosen").asBoolean(false)) {
+    static @Nullable RingJson chosenRing(DemoNode node) {
+        for (RingJson ring : node.client().send(TrustApi.rings()).items()) {
+            if (ring.chosen()) {
                 return ring;
             }
         }
         return null;
     }
 
-    JsonNode prove(DemoNode node, String capsuleId) {
+    ReceiptJson prove(DemoNode node, String capsuleId) {
         NodeClient client = node.client();
-        JsonNode made = client.postRepeatable(
-                "receipts",
-                client.json()
-                        .put("capsuleId", capsuleId)
-                        .put("kind", "executed")
-                        .toString());
-        JsonNode receipt = made.path("receipt");
-        boolean named = !receipt.path("prover").asString("").isEmpty();
-        JsonNode ring = chosenRing(node);
-        out.println("  receipt  " + Sizes.brief(receipt.path("receiptId").asString("")) + ", "
-                + receipt.path("system").asString("") + ", proved in "
-                + millis(made.path("provingMillis")) + ", "
-                + receipt.path("encoded").asString("").length() / 2 + " bytes");
+        MadeReceiptJson made =
+                client.send(ReceiptApi.prove(capsuleId, "executed").repeatable());
+        ReceiptJson receipt = made.receipt();
+        boolean named = !receipt.prover().isEmpty();
+        RingJson ring = chosenRing(node);
+        out.println("  receipt  " + Sizes.brief(receipt.receiptId()) + ", "
+                + receipt.system() + ", proved in "
+                + millis(made.provingMillis()) + ", "
+                + receipt.encoded().length() / 2 + " bytes");
         out.println(
                 named || ring == null
                         ? "  made by  node " + node.number() + ", by name"
-                        : "  made by  one of the ring's " + ring.path("members").asInt(0)
+                        : "  made by  one of the ring's " + ring.members()
                                 + " operators; the receipt does not tell which");
         require(!named, "the receipt names its maker although there is a ring");
         return receipt;
@@ -59,13 +61,13 @@ final class ReceiptSteps {
         StringBuilder line = new StringBuilder("  verified in flight by");
         String separator = " ";
         for (DemoNode node : mesh.nodes()) {
-            JsonNode how = verification(node, receiptId);
+            VerificationJson how = verification(node, receiptId);
             if (how != null) {
                 line.append(separator)
                         .append("node ")
                         .append(node.number())
                         .append(" in ")
-                        .append(millis(how.path("batchMillis")));
+                        .append(millis(how.batchMillis()));
                 separator = ", ";
             }
         }
@@ -77,9 +79,9 @@ final class ReceiptSteps {
         return verification(node, receiptId) != null;
     }
 
-    private static @Nullable JsonNode verification(DemoNode node, String receiptId) {
+    private static @Nullable VerificationJson verification(DemoNode node, String receiptId) {
         try {
-            return node.client().get("receipts/" + receiptId + "/verification");
+            return node.client().send(ReceiptApi.verification(receiptId));
         } catch (CtlFailure e) {
             if (e.exitCode() == ExitCode.NOT_FOUND) {
                 return null; // not yet, or the node has started since
@@ -89,9 +91,9 @@ final class ReceiptSteps {
     }
 
     /** Two forgeries, handed to the first honest node: about another capsule, and with a proof that was altered. */
-    void forge(DemoNode honest, JsonNode receipt) {
-        String encoded = receipt.path("encoded").asString("");
-        int capsuleAt = encoded.indexOf(receipt.path("capsuleId").asString(""));
+    void forge(DemoNode honest, ReceiptJson receipt) {
+        String encoded = receipt.encoded();
+        int capsuleAt = encoded.indexOf(receipt.capsuleId());
         require(capsuleAt > 0, "the receipt does not hold its capsule's id");
         refused(honest, "the same proof for another capsule", altered(encoded, capsuleAt));
         refused(honest, "the receipt with one digit of its proof changed", altered(encoded, encoded.length() - 1));
@@ -104,25 +106,24 @@ final class ReceiptSteps {
 
     private void refused(DemoNode honest, String what, String encoded) {
         NodeClient client = honest.client();
-        String body = client.json().put("encoded", encoded).toString();
-        JsonNode verdict = client.postRepeatable("receipts/verify", body);
-        require(!verdict.path("valid").asBoolean(true), "a forged receipt was found valid: " + what);
+        VerdictJson verdict = client.send(ReceiptApi.verify(encoded));
+        require(!verdict.valid(), "a forged receipt was found valid: " + what);
         try {
-            client.post("receipts/import", body);
+            client.send(ReceiptApi.importReceipt(encoded));
         } catch (CtlFailure refusal) {
             require(
                     refusal.exitCode() == ExitCode.FAILED,
                     "the forged receipt met another failure: " + refusal.getMessage());
             out.println("  forged   " + what + ": node " + honest.number() + " refuses it in "
-                    + millis(verdict.path("verifyingMillis")) + " ("
-                    + verdict.path("reason").asString("") + ")");
+                    + millis(verdict.verifyingMillis()) + " ("
+                    + verdict.reason() + ")");
             return;
         }
         throw new CtlFailure(ExitCode.FAILED, "node " + honest.number() + " took a forged receipt: " + what);
     }
 
-    private static String millis(JsonNode number) {
-        return String.format(Locale.ROOT, "%.1f ms", number.asDouble(0));
+    private static String millis(double number) {
+        return String.format(Locale.ROOT, "%.1f ms", number);
     }
 
     private static void require(boolean held, String otherwise) {

@@ -2,14 +2,21 @@ package org.nonos.mesh.ctl.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.util.function.Function;
+import org.nonos.mesh.admin.PagedList;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.admin.run.RerunJson;
+import org.nonos.mesh.admin.run.RunApi;
+import org.nonos.mesh.admin.run.RunOptions;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
-import tools.jackson.databind.JsonNode;
 
 /** What the demo shows of running: one node runs a capsule and attests it, another checks that by running it again. */
 record RunSteps(PrintStream out, Waiting waiting) {
@@ -19,42 +26,39 @@ record RunSteps(PrintStream out, Waiting waiting) {
         byte[] module = DemoProgram.module();
         String id = publisher
                 .client()
-                .publish(new ByteArrayInputStream(module), module.length, "hello.wasm", "1", 4)
-                .path("capsule")
-                .path("capsuleId")
-                .asString("");
-        awaitKnown(runner, "capsules", id);
+                .send(CapsuleApi.publish(module, "hello.wasm", "1"))
+                .capsule()
+                .capsuleId();
+        awaitKnown(runner, CapsuleApi.list(), CapsuleJson::capsuleId, id);
         return id;
     }
 
     /** Answers the id of the run's record. */
     String runAndCheck(String program, DemoNode runner, DemoNode checker) throws IOException, InterruptedException {
         NodeClient client = runner.client();
-        String run = "runs/"
-                + client.postBytes("capsules/" + program + "/runs", new byte[0])
-                        .path("runId")
-                        .asString("");
-        client.get(run + "?wait=true");
-        try (InputStream output = client.bytes(run + "/output")) {
+        String run = client.send(RunApi.start(program, new byte[0], RunOptions.DEFAULT))
+                .runId();
+        client.send(RunApi.await(run));
+        try (InputStream output = client.send(RunApi.output(run)).stream()) {
             expect("output ", new String(output.readAllBytes(), UTF_8), DemoProgram.GREETING);
         }
-        JsonNode receipt = client.post(run + "/receipt", "{}");
-        String record = receipt.path("capsuleId").asString("");
-        awaitKnown(checker, "capsules", record);
-        awaitKnown(checker, "receipts", receipt.path("receiptId").asString(""));
-        JsonNode check = checker.client()
-                .postBytes("receipts/" + receipt.path("receiptId").asString("") + "/rerun", new byte[0]);
-        out.println("  " + check.path("sentence").asString(""));
-        expect("verdict", check.path("verdict").asString(""), "same");
+        ReceiptJson receipt = client.send(RunApi.attest(run));
+        String record = receipt.capsuleId();
+        awaitKnown(checker, CapsuleApi.list(), CapsuleJson::capsuleId, record);
+        awaitKnown(checker, ReceiptApi.list(), ReceiptJson::receiptId, receipt.receiptId());
+        RerunJson check = checker.client().send(RunApi.rerun(receipt.receiptId()));
+        out.println("  " + check.sentence());
+        expect("verdict", check.verdict(), "same");
         return record;
     }
 
-    private void awaitKnown(DemoNode node, String list, String id) throws InterruptedException {
+    private <T> void awaitKnown(DemoNode node, PagedList<T> list, Function<T, String> idOf, String id)
+            throws InterruptedException {
         waiting.until(
-                list,
+                list.path(),
                 1,
                 "known to node " + node.number(),
-                () -> node.client().get(list + "?limit=200").toString().contains(id) ? 1 : 0);
+                () -> node.client().list(list).map(idOf).anyMatch(id::equals) ? 1 : 0);
     }
 
     private void expect(String what, String seen, String wanted) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -14,12 +15,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Bytes to be published: a file's, a folder's, or what comes from a pipe or device until it ends. Content with a node's secret,
@@ -139,9 +142,15 @@ public final class Source implements AutoCloseable {
     }
 
     /** @param progress is told how many bytes have been sent */
-    public JsonNode publish(NodeClient client, String name, String version, int dataShards, LongConsumer progress) {
+    public Answer<PublishedJson> publish(
+            NodeClient client, String name, String version, int dataShards, LongConsumer progress) {
         try {
-            return client.publish(body(progress), length, name, version, dataShards);
+            HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofInputStream(() -> body(progress));
+            return client.exchange(CapsuleApi.publish(
+                    length < 0 ? body : HttpRequest.BodyPublishers.fromPublisher(body, length),
+                    name,
+                    version,
+                    dataShards));
         } catch (CtlFailure e) {
             throw Objects.requireNonNullElse(failure, e); // the client only knows that the connection broke off
         }

@@ -2,11 +2,14 @@ package org.nonos.mesh.ctl.view;
 
 import java.io.PrintStream;
 import java.util.Set;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.ceremony.CeremonyApi;
+import org.nonos.mesh.admin.ceremony.CeremonyJson;
+import org.nonos.mesh.admin.ceremony.WorkJson;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
 import org.nonos.mesh.ctl.client.NodeClient;
-import tools.jackson.databind.JsonNode;
 
 /** Watches a ceremony until it is over: says what happens next whenever that changes, and draws what is computed. */
 public final class CeremonyProgress {
@@ -21,36 +24,37 @@ public final class CeremonyProgress {
      * @param quiet whether to say nothing until the end
      * @return the ceremony when it is accepted, complete with everything verified, or failed
      */
-    public static JsonNode follow(
+    public static Answer<CeremonyJson> follow(
             NodeClient client, String ceremonyId, PrintStream out, boolean terminal, boolean quiet) {
         String said = "";
         ProgressBar bar = new ProgressBar(out, terminal, "computing ");
         while (true) {
-            JsonNode ceremony = look(client, ceremonyId);
-            String next = ceremony.path("next").asString("");
+            Answer<CeremonyJson> answer = look(client, ceremonyId);
+            CeremonyJson ceremony = answer.value();
+            String next = ceremony.next();
             if (!quiet && !next.equals(said)) {
                 out.println((terminal ? "\r\033[K" : "") + next);
                 out.flush();
                 said = next;
             }
-            if (OVER.contains(ceremony.path("state").asString(""))) {
-                return ceremony;
+            if (OVER.contains(ceremony.state())) {
+                return answer;
             }
-            JsonNode work = ceremony.path("work");
-            if (work.isObject()) {
-                long done = work.path("done").asLong(0);
-                long total = Math.max(1, work.path("total").asLong(1));
-                bar.update(done, total, work.path("stage").asString("") + ", " + 100 * done / total + " %");
+            WorkJson work = ceremony.work();
+            if (work != null) {
+                long done = work.done();
+                long total = Math.max(1, work.total());
+                bar.update(done, total, work.stage() + ", " + 100 * done / total + " %");
             }
             pause();
         }
     }
 
     /** A busy layer is late; the ceremony goes on meanwhile. */
-    private static JsonNode look(NodeClient client, String ceremonyId) {
+    private static Answer<CeremonyJson> look(NodeClient client, String ceremonyId) {
         while (true) {
             try {
-                return client.get("ceremony/" + ceremonyId);
+                return client.exchange(CeremonyApi.show(ceremonyId));
             } catch (LayerUnavailable late) {
                 pause();
             }

@@ -1,12 +1,16 @@
 package org.nonos.mesh.ctl.view;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.LegJson;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
 import org.nonos.mesh.ctl.client.NodeClient;
-import tools.jackson.databind.JsonNode;
 
 /** Watches a transfer until it ends, drawing a bar. */
 public final class TransferProgress {
@@ -22,19 +26,20 @@ public final class TransferProgress {
      * @return the transfer as it was when done
      * @throws CtlFailure when the transfer failed
      */
-    public static JsonNode follow(NodeClient client, JsonNode started, ProgressBar bar) {
+    public static Answer<TransferJson> follow(NodeClient client, TransferJson started, ProgressBar bar) {
         return follow(client, started, bar, running -> {});
     }
 
     /** @param watcher sees the transfer each time that it is looked at while it runs */
-    public static JsonNode follow(NodeClient client, JsonNode started, ProgressBar bar, Consumer<JsonNode> watcher) {
-        String id = started.path("transferId").asString("");
+    public static Answer<TransferJson> follow(
+            NodeClient client, TransferJson started, ProgressBar bar, Consumer<TransferJson> watcher) {
+        String id = started.transferId();
         long begun = System.nanoTime();
         long answered = begun;
         while (true) {
-            JsonNode transfer;
+            Answer<TransferJson> answer;
             try {
-                transfer = client.get("transfers/" + id);
+                answer = client.exchange(CapsuleApi.transfer(id));
                 answered = System.nanoTime();
             } catch (LayerUnavailable late) {
                 // A layer of a busy machine may be late; the transfer goes on meanwhile.
@@ -44,15 +49,16 @@ public final class TransferProgress {
                 pause();
                 continue;
             }
-            long done = transfer.path("doneBytes").asLong(0);
-            long total = transfer.path("totalBytes").asLong(0);
+            TransferJson transfer = answer.value();
+            long done = transfer.doneBytes();
+            long total = transfer.totalBytes();
             long millis = (System.nanoTime() - begun) / 1_000_000;
             String detail = Sizes.bytes(done) + " of " + Sizes.bytes(total) + ", "
                     + activity(transfer, Sizes.rate(done, millis));
-            switch (transfer.path("state").asString("")) {
+            switch (transfer.state()) {
                 case "done" -> {
                     bar.end(done, total, detail);
-                    return transfer;
+                    return answer;
                 }
                 case "failed" -> {
                     bar.end(done, total, detail);
@@ -67,8 +73,8 @@ public final class TransferProgress {
         }
     }
 
-    private static String activity(JsonNode transfer, String rate) {
-        return switch (transfer.path("waitingFor").asString("")) {
+    private static String activity(TransferJson transfer, String rate) {
+        return switch (Objects.requireNonNullElse(transfer.waitingFor(), "")) {
             case "slot" -> "waiting for other fetches";
             case "holder" -> "looking for a holder";
             case "room" -> "waiting for room";
@@ -77,21 +83,21 @@ public final class TransferProgress {
     }
 
     /** A whole sentence says already what failed. */
-    private static String failure(JsonNode transfer) {
-        String failure = transfer.path("failure").asString("no reason given");
+    private static String failure(TransferJson transfer) {
+        String failure = Objects.requireNonNullElse(transfer.failure(), "no reason given");
         return failure.startsWith("The ") ? failure : "the fetch failed: " + failure;
     }
 
     /** How many legs serve the transfer now, or have served it. */
-    private static String legs(JsonNode transfer) {
+    private static String legs(TransferJson transfer) {
         int standing = 0;
         int useful = 0;
-        for (JsonNode leg : transfer.path("legs")) {
-            standing += STANDING.contains(leg.path("state").asString("")) ? 1 : 0;
-            useful += leg.path("shards").asInt(0) > 0 ? 1 : 0;
+        for (LegJson leg : transfer.legs()) {
+            standing += STANDING.contains(leg.state()) ? 1 : 0;
+            useful += leg.shards() > 0 ? 1 : 0;
         }
-        int wanted = transfer.path("legsWanted").asInt(0);
-        boolean over = transfer.path("endedAtMillis").asLong(0) > 0;
+        int wanted = transfer.legsWanted();
+        boolean over = transfer.endedAtMillis() != null;
         int legs = over ? useful : standing;
         if (wanted == 0 || over && legs == 0) {
             return "";
