@@ -2,8 +2,7 @@ package org.nonos.mesh.gateway.service;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -21,8 +20,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.nonos.mesh.gateway.service.expose.ServicesConfiguration;
 import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.kit.boot.KitAutoConfiguration;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.gateway.AttachHello;
@@ -36,9 +37,11 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** A gateway in a Spring context of its own, with whatever other layers a test puts beside it. */
@@ -48,13 +51,29 @@ final class TestGateway implements AutoCloseable {
 
     final ConfigurableApplicationContext context;
     final NodeId id;
-    private final String token;
+    private final Path tokenFile;
 
     @SpringBootConfiguration
     @EnableAutoConfiguration
     static class Application {}
 
+    /** The core with SOCKS and onion services, and no other feature. */
+    @ImportAutoConfiguration({KitAutoConfiguration.class, GatewayAutoConfiguration.class, ServicesConfiguration.class})
+    @Import(SimpleMeterRegistry.class)
+    static class WithoutHttp {}
+
     TestGateway(Path dataDir, Map<String, Object> settings, LocalService... beside) {
+        this(Application.class, dataDir, settings, beside);
+    }
+
+    /** Starts several times faster than a whole gateway. */
+    static TestGateway withoutHttp(Path dataDir, Map<String, Object> settings, LocalService... beside) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put("spring.main.web-application-type", "none");
+        return new TestGateway(WithoutHttp.class, dataDir, all, beside);
+    }
+
+    TestGateway(Class<?> application, Path dataDir, Map<String, Object> settings, LocalService... beside) {
         Map<String, Object> all = new HashMap<>(Map.of(
                 "mesh.data-dir",
                 dataDir.toString(),
@@ -78,22 +97,19 @@ final class TestGateway implements AutoCloseable {
         all.put("management.endpoint.health.probes.add-additional-paths", "true");
         all.put("management.endpoint.health.group.readiness.include", "readinessState,layers");
         all.put("logging.level.root", "warn");
+        all.put("spring.reactor.netty.shutdown-quiet-period", "0s");
         all.putAll(settings);
         ApplicationContextInitializer<GenericApplicationContext> layers = c -> {
             for (LocalService service : beside) {
                 c.registerBean("beside-" + service.layer().id(), LocalService.class, () -> service);
             }
         };
-        context = new SpringApplicationBuilder(Application.class)
+        context = new SpringApplicationBuilder(application)
                 .initializers(layers)
                 .properties(all)
                 .run();
         id = NodeId.of(identity().getNodeId().toByteArray());
-        try {
-            token = Files.readString(dataDir.resolve("gateway/admin-token")).strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        tokenFile = dataDir.resolve("gateway/admin-token");
     }
 
     GatewayGrpc.GatewayStub stub() {
@@ -123,7 +139,7 @@ final class TestGateway implements AutoCloseable {
     /** Calls the admin API with the token, as a client's program does. */
     HttpResponse<String> call(String method, String path, String type, byte[] body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create(adminUrl() + "/api/v1/" + path))
-                .header("Authorization", "Bearer " + token)
+                .header("Authorization", "Bearer " + Files.readString(tokenFile).strip())
                 .header("Content-Type", type)
                 .method(method, BodyPublishers.ofByteArray(body))
                 .build();

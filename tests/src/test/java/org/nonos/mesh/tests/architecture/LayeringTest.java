@@ -127,6 +127,17 @@ class LayeringTest {
                             .toArray(String[]::new)))
             .toList());
 
+    /** The runtime's server for sites answers over HTTP too, with the same statuses. */
+    @ArchTest
+    static final ArchRule ONLY_ENDPOINTS_KNOW_THE_REST_SERVER = noClasses()
+            .that()
+            .resideOutsideOfPackages("..gateway.service.web..", "..gateway.service.admin")
+            .and()
+            .doNotHaveSimpleName("CapsuleServer")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..gateway.service.web..");
+
     @ArchTest
     static final ArchRule NO_PACKAGE_CYCLES =
             slices().matching("org.nonos.mesh.(**)").should().beFreeOfCycles();
