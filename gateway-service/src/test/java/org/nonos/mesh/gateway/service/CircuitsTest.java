@@ -64,7 +64,7 @@ class CircuitsTest {
         node = new TestGateway[4];
         for (int i = 0; i < 4; i++) {
             LocalService state = new LocalService(Layer.STATE, new Echo());
-            node[i] = new TestGateway(temp.resolve("node" + i), settings, routing[i].asService(), state);
+            node[i] = TestGateway.withoutHttp(temp.resolve("node" + i), settings, routing[i].asService(), state);
             routing[i].attach(node[i]);
         }
         for (int i = 0; i < 3; i++) {

@@ -37,8 +37,8 @@ class GatewayLayersTest {
 
     @Test
     void layersAttachLinkAndExchangeFrames() throws Exception {
-        try (TestGateway a = new TestGateway(temp.resolve("a"), Map.of());
-                TestGateway b = new TestGateway(temp.resolve("b"), Map.of())) {
+        try (TestGateway a = TestGateway.withoutHttp(temp.resolve("a"), Map.of());
+                TestGateway b = TestGateway.withoutHttp(temp.resolve("b"), Map.of())) {
             Line discovery = a.attach(Layer.DISCOVERY);
             Line gossipA = a.attach(Layer.GOSSIP);
             Line gossipB = b.attach(Layer.GOSSIP);
@@ -93,7 +93,7 @@ class GatewayLayersTest {
 
     @Test
     void anotherAttachmentOfALayerTakesTheLineOver() throws Exception {
-        try (TestGateway a = new TestGateway(temp, Map.of())) {
+        try (TestGateway a = TestGateway.withoutHttp(temp, Map.of())) {
             Line first = a.attach(Layer.STATE);
             first.next(LayerDown.MessageCase.WELCOME);
             Line second = a.attach(Layer.STATE);
@@ -109,7 +109,7 @@ class GatewayLayersTest {
 
     @Test
     void signsForKnownDomainsAndNeverForLinkCertificates() {
-        try (TestGateway a = new TestGateway(temp, Map.of())) {
+        try (TestGateway a = TestGateway.withoutHttp(temp, Map.of())) {
             ByteString message = ByteString.copyFromUtf8("message");
             byte[] signature = a.blocking()
                     .sign(SignRequest.newBuilder()

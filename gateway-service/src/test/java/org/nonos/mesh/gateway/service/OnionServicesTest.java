@@ -74,7 +74,11 @@ class OnionServicesTest {
         for (int i = 0; i < NODES; i++) {
             routing[i] = new FakeRouting();
             LocalService discovery = new LocalService(Layer.DISCOVERY, new Records());
-            node[i] = new TestGateway(temp.resolve("node" + i), Map.of(), routing[i].asService(), discovery);
+            Path data = temp.resolve("node" + i);
+            // Only the host is asked over REST.
+            node[i] = i == 1
+                    ? new TestGateway(data, Map.of(), routing[i].asService(), discovery)
+                    : TestGateway.withoutHttp(data, Map.of(), routing[i].asService(), discovery);
             routing[i].attach(node[i]);
         }
         for (int a = 0; a < NODES; a++) {

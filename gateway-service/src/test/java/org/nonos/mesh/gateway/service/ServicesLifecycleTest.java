@@ -20,7 +20,7 @@ class ServicesLifecycleTest {
     void aSocksPortThatIsTakenIsToldAndHadOnceItIsFree(@TempDir Path data) throws IOException {
         ServerSocket other = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
         int port = other.getLocalPort();
-        try (TestGateway gateway = new TestGateway(data, Map.of("mesh.gateway.socks-port", port))) {
+        try (TestGateway gateway = TestGateway.withoutHttp(data, Map.of("mesh.gateway.socks-port", port))) {
             SocksServer socks = gateway.context.getBean(SocksServer.class);
             Findings findings = gateway.context.getBean(Findings.class);
             assertThat(socks.address()).isEmpty();

@@ -31,7 +31,7 @@ class SocksDeadlineTest {
             public void acquireCircuits(AcquireSetRequest request, StreamObserver<AcquireSetResponse> never) {}
         });
         Map<String, Object> settings = Map.of("mesh.gateway.service-limits.reach-millis", 1_000);
-        try (TestGateway node = new TestGateway(temp, settings, silent);
+        try (TestGateway node = TestGateway.withoutHttp(temp, settings, silent);
                 Socket socket = new Socket()) {
             String address = node.context.getBean(SocksServer.class).address();
             socket.connect(new InetSocketAddress("127.0.0.1", Integer.parseInt(address.split(":")[1])), 5_000);

@@ -52,7 +52,7 @@ class SocksTest {
                 "mesh.gateway.service-limits.shared-circuit-idle-millis", 600_000,
                 "mesh.gateway.stream-limits.revive-millis", 3_000);
         for (int i = 0; i < 4; i++) {
-            node[i] = new TestGateway(temp.resolve("node" + i), settings, routing[i].asService());
+            node[i] = TestGateway.withoutHttp(temp.resolve("node" + i), settings, routing[i].asService());
             routing[i].attach(node[i]);
         }
         for (int i = 0; i < 3; i++) {
