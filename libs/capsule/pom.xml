@@ -12,6 +12,10 @@
   <artifactId>mesh-capsule</artifactId>
   <name>Mesh capsule</name>
 
+  <properties>
+    <mesh.test.jit-tier>4</mesh.test.jit-tier>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

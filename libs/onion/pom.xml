@@ -12,6 +12,10 @@
   <artifactId>mesh-onion</artifactId>
   <name>Mesh onion</name>
 
+  <properties>
+    <mesh.test.jit-tier>4</mesh.test.jit-tier>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
