@@ -92,7 +92,7 @@ class RepositoryTest {
     @Test
     void theWebPageFetchesNothingFromElsewhere() {
         Path pages = SourceTree.ROOT.resolve("gateway-service/rest/src/main/resources/static");
-assertThat(pages).isNotEmptyDirectory();
+        assertThat(pages).isNotEmptyDirectory();
         for (Path page : SourceTree.files(path -> path.startsWith(pages))) {
             String text = SourceTree.read(page).replace("http://www.w3.org/2000/svg", "");
             assertThat(text).as(page.toString()).doesNotContain("http://", "https://", "//cdn", "innerHTML");

@@ -103,7 +103,7 @@ public class ServicesConfiguration {
             SocksServer gatewaySocks,
             Findings gatewayFindings,
             MeterRegistry registry) {
-        gatewayOutside.connect(gatewayExposeHandler::find);
+        gatewayOutside.connect(gatewayExposeHandler);
         Gauge.builder(
                         "mesh.gateway.services",
                         gatewayExposeHandler,
