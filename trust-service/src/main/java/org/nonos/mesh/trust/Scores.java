@@ -12,10 +12,9 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.TrustLevel;
-import org.nonos.mesh.trust.fee.FeeCore;
 
 /** How far each node is trusted, and what of it the others have been told. */
-final class Scores implements FeeCore.Standings {
+final class Scores {
 
     private static final int REFRESHED_PER_TICK = 128;
 
@@ -136,8 +135,7 @@ final class Scores implements FeeCore.Standings {
     }
 
     /** Credit follows scores that are too small to be told, so those are computed afresh. */
-    @Override
-    public double scoreNow(NodeId peer, long wallMillis) {
+    double scoreNow(NodeId peer, long wallMillis) {
         if (level(peer) == TrustLevel.DISTRUSTED) {
             return -1;
         }
@@ -147,11 +145,6 @@ final class Scores implements FeeCore.Standings {
         }
         TrustScore direct = score(peer, wallMillis);
         return direct.score() + indirect.added(direct);
-    }
-
-    @Override
-    public boolean isTrusted(NodeId peer) {
-        return level(peer) == TrustLevel.TRUSTED;
     }
 
     private TrustScore score(NodeId subject, long wallMillis) {

@@ -4,13 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
-import org.nonos.mesh.protocol.fee.CreditLimit;
-import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.RingStatement;
-import org.nonos.mesh.trust.fee.Bill;
-import org.nonos.mesh.trust.fee.FeeEffect;
-import org.nonos.mesh.trust.fee.FeeMessage;
 import org.nonos.mesh.trust.ring.RingEffect;
 import org.nonos.mesh.trust.ring.RingView;
 
@@ -48,38 +43,6 @@ final class Step implements Effects<TrustEffect> {
             case RingEffect.Changed(List<RingView> all) -> add(new TrustEffect.RingsChanged(all));
             case RingEffect.Refused(String reason) -> refused(reason);
         }
-    }
-
-    void fee(FeeEffect effect) {
-        switch (effect) {
-            case FeeEffect.Persist(List<Write> rows) -> writes.addAll(rows);
-            case FeeEffect.Reply<?> reply -> add(reply(reply));
-            case FeeEffect.Send(NodeId peer, FeeMessage message) ->
-                add(new TrustEffect.Send(peer, message.number(), message.encode()));
-            case FeeEffect.Sign cheque -> add(new TrustEffect.SignCheque(cheque));
-            case FeeEffect.TellStance(FeeStance stance) -> add(new TrustEffect.TellStance(stance));
-            case FeeEffect.Limit(CreditLimit limit) -> add(new TrustEffect.Limit(limit));
-            case FeeEffect.AskWallet(Bill bill) -> add(new TrustEffect.AskWallet(bill));
-            case FeeEffect.Penalise(NodeId peer, String reason, int weight) -> penalise(peer, reason, weight);
-            case FeeEffect.Refused(String reason) -> refused(reason);
-        }
-    }
-
-    private static <A> TrustEffect reply(FeeEffect.Reply<A> reply) {
-        return new TrustEffect.Reply<>(reply.to(), reply.answer());
-    }
-
-    /** Nodes whose score may have moved in this step. */
-    List<NodeId> scored() {
-        List<NodeId> nodes = new ArrayList<>(0);
-        for (TrustEffect effect : effects) {
-            if (effect instanceof TrustEffect.Noted(Observation seen)) {
-                nodes.add(seen.subject());
-            } else if (effect instanceof TrustEffect.ScoreChanged(TrustScore score)) {
-                nodes.add(score.node());
-            }
-        }
-        return nodes;
     }
 
     void refused(String reason) {

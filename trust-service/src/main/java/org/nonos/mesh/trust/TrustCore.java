@@ -1,10 +1,7 @@
 package org.nonos.mesh.trust;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
@@ -17,33 +14,23 @@ import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.trust.fee.FeeCore;
-import org.nonos.mesh.trust.fee.FeeInput;
-import org.nonos.mesh.trust.fee.FeeMessage;
 import org.nonos.mesh.trust.ring.KeyCheck;
 import org.nonos.mesh.trust.ring.RingProtocol;
 import org.nonos.mesh.trust.ring.RingSettings;
 
 /**
- * The trust layer: takes observations, signs them into evidence, keeps and reconciles the evidence of others, and
+ * Takes observations, signs them into evidence, keeps and reconciles the evidence of others, and
  * scores nodes by what this node has seen itself and, within a bound, by what others have.
  *
  * <p>This class only hands each input to the part that it is for: {@link Witness} what this node has seen,
  * {@link EvidenceIntake} what is stated, {@link Scores} what follows, {@link PeerFrames} what peers send,
- * {@link RingProtocol} proof keys and rings, {@link FeeCore} the accounts, {@link PrivateTally} what circuits showed.
+ * {@link RingProtocol} proof keys and rings, {@link PrivateTally} what circuits showed.
  */
 public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
 
     /** Those whose rows the core is given at its start. */
-    public static final List<String> TABLES = Stream.concat(
-                    Stream.of(
-                            TrustTables.OBSERVED,
-                            TrustTables.TALLY,
-                            TrustTables.EVIDENCE,
-                            RingProtocol.TABLE,
-                            TrustTables.SLASHED),
-                    FeeCore.TABLES.stream())
-            .toList();
+    public static final List<String> TABLES = List.of(
+            TrustTables.OBSERVED, TrustTables.TALLY, TrustTables.EVIDENCE, RingProtocol.TABLE, TrustTables.SLASHED);
 
     private final Self self = new Self();
     private final Calendar calendar;
@@ -64,8 +51,8 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     private final PeerFrames frames;
     private final Slashing slashing;
     private final RootNews root;
-    private final FeeCore fees;
-    private final int unreadable;
+
+    private int unreadable;
 
     /** What the start wants written goes with the first step. */
     private List<Write> unwritten;
@@ -112,17 +99,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         this.slashing = new Slashing(rings, observations, witness);
         this.root = new RootNews(self, evidence, vouched, pace);
         Step start = new Step(List.of());
-        Predicate<Write> ofFees = row -> FeeCore.TABLES.contains(row.table());
-        this.fees = new FeeCore(
-                settings.fees(),
-                ringSettings.realm(),
-                settings.cycles(),
-                scores,
-                random,
-                stored.stream().filter(ofFees).toList());
-        this.unreadable = fees.unreadable()
-                + new StoredRows(observations, tally, evidence, rings, slashing)
-                        .restore(stored.stream().filter(ofFees.negate()).toList(), start);
+        this.unreadable = new StoredRows(observations, tally, evidence, rings, slashing).restore(stored, start);
         scores.begin(wallMillis);
         tally.begin(wallMillis, start);
         while (observations.size() > limits.maxObserved() && witness.evictOne(start)) {
@@ -135,26 +112,17 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     public void step(TrustInput input, Clocks now, Effects<TrustEffect> out) {
         Step step = new Step(unwritten);
         take(input, now, step);
-        step.scored().forEach(node -> fees.step(new FeeInput.Scored(node), now, step::fee));
-        forFees(input).ifPresent(its -> fees.step(its, now, step::fee));
         step.passTo(out);
         unwritten = List.of();
     }
 
-    private static Optional<FeeInput> forFees(TrustInput input) {
-        return Optional.ofNullable(
-                switch (input) {
-                    case TrustInput.Identified(NodeId node) -> new FeeInput.Attached(node);
-                    case TrustInput.Detached() -> new FeeInput.Detached();
-                    case TrustInput.LinkUp(NodeId peer) -> new FeeInput.LinkUp(peer);
-                    case TrustInput.LinkDown down -> new FeeInput.LinkDown(down.peer());
-                    case TrustInput.FrameIn it
-                    when FeeMessage.isOne(it.message()) -> new FeeInput.FrameIn(it.peer(), it.message(), it.payload());
-                    case TrustInput.AskFees(var ask) -> new FeeInput.AskStatement(ask);
-                    case TrustInput.Fees(FeeInput its) -> its;
-                    case TrustInput.Tick() -> new FeeInput.Tick();
-                    default -> null;
-                });
+    Scores scores() {
+        return scores;
+    }
+
+    /** Adds unreadable rows of the layer's other tables to those that {@link TrustState} reports. */
+    void countUnreadable(int rows) {
+        unreadable += rows;
     }
 
     @Override
@@ -163,7 +131,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 Math.min(probes.nextMillis(), Math.min(root.nextMillis(), indirect.nextMillis())),
                 Math.min(reconciler.nextMillis(), Math.min(ringExchange.nextMillis(), keyExchange.nextMillis())));
         long idleMillis = Math.min(
-                Math.min(rings.idleMillis(now), fees.idleMillis(now)),
+                rings.idleMillis(now),
                 Math.min(
                         publisher.idleMillis(now),
                         Math.min(scores.idleMillis(now.wallMillis()), tally.idleMillis(now.wallMillis()))));
@@ -203,10 +171,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 reconciler.clear();
                 ringExchange.clear();
             }
-            case TrustInput.FrameIn frame when !FeeMessage.isOne(frame.message()) -> frames.arrived(frame, now, out);
-            case TrustInput.FrameIn _, TrustInput.Fees _, TrustInput.AskFees _ -> {
-                // For the accounts alone.
-            }
+            case TrustInput.FrameIn frame -> frames.arrived(frame, now, out);
             case TrustInput.GossipIn(byte[] payload) -> intake.gossiped(payload, now, out);
             case TrustInput.Signed(EvidenceStatement statement, byte[] signature) ->
                 intake.signed(statement, signature, publisher.done(statement.key()), now, out);

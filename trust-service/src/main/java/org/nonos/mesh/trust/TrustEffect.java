@@ -7,8 +7,6 @@ import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
-import org.nonos.mesh.protocol.fee.CreditLimit;
-import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signer;
@@ -16,12 +14,10 @@ import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.trust.fee.Bill;
-import org.nonos.mesh.trust.fee.FeeEffect;
 import org.nonos.mesh.trust.ring.RingView;
 
 /** What the trust core wants done, in order; what follows a {@link Persist} waits until that is durable. */
-public sealed interface TrustEffect {
+public sealed interface TrustEffect extends TrustLayerEffect {
 
     record Persist(List<Write> writes) implements TrustEffect, Durable {}
 
@@ -30,7 +26,7 @@ public sealed interface TrustEffect {
     /** One frame of layer TRUST. */
     record Send(NodeId peer, int message, byte[] payload) implements TrustEffect {}
 
-    record Sign(EvidenceStatement statement) implements TrustEffect, Signing<TrustInput> {
+    record Sign(EvidenceStatement statement) implements TrustEffect, Signing<TrustLayerInput> {
         @Override
         public TrustInput signedBy(Signer signer) {
             return new TrustInput.Signed(statement, signer.sign(SignatureDomain.EVIDENCE, statement.encode()));
@@ -42,34 +38,13 @@ public sealed interface TrustEffect {
         }
     }
 
-    record SignCheque(FeeEffect.Sign cheque) implements TrustEffect, Signing<TrustInput> {
-        @Override
-        public TrustInput signedBy(Signer signer) {
-            return new TrustInput.Fees(cheque.signedBy(signer));
-        }
-
-        @Override
-        public TrustInput unsigned() {
-            return new TrustInput.Fees(cheque.unsigned());
-        }
-    }
-
-    /** To the forwarding plane, routing and discovery. */
-    record TellStance(FeeStance stance) implements TrustEffect {}
-
-    /** To the forwarding plane. */
-    record Limit(CreditLimit limit) implements TrustEffect {}
-
-    /** See {@link FeeEffect.AskWallet}. */
-    record AskWallet(Bill bill) implements TrustEffect {}
-
     /** A statement was not signed; to be counted. */
     record Unsigned() implements TrustEffect {}
 
     /** Signed evidence of our own, for gossip. */
     record Publish(byte[] evidence) implements TrustEffect {}
 
-    record SignRing(RingStatement statement) implements TrustEffect, Signing<TrustInput> {
+    record SignRing(RingStatement statement) implements TrustEffect, Signing<TrustLayerInput> {
         @Override
         public TrustInput signedBy(Signer signer) {
             return new TrustInput.RingSigned(statement, signer.sign(SignatureDomain.RING, statement.encode()));

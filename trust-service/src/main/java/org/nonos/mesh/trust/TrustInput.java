@@ -11,12 +11,10 @@ import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.trust.fee.FeeInput;
-import org.nonos.mesh.trust.fee.FeeStatement;
 import org.nonos.mesh.trust.ring.RingView;
 
 /** What goes into the trust core. */
-public sealed interface TrustInput {
+public sealed interface TrustInput extends TrustLayerInput {
 
     /** The gateway told who we are. Nothing is signed before. */
     record Identified(NodeId self) implements TrustInput {}
@@ -69,11 +67,6 @@ public sealed interface TrustInput {
      * @param key its commitment, 48 bytes, or its leaf, 32
      */
     record Slashed(Bytes32 slot, byte[] key) implements TrustInput {}
-
-    /** For the accounts, from the gateway, gossip, the signer or the wallet. */
-    record Fees(FeeInput input) implements TrustInput {}
-
-    record AskFees(Ask<FeeStatement> ask) implements TrustInput, Question {}
 
     record AskRings(Ask<List<RingView>> ask) implements TrustInput, Question {}
 

@@ -32,7 +32,7 @@ class PrivateTallyTest {
                 .isEqualTo(effects(size, false));
     }
 
-    private static List<TrustEffect> effects(int size, boolean reads) {
+    private static List<TrustLayerEffect> effects(int size, boolean reads) {
         SimulatedMesh mesh = new SimulatedMesh(size, 5, SETTINGS, TrustLimits.defaults());
         Node reader = mesh.node(0);
         mesh.link((a, b) -> a == 0 || b == 0);

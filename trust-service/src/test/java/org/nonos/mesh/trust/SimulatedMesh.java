@@ -68,18 +68,18 @@ final class SimulatedMesh {
     final class Node {
         final IdentityKey key;
         final SimulatedDisk disk = new SimulatedDisk(0);
-        final List<TrustEffect> effects = new ArrayList<>();
+        final List<TrustLayerEffect> effects = new ArrayList<>();
         private final SimulatedHost host = new SimulatedHost(time, START_MILLIS);
         private final Map<NodeId, SimulatedWire> links = new TreeMap<>();
         private final Random dice = new Random(random.nextLong());
-        private SimulatedLoop<TrustInput, TrustEffect> loop;
+        private SimulatedLoop<TrustLayerInput, TrustLayerEffect> loop;
         int ticks;
 
         /** Gossip does not reach it. */
         boolean deaf;
 
         /** Gets every effect as it is carried out. */
-        Consumer<TrustEffect> watcher = effects::add;
+        Consumer<TrustLayerEffect> watcher = effects::add;
 
         Node(IdentityKey key) {
             this.key = key;
@@ -94,8 +94,8 @@ final class SimulatedMesh {
             return links.keySet();
         }
 
-        private SimulatedLoop<TrustInput, TrustEffect> freshLoop() {
-            TrustCore core = new TrustCore(
+        private SimulatedLoop<TrustLayerInput, TrustLayerEffect> freshLoop() {
+            TrustLayer core = new TrustLayer(
                     settings,
                     limits,
                     Nodes.RINGS,
@@ -103,9 +103,9 @@ final class SimulatedMesh {
                     new Random(dice.nextLong()),
                     disk.rows(),
                     host.clocks().wallMillis());
-            LayerCore<TrustInput, TrustEffect> counted = new LayerCore<>() {
+            LayerCore<TrustLayerInput, TrustLayerEffect> counted = new LayerCore<>() {
                 @Override
-                public void step(TrustInput input, Clocks now, Effects<TrustEffect> out) {
+                public void step(TrustLayerInput input, Clocks now, Effects<TrustLayerEffect> out) {
                     ticks += input instanceof TrustInput.Tick ? 1 : 0;
                     core.step(input, now, out);
                 }
@@ -144,11 +144,11 @@ final class SimulatedMesh {
             host.moveClock(nowMillis() + millis - host.clocks().wallMillis());
         }
 
-        void give(TrustInput input) {
+        void give(TrustLayerInput input) {
             loop.tell(input);
         }
 
-        private void carryOut(TrustEffect effect) {
+        private void carryOut(TrustLayerEffect effect) {
             watcher.accept(effect);
             switch (effect) {
                 case TrustEffect.Reply<?> reply -> reply.deliver();
@@ -193,7 +193,7 @@ final class SimulatedMesh {
             return answer(TrustInput.AskRings::new);
         }
 
-        private <A> A answer(Function<Ask<A>, TrustInput> question) {
+        private <A> A answer(Function<Ask<A>, TrustLayerInput> question) {
             List<A> answers = new ArrayList<>();
             give(question.apply(answers::add));
             return answers.getFirst();

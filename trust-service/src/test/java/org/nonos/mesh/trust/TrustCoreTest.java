@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Write;
@@ -24,8 +23,6 @@ import org.nonos.mesh.protocol.trust.RingRoot;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.trust.fee.FeeMessage;
-import org.nonos.mesh.trust.fee.FeeSettings;
 import org.nonos.mesh.trust.ring.RingName;
 
 class TrustCoreTest {
@@ -47,36 +44,6 @@ class TrustCoreTest {
 
         assertThat(effects.getFirst()).isInstanceOf(TrustEffect.Persist.class);
         assertThat(effects).contains(new TrustEffect.Reply<>(KEPT, 1));
-    }
-
-    @Test
-    void aBrokenCircuitCostsAPeerNoCreditAndAFalseProofAllOfIt() {
-        TrustCore core = new TrustCore(
-                SETTINGS.with(FeeSettings.DEFAULT),
-                TrustLimits.defaults(),
-                Nodes.RINGS,
-                Nodes.BOUND_KEY,
-                new Random(42),
-                List.of(),
-                START);
-        core.step(new TrustInput.Identified(SELF.nodeId()), START);
-        observe(core, PEER, EvidenceClass.UPTIME, 288, 0, START);
-        observe(core, PEER, EvidenceClass.RELAY, 0, 1, START);
-        assertThat(explain(core, PEER, START).score().tier()).isGreaterThan(TrustScore.UNKNOWN_TIER);
-
-        assertThat(credits(core.step(new TrustInput.LinkUp(PEER), START))).containsExactly(65_536L);
-        observe(core, PEER, EvidenceClass.PROOF, 0, 1, START);
-        core.step(new TrustInput.LinkDown(PEER, true), START);
-        assertThat(credits(core.step(new TrustInput.LinkUp(PEER), START))).containsExactly(0L);
-    }
-
-    private static List<Long> credits(List<TrustEffect> effects) {
-        return effects.stream()
-                .flatMap(effect -> effect instanceof TrustEffect.Send sent && sent.message() == FeeMessage.TERMS
-                        ? FeeMessage.decode(sent.message(), sent.payload()).asOptional().stream()
-                        : Stream.empty())
-                .map(terms -> ((FeeMessage.Terms) terms).credit())
-                .toList();
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.trust.TrustInput;
+import org.nonos.mesh.trust.TrustLayerInput;
 import org.nonos.mesh.trust.fee.Bill;
 import org.nonos.mesh.trust.fee.BillId;
 import org.nonos.mesh.trust.fee.Earned;
@@ -39,7 +39,7 @@ final class FeesRpc extends FeesGrpc.FeesImplBase {
 
     @Override
     public void statement(Empty request, StreamObserver<StatementView> answer) {
-        runtime.ask(TrustInput.AskFees::new, answer, statement -> TrustRpc.complete(answer, view(statement)));
+        runtime.ask(TrustLayerInput.AskFees::new, answer, statement -> TrustRpc.complete(answer, view(statement)));
     }
 
     @Override
@@ -65,7 +65,7 @@ final class FeesRpc extends FeesGrpc.FeesImplBase {
                     .asRuntimeException());
             return;
         }
-        runtime.<Decoded<Bill>>ask(ask -> new TrustInput.Fees(input.apply(named, ask)), answer, outcome -> {
+        runtime.<Decoded<Bill>>ask(ask -> new TrustLayerInput.Fees(input.apply(named, ask)), answer, outcome -> {
             switch (outcome) {
                 case Decoded.Ok<Bill>(Bill bill) -> TrustRpc.complete(answer, view(bill));
                 case Decoded.Refused<Bill>(String code, String sentence) ->

@@ -10,15 +10,16 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.TrustInput;
+import org.nonos.mesh.trust.TrustLayerInput;
 import org.nonos.mesh.trust.fee.FeeInput;
 
 /** Hands what the gateway tells to the trust core. */
 final class TrustGatewayListener implements GatewayListener {
 
-    private final Consumer<TrustInput> core;
+    private final Consumer<TrustLayerInput> core;
     private final Findings findings;
 
-    TrustGatewayListener(Consumer<TrustInput> core, Findings findings) {
+    TrustGatewayListener(Consumer<TrustLayerInput> core, Findings findings) {
         this.core = core;
         this.findings = findings;
     }
@@ -50,7 +51,7 @@ final class TrustGatewayListener implements GatewayListener {
 
     @Override
     public void onFares(FareCount count) {
-        core.accept(new TrustInput.Fees(new FeeInput.Counted(count)));
+        core.accept(new TrustLayerInput.Fees(new FeeInput.Counted(count)));
     }
 
     @Override

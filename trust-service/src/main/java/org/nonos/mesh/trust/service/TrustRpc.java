@@ -25,6 +25,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.Explanation;
 import org.nonos.mesh.trust.Observation;
 import org.nonos.mesh.trust.TrustInput;
+import org.nonos.mesh.trust.TrustLayerInput;
 import org.nonos.mesh.trust.fee.FeeInput;
 
 /** The trust layer's local API. */
@@ -51,7 +52,7 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
 
     private void take(
             ObserveRequest request,
-            BiFunction<List<Observation>, Ask<Integer>, TrustInput> input,
+            BiFunction<List<Observation>, Ask<Integer>, TrustLayerInput> input,
             StreamObserver<Empty> answer) {
         if (request.getObservationsCount() > maxObservations) {
             invalid(answer, "at most " + maxObservations + " observations in one call");
@@ -75,7 +76,7 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
         request.getPeersList().stream()
                 .limit(maxObservations)
                 .flatMap(peer -> NodeId.decode(peer.toByteArray()).asOptional().stream())
-                .forEach(peer -> runtime.tell(new TrustInput.Fees(new FeeInput.Brought(peer))));
+                .forEach(peer -> runtime.tell(new TrustLayerInput.Fees(new FeeInput.Brought(peer))));
         complete(answer, Empty.getDefaultInstance());
     }
 
@@ -99,7 +100,7 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
     }
 
     private <S, V> void watch(
-            Function<Ask<List<S>>, TrustInput> question, ScoreWatchers<S, V> watchers, StreamObserver<V> answer) {
+            Function<Ask<List<S>>, TrustLayerInput> question, ScoreWatchers<S, V> watchers, StreamObserver<V> answer) {
         var observer = (ServerCallStreamObserver<V>) answer;
         observer.setOnReadyHandler(() -> watchers.ready(observer));
         observer.setOnCancelHandler(() -> {
@@ -143,12 +144,12 @@ final class TrustRpc extends TrustGrpc.TrustImplBase {
         complete(answer, runtime.status());
     }
 
-    private <A> void ask(StreamObserver<?> caller, Function<Ask<A>, TrustInput> question, Consumer<A> answered) {
+    private <A> void ask(StreamObserver<?> caller, Function<Ask<A>, TrustLayerInput> question, Consumer<A> answered) {
         runtime.ask(question, caller, answered);
     }
 
     /** The first view is handed over on the core's thread, so that no change falls between it and those that follow. */
-    private <A> void follow(StreamObserver<?> caller, Function<Ask<A>, TrustInput> question, Consumer<A> first) {
+    private <A> void follow(StreamObserver<?> caller, Function<Ask<A>, TrustLayerInput> question, Consumer<A> first) {
         this.<A>ask(
                 caller,
                 ask -> question.apply(view -> {

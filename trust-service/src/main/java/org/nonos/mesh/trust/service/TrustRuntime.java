@@ -38,9 +38,11 @@ import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.trust.TrustCore;
 import org.nonos.mesh.trust.TrustEffect;
 import org.nonos.mesh.trust.TrustInput;
+import org.nonos.mesh.trust.TrustLayer;
+import org.nonos.mesh.trust.TrustLayerEffect;
+import org.nonos.mesh.trust.TrustLayerInput;
 import org.nonos.mesh.trust.TrustScore;
 import org.nonos.mesh.trust.TrustSettings;
 import org.nonos.mesh.trust.TrustState;
@@ -52,7 +54,7 @@ import org.nonos.mesh.trust.ring.RingFigures;
 import org.nonos.mesh.trust.ring.RingSettings;
 
 /** Runs the trust core: feeds it what the gateway, gossip and this node's layers say, and carries out its effects. */
-final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
+final class TrustRuntime implements AutoCloseable, EffectHandler<TrustLayerEffect> {
 
     private static final long STATE_MILLIS = 2_000;
     private static final long FEES_MILLIS = 10_000;
@@ -62,7 +64,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
     private final Findings findings = new Findings();
     private final Refusals refusals;
     private final TrustMetrics metrics;
-    private final LayerLoop<TrustInput, TrustEffect> loop;
+    private final LayerLoop<TrustLayerInput, TrustLayerEffect> loop;
     private final GatewayAttachment gateway;
     private final GossipClient gossip;
     private final Watch<GossipItem> gossiped;
@@ -99,7 +101,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         this.cycles = settings.cycles();
         this.refusals = refusals;
         this.wallet = properties.settlement().wallet().map(WalletClient::new);
-        TrustCore core = new TrustCore(
+        TrustLayer core = new TrustLayer(
                 settings,
                 properties.limits().toLimits(),
                 ringSettings,
@@ -131,7 +133,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
 
     private static List<Write> stored(Store store) {
         List<Write> rows = new ArrayList<>();
-        for (String table : TrustCore.TABLES) {
+        for (String table : TrustLayer.TABLES) {
             store.scan(table, (key, value) -> rows.add(Write.put(table, key, value)));
         }
         return rows;
@@ -141,12 +143,12 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
         loop.start();
         loop.repeat(new TrustInput.Tick(), TrustSettings.TICK_MILLIS);
         loop.repeat(new TrustInput.AskState(this::stateChanged), STATE_MILLIS);
-        loop.repeat(new TrustInput.AskFees(this::feesChanged), FEES_MILLIS);
+        loop.repeat(new TrustLayerInput.AskFees(this::feesChanged), FEES_MILLIS);
         root.start();
         return this;
     }
 
-    void tell(TrustInput input) {
+    void tell(TrustLayerInput input) {
         if (input instanceof TrustInput.FrameIn) {
             metrics.frameIn();
         }
@@ -154,7 +156,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
     }
 
     /** @param caller hears of it where the core does not answer */
-    <A> void ask(Function<Ask<A>, TrustInput> question, StreamObserver<?> caller, Consumer<A> answered) {
+    <A> void ask(Function<Ask<A>, TrustLayerInput> question, StreamObserver<?> caller, Consumer<A> answered) {
         loop.ask(question).whenComplete((answer, failure) -> {
             if (failure == null) {
                 answered.accept(answer);
@@ -165,7 +167,7 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
     }
 
     @Override
-    public void carryOut(TrustEffect effect) {
+    public void carryOut(TrustLayerEffect effect) {
         switch (effect) {
             case TrustEffect.Persist persisted -> {
                 // Durable already.
@@ -177,14 +179,14 @@ final class TrustRuntime implements AutoCloseable, EffectHandler<TrustEffect> {
             }
             case TrustEffect.Sign wanted -> loop.sign(wanted);
             case TrustEffect.SignRing wanted -> loop.sign(wanted);
-            case TrustEffect.SignCheque wanted -> loop.sign(wanted);
-            case TrustEffect.TellStance(FeeStance stance) -> gateway.stance(stance);
-            case TrustEffect.Limit(CreditLimit limit) -> gateway.credit(limit);
-            case TrustEffect.AskWallet(Bill bill) ->
+            case TrustLayerEffect.SignCheque wanted -> loop.sign(wanted);
+            case TrustLayerEffect.TellStance(FeeStance stance) -> gateway.stance(stance);
+            case TrustLayerEffect.Limit(CreditLimit limit) -> gateway.credit(limit);
+            case TrustLayerEffect.AskWallet(Bill bill) ->
                 wallet.orElseThrow()
                         .ask(bill)
                         .thenAccept(answer ->
-                                loop.tellSurely(new TrustInput.Fees(new FeeInput.WalletAnswered(bill, answer))));
+                                loop.tellSurely(new TrustLayerInput.Fees(new FeeInput.WalletAnswered(bill, answer))));
             case TrustEffect.Unsigned unsigned -> metrics.unsigned();
             case TrustEffect.Publish(byte[] evidence) -> {
                 metrics.published();

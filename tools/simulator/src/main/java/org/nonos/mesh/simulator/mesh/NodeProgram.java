@@ -59,9 +59,11 @@ import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.trust.Observation;
-import org.nonos.mesh.trust.TrustCore;
 import org.nonos.mesh.trust.TrustEffect;
 import org.nonos.mesh.trust.TrustInput;
+import org.nonos.mesh.trust.TrustLayer;
+import org.nonos.mesh.trust.TrustLayerEffect;
+import org.nonos.mesh.trust.TrustLayerInput;
 import org.nonos.mesh.trust.TrustLimits;
 import org.nonos.mesh.trust.TrustScore;
 import org.nonos.mesh.trust.TrustSettings;
@@ -88,7 +90,7 @@ final class NodeProgram {
     private final ItemVerifiers verifiers;
     private final SimulatedPlane plane;
     private final SimulatedLoop<DiscoveryInput, DiscoveryEffect> discovery;
-    private final SimulatedLoop<TrustInput, TrustEffect> trust;
+    private final SimulatedLoop<TrustLayerInput, TrustLayerEffect> trust;
     private final SimulatedLoop<RoutingInput, RoutingEffect> routing;
     private final SimulatedLoop<GossipInput, GossipEffect> gossip;
     private final StateSide state;
@@ -105,7 +107,7 @@ final class NodeProgram {
         this.prover = new Prover(node.key(), realm, node.slots(), node.random(), settings);
         this.verifiers = prover.verifiers(settings.cycles());
         this.discovery = loop(Layer.DISCOVERY, discoveryCore(), this::carryOut);
-        this.trust = loop(Layer.TRUST, trustCore(realm, nowMillis), this::carryOut);
+        this.trust = loop(Layer.TRUST, trustLayer(realm, nowMillis), this::carryOut);
         this.routing = loop(Layer.ROUTING, routingCore(), this::carryOut);
         this.gossip = loop(
                 Layer.GOSSIP,
@@ -151,7 +153,7 @@ final class NodeProgram {
         return new DiscoveryCore(wanted, node.random(), memory);
     }
 
-    private TrustCore trustCore(RealmTag realm, long nowMillis) {
+    private TrustLayer trustLayer(RealmTag realm, long nowMillis) {
         TrustSettings defaults = TrustSettings.defaults();
         TrustSettings wanted = new TrustSettings(
                 defaults.halfLifeMillis(),
@@ -161,7 +163,7 @@ final class NodeProgram {
                 defaults.trustedFrom(),
                 settings.cycles(),
                 settings.fees());
-        return new TrustCore(
+        return new TrustLayer(
                 wanted,
                 TrustLimits.defaults(),
                 new RingSettings(
@@ -174,7 +176,7 @@ final class NodeProgram {
                         ? KeyCheck.of(realm)
                         : settings.verdicts().of(KeyCheck.of(realm)),
                 node.random(),
-                node.disk(Layer.TRUST).rows(TrustCore.TABLES),
+                node.disk(Layer.TRUST).rows(TrustLayer.TABLES),
                 nowMillis);
     }
 
@@ -296,7 +298,7 @@ final class NodeProgram {
     }
 
     void fees(FeeInput input) {
-        trust.tell(new TrustInput.Fees(input));
+        trust.tell(new TrustLayerInput.Fees(input));
     }
 
     void publish(GossipKind kind, byte[] payload) {
@@ -433,7 +435,7 @@ final class NodeProgram {
         }
     }
 
-    private void carryOut(TrustEffect effect) {
+    private void carryOut(TrustLayerEffect effect) {
         switch (effect) {
             case TrustEffect.Send(NodeId peer, int message, byte[] payload) -> {
                 if (message != RING_RECORDS || settings.fault() != PlantedFault.UNTOLD_RING) {
@@ -446,10 +448,10 @@ final class NodeProgram {
                 sign(it, trust);
             }
             case TrustEffect.SignRing it -> sign(it, trust);
-            case TrustEffect.SignCheque it -> sign(it, trust);
+            case TrustLayerEffect.SignCheque it -> sign(it, trust);
             case TrustEffect.Reply<?> it -> it.deliver();
-            case TrustEffect.Limit(CreditLimit limit) -> plane.tell(new ForwardingInput.Credit(limit));
-            case TrustEffect.TellStance(FeeStance stance) -> {
+            case TrustLayerEffect.Limit(CreditLimit limit) -> plane.tell(new ForwardingInput.Credit(limit));
+            case TrustLayerEffect.TellStance(FeeStance stance) -> {
                 plane.tell(new ForwardingInput.Stance(stance));
                 routing.tell(new RoutingInput.Stance(stance));
                 discovery.tell(new DiscoveryInput.Priced(stance.lowestFare()));
