@@ -27,6 +27,7 @@
     <module>libs/simulation</module>
     <module>libs/onion</module>
     <module>libs/rendezvous</module>
+    <module>libs/zone</module>
     <module>libs/proof</module>
     <module>libs/capsule</module>
     <module>libs/local-api</module>
@@ -126,6 +127,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-rendezvous</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-zone</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

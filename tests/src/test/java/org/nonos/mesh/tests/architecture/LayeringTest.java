@@ -28,6 +28,7 @@ class LayeringTest {
         boolean library = name.startsWith("org.nonos.mesh.protocol")
                 || name.startsWith("org.nonos.mesh.onion")
                 || name.startsWith("org.nonos.mesh.rendezvous")
+                || name.startsWith("org.nonos.mesh.zone")
                 || name.matches("org\\.nonos\\.mesh\\.capsule(\\.was[mi])?")
                 || name.startsWith("org.nonos.mesh.proof");
         boolean layer = LAYERS.stream().anyMatch(l -> isWithin(name, "org.nonos.mesh." + l))

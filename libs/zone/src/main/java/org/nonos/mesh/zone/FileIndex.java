@@ -1,0 +1,95 @@
+package org.nonos.mesh.zone;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Searches the index of one version. Pages are loaded and checked when they are needed. */
+final class FileIndex {
+
+    private static final int MAX_CACHED_PAGES = 8;
+
+    final Snapshot snapshot;
+    final PackReader packs;
+    final IndexRoot root;
+    private final LruCache<Integer, List<IndexPage.Row<ZoneEntry>>> entries =
+            new LruCache<>(MAX_CACHED_PAGES, this::loadEntries);
+    private final LruCache<IndexPage, List<IndexPage.Row<Extent>>> extents =
+            new LruCache<>(MAX_CACHED_PAGES, this::loadExtents);
+
+    FileIndex(Snapshot snapshot, PackSource source) throws IOException {
+        this.snapshot = snapshot;
+        this.packs = new PackReader(source);
+        packs.add(snapshot.lastPack());
+        this.root = ZoneException.require(IndexRoot.decode(packs.read(snapshot.root()), snapshot));
+        root.otherPacks().forEach(packs::add);
+    }
+
+    List<Pack> allPacks() {
+        return Stream.concat(root.otherPacks().stream(), Stream.of(snapshot.lastPack()))
+                .toList();
+    }
+
+    /** The number of the page that would list the path, or -1. */
+    int pageOf(String path) {
+        return lastMatch(root.entryPages(), page -> ZonePaths.compare(page.firstPath(), path) <= 0);
+    }
+
+    List<IndexPage.Row<ZoneEntry>> entries(int page) throws IOException {
+        return entries.get(page);
+    }
+
+    Optional<IndexPage.Row<ZoneEntry>> find(String path) throws IOException {
+        int page = pageOf(path);
+        if (page < 0) {
+            return Optional.empty();
+        }
+        List<IndexPage.Row<ZoneEntry>> rows = entries(page);
+        return Optional.of(rows.get(
+                        lastMatch(rows, row -> ZonePaths.compare(row.value().path(), path) <= 0)))
+                .filter(row -> row.value().path().equals(path));
+    }
+
+    /** Where the content at this position is stored: at least one byte of it, and at most {@code maxBytes}. */
+    Extent extentAt(long position, long maxBytes) throws IOException {
+        List<IndexPage> pages = root.extentPages();
+        List<IndexPage.Row<Extent>> rows = extents.get(pages.get(lastMatch(pages, page -> page.start() <= position)));
+        IndexPage.Row<Extent> row = rows.get(lastMatch(rows, it -> it.start() <= position));
+        int skip = (int) (position - row.start());
+        return row.value().slice(skip, (int) Math.min(maxBytes, row.value().length() - skip));
+    }
+
+    private List<IndexPage.Row<ZoneEntry>> loadEntries(int number) throws IOException {
+        List<IndexPage> pages = root.entryPages();
+        Optional<String> nextPath =
+                number + 1 < pages.size() ? Optional.of(pages.get(number + 1).firstPath()) : Optional.empty();
+        IndexPage page = pages.get(number);
+        List<IndexPage.Row<ZoneEntry>> rows =
+                ZoneException.require(page.decodeEntries(packs.read(page.location()), nextPath));
+        if (root.singleFile() && rows.getFirst().value().kind() == ZoneEntry.Kind.FOLDER) {
+            throw ZoneException.malformed("bad-entry", "the zone's one file is a folder");
+        }
+        return rows;
+    }
+
+    private List<IndexPage.Row<Extent>> loadExtents(IndexPage page) throws IOException {
+        return ZoneException.require(page.decodeExtents(packs.read(page.location())));
+    }
+
+    /** Binary search in a list whose matching elements come first; -1 if none matches. */
+    private static <T> int lastMatch(List<T> sorted, Predicate<T> matches) {
+        int low = 0;
+        int high = sorted.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (matches.test(sorted.get(middle))) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - 1;
+    }
+}

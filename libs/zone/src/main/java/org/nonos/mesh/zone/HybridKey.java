@@ -1,0 +1,67 @@
+package org.nonos.mesh.zone;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.KeyPair;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+
+/** An Ed25519 and an ML-DSA-65 key pair. Both sign the same message, which includes both public keys. */
+final class HybridKey {
+
+    static final int SUITE = 1;
+
+    private static final List<SignatureAlgorithm> ALGORITHMS =
+            List.of(SignatureAlgorithm.ED25519, SignatureAlgorithm.ML_DSA_65);
+
+    static final int PUBLIC_BYTES =
+            ALGORITHMS.stream().mapToInt(it -> it.keyBytes).sum();
+    static final int SIGNATURE_BYTES =
+            ALGORITHMS.stream().mapToInt(it -> it.signatureBytes).sum();
+
+    private final Map<SignatureAlgorithm, KeyPair> pairs = new LinkedHashMap<>();
+
+    HybridKey(byte[] seed) {
+        ALGORITHMS.forEach(it -> pairs.put(it, it.keyPair(ZoneCipher.derive("zone-key/" + it.standardName, seed))));
+    }
+
+    byte[] publicKey() {
+        ByteWriter out = new ByteWriter(PUBLIC_BYTES);
+        pairs.forEach((algorithm, pair) -> out.bytes(algorithm.publicKey(pair)));
+        return out.toArray();
+    }
+
+    byte[] sign(String domain, byte[] message, RandomGenerator random) {
+        byte[] signed = signedBytes(domain, message);
+        byte[] randomBytes = ZoneCipher.randomKey(random);
+        ByteWriter out = new ByteWriter(SIGNATURE_BYTES);
+        pairs.forEach((algorithm, pair) -> out.bytes(algorithm.sign(pair, signed, randomBytes)));
+        return out.toArray();
+    }
+
+    /** True only if both signatures verify. */
+    static boolean verify(byte[] publicKey, String domain, byte[] message, byte[] signature) {
+        byte[] signed = signedBytes(domain, message);
+        ByteReader keys = new ByteReader(publicKey);
+        ByteReader signatures = new ByteReader(signature);
+        for (SignatureAlgorithm algorithm : ALGORITHMS) {
+            if (!algorithm.verify(keys.bytes(algorithm.keyBytes), signed, signatures.bytes(algorithm.signatureBytes))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** These domains are no SignatureDomain, since the gateway signs with the node's key for any of those. */
+    private static byte[] signedBytes(String domain, byte[] message) {
+        return new ByteWriter()
+                .bytes(("nonos-mesh-v1/" + domain).getBytes(UTF_8))
+                .u8(0)
+                .bytes(message)
+                .toArray();
+    }
+}

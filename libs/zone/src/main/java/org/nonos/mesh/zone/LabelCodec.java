@@ -1,0 +1,65 @@
+package org.nonos.mesh.zone;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** The wire form of a zone's labels. */
+final class LabelCodec {
+
+    private static final int ZONE = 1;
+    private static final int CAPSULE = 2;
+    private static final int SERVICE = 3;
+    private static final int NODE = 4;
+
+    private LabelCodec() {}
+
+    /** @param labels in ascending order */
+    static ByteWriter write(ByteWriter out, Map<Label, LabelTarget> labels) {
+        labels.forEach((label, target) -> {
+            out.text(label.text());
+            switch (target) {
+                case LabelTarget.Zone(ZoneAddress address) -> out.u8(ZONE).var(address.toArray());
+                case LabelTarget.Capsule(Bytes32 id) -> out.u8(CAPSULE).var(id.toArray());
+                case LabelTarget.Service(ServiceAddress address) ->
+                    out.u8(SERVICE).var(address.key().toArray());
+                case LabelTarget.Node(NodeId node) -> out.u8(NODE).var(node.toArray());
+            }
+        });
+        return out;
+    }
+
+    /** Reads to the end. Labels of unknown kinds are skipped, so that later releases can add kinds. */
+    static Map<Label, LabelTarget> read(ByteReader in) {
+        Map<Label, LabelTarget> labels = new HashMap<>();
+        String previous = "";
+        while (in.remaining() > 0 && !in.failed()) {
+            String text = in.text(Label.MAX_CHARS);
+            int kind = in.u8();
+            byte[] value = in.var(ZoneContent.MAX_LABEL_BYTES);
+            boolean known = kind >= ZONE && kind <= NODE;
+            if (!Label.isValid(text) || text.compareTo(previous) <= 0) {
+                in.fail("bad-label", "a label is malformed, repeated or out of order");
+            } else if (known && value.length != (kind == ZONE ? ZoneAddress.BYTES : Bytes32.LENGTH)) {
+                in.fail("bad-label", "a label's target has the wrong length");
+            } else if (known) {
+                labels.put(new Label(text), target(kind, value));
+            }
+            previous = text;
+        }
+        return labels;
+    }
+
+    private static LabelTarget target(int kind, byte[] value) {
+        return switch (kind) {
+            case ZONE -> new LabelTarget.Zone(new ZoneAddress(value));
+            case CAPSULE -> new LabelTarget.Capsule(Bytes32.of(value));
+            case SERVICE -> new LabelTarget.Service(ServiceAddress.of(Bytes32.of(value)));
+            default -> new LabelTarget.Node(NodeId.of(value));
+        };
+    }
+}

@@ -1,0 +1,26 @@
+package org.nonos.mesh.zone;
+
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** What a {@link Label} points to. */
+public sealed interface LabelTarget {
+
+    /** Delegation. It discloses the address to all readers of the delegating zone. */
+    record Zone(ZoneAddress address) implements LabelTarget {}
+
+    /** A public capsule. */
+    record Capsule(Bytes32 capsuleId) implements LabelTarget {}
+
+    /** A hidden service, whose address {@code toString} omits. */
+    record Service(ServiceAddress address) implements LabelTarget {
+
+        @Override
+        public String toString() {
+            return "Service[]";
+        }
+    }
+
+    record Node(NodeId nodeId) implements LabelTarget {}
+}

@@ -1,0 +1,156 @@
+package org.nonos.mesh.zone;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.nonos.mesh.protocol.discovery.Invitation;
+import org.nonos.mesh.protocol.discovery.InvitationText;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.OnionAddress;
+import org.nonos.mesh.protocol.wire.Decoded;
+
+/** Writes and reads the path and parameters of a link; {@link PastedLink} decides where a link begins and ends. */
+final class LinkSyntax {
+
+    // Text may follow a value: the next line of a mail is joined to a link that may have been wrapped.
+    private static final Pattern MIN = Pattern.compile("([0-9]{1,10})\\.([0-9]{1,10})(?![0-9])");
+    private static final Pattern NODE = Pattern.compile("(?i)[0-9a-f]{64}|[a-z2-7]{56}");
+
+    private final List<NodeId> mirrors;
+    private ZoneVersion min;
+    private Optional<String> invitation = Optional.empty();
+
+    private LinkSyntax(ZoneLink base) {
+        this.mirrors = new ArrayList<>(base.mirrors());
+        this.min = base.min();
+    }
+
+    static String format(ZoneLink link) {
+        List<String> parameters = new ArrayList<>();
+        if (!link.min().equals(ZoneVersion.FIRST)) {
+            parameters.add("min=" + link.min());
+        }
+        link.mirrors()
+                .forEach(node ->
+                        parameters.add("at=" + node.onionAddress().text().replace(OnionAddress.SUFFIX, "")));
+        link.invitation().ifPresent(uri -> parameters.add("invite=" + uri.substring(Invitation.PREFIX.length())));
+        return "mesh:" + link.address().secretText()
+                + (link.path().isEmpty() ? "" : "/" + escape(link.path()))
+                + (parameters.isEmpty() ? "" : "?" + String.join("&", parameters));
+    }
+
+    /** Adds the path and parameters that follow an address or a petname to those of {@code base}. */
+    static Decoded<ZoneLink> parse(ZoneLink base, String tail) {
+        String[] parts = tail.split("\\?", 2);
+        LinkSyntax read = new LinkSyntax(base);
+        for (String parameter : parts.length == 2 ? List.of(parts[1].split("&(amp;)?", -1)) : List.<String>of()) {
+            Optional<String> problem = read.add(parameter);
+            if (problem.isPresent()) {
+                return Decoded.refused("bad-parameter", problem.get());
+            }
+        }
+        return path(base.path(), parts[0])
+                .then(path -> Decoded.ok(new ZoneLink(
+                        base.address(), path, read.min, read.mirrors, read.invitation.or(base::invitation))));
+    }
+
+    private static Decoded<String> path(String base, String escaped) {
+        String inner = escaped.replaceAll("^/|/\\z", "");
+        if (inner.isEmpty()) {
+            return Decoded.ok(base);
+        }
+        return ZonePaths.decode(unescape(base.isEmpty() ? inner : escape(base) + "/" + inner));
+    }
+
+    /** Returns the parameter's problem. Unknown parameters are ignored, so that later releases can add some. */
+    private Optional<String> add(String parameter) {
+        String[] pair = parameter.split("=", 2);
+        if (pair.length < 2) {
+            return Optional.of("a parameter is cut off; copy the whole link, and write a ? in a file name as %3F");
+        }
+        return switch (pair[0].toLowerCase(Locale.ROOT)) {
+            case "min" -> addMin(pair[1]);
+            case "at" -> addMirror(pair[1]);
+            case "invite" -> addInvitation(pair[1]);
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<String> addMin(String value) {
+        Matcher numbers = MIN.matcher(value);
+        if (numbers.lookingAt()) {
+            long epoch = Long.parseLong(numbers.group(1));
+            long revision = Long.parseLong(numbers.group(2));
+            if (ZoneVersion.isValid(epoch, revision)) {
+                min = Collections.max(List.of(min, new ZoneVersion(epoch, revision)));
+                return Optional.empty();
+            }
+        }
+        return Optional.of("min= needs a version such as 1.4; copy the link again");
+    }
+
+    private Optional<String> addMirror(String value) {
+        Matcher digits = NODE.matcher(value);
+        Optional<NodeId> node =
+                digits.lookingAt() ? NodeId.parse(digits.group()).asOptional() : Optional.empty();
+        if (node.isEmpty()) {
+            return Optional.of("the node after at= is mistyped or cut off; copy the link again");
+        }
+        if (!mirrors.contains(node.get())) {
+            mirrors.add(node.get());
+        }
+        return mirrors.size() > HeadSettings.MAX_MIRRORS
+                ? Optional.of("a link names at most " + HeadSettings.MAX_MIRRORS + " nodes; remove the other at=")
+                : Optional.empty();
+    }
+
+    private Optional<String> addInvitation(String value) {
+        if (invitation.isPresent()) {
+            return Optional.of("the link has several invitations; keep one");
+        }
+        String uri = Invitation.PREFIX + value;
+        invitation = InvitationText.find(uri).asOptional();
+        return Invitation.parse(uri) instanceof Decoded.Refused<Invitation> refused
+                ? Optional.of("the link's invitation cannot be read: " + refused.detail())
+                : Optional.empty();
+    }
+
+    /** Percent-encoding (RFC 3986), also of a final full stop, which would be taken for the end of a sentence. */
+    private static String escape(String path) {
+        StringBuilder text = new StringBuilder();
+        for (byte b : path.getBytes(UTF_8)) {
+            if (b > 0 && (Character.isLetterOrDigit(b) || "/-._~".indexOf(b) >= 0)) {
+                text.append((char) b);
+            } else {
+                text.append('%').append(HexFormat.of().withUpperCase().toHexDigits(b));
+            }
+        }
+        return text.toString().replaceAll("\\.$", "%2E");
+    }
+
+    /** A percent sign without two hexadecimal digits stands for itself, as in a typed "100%.txt". */
+    private static byte[] unescape(String text) {
+        byte[] in = text.getBytes(UTF_8);
+        ByteArrayOutputStream out = new ByteArrayOutputStream(in.length);
+        for (int i = 0; i < in.length; i++) {
+            if (in[i] == '%'
+                    && i + 2 < in.length
+                    && HexFormat.isHexDigit(in[i + 1])
+                    && HexFormat.isHexDigit(in[i + 2])) {
+                out.write(HexFormat.fromHexDigit(in[i + 1]) << 4 | HexFormat.fromHexDigit(in[i + 2]));
+                i += 2;
+            } else {
+                out.write(in[i]);
+            }
+        }
+        return out.toByteArray();
+    }
+}

@@ -1,0 +1,31 @@
+package org.nonos.mesh.zone;
+
+import java.io.IOException;
+import java.util.Map;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+
+/** Keeps the most recently used results of a function that reads. */
+final class LruCache<K, V> {
+
+    @FunctionalInterface
+    interface Loader<K, V> {
+        V load(K key) throws IOException;
+    }
+
+    private final Map<K, V> values;
+    private final Loader<K, V> loader;
+
+    LruCache(int maxEntries, Loader<K, V> loader) {
+        this.values = new BoundedMap<>(maxEntries);
+        this.loader = loader;
+    }
+
+    V get(K key) throws IOException {
+        V value = values.get(key);
+        if (value == null) {
+            value = loader.load(key);
+            values.put(key, value);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,126 @@
+package org.nonos.mesh.zone;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Completes a version whose files are written: rewrites the packs that are not worth keeping, and writes the index. */
+final class SnapshotBuilder {
+
+    /** Leaves room for the open pack, and for one more into which the index may overflow. */
+    private static final int MAX_CLOSED_PACKS = Snapshot.MAX_PACKS - 2;
+
+    private final PackWriter packs;
+    private final Optional<PreviousVersion> previous;
+    private final List<Pack> kept = new ArrayList<>();
+    private final List<IndexPage> entryPages;
+    private List<Extent> extents;
+
+    SnapshotBuilder(
+            PackWriter packs, Optional<PreviousVersion> previous, List<IndexPage> entryPages, List<Extent> extents) {
+        this.packs = packs;
+        this.previous = previous;
+        this.entryPages = new ArrayList<>(entryPages);
+        this.extents = extents;
+        previous.ifPresent(it -> kept.addAll(it.index.allPacks()));
+    }
+
+    ZoneWriter.Result build(boolean singleFile) throws IOException {
+        if (previous.isPresent()) {
+            FileIndex index = previous.get().index;
+            if (previous.get().isUnchanged(singleFile, entryPages)) {
+                return result(index.snapshot, index.root);
+            }
+            compact(index.packs);
+        }
+        List<IndexPage> extentPages = writeExtentPages();
+        // The root lists the packs before its own, so its pack has to be settled before it is encoded.
+        int maxRootBytes = root(singleFile, extentPages).encode().length + IndexRoot.PACK_BYTES;
+        IndexRoot.requireFits(maxRootBytes);
+        packs.reserve(maxRootBytes);
+        IndexRoot root = root(singleFile, extentPages);
+        PackWriter.requireRoomAfter(root.otherPacks());
+        Extent location = packs.write(root.encode());
+        packs.finishPack();
+        List<Pack> all = closedPacks();
+        return result(
+                new Snapshot(
+                        all.stream().map(Pack::capsuleId).toList(),
+                        all.getLast().key(),
+                        location),
+                root);
+    }
+
+    private void compact(PackReader reader) throws IOException {
+        PackUsage usage = new PackUsage(extents, entryPages.stream());
+        rewrite(
+                kept.stream()
+                        .filter(pack -> 2 * usage.usedBytes(pack) < pack.dataBytes())
+                        .toList(),
+                reader);
+        while (!kept.isEmpty() && closedPacks().size() > MAX_CLOSED_PACKS) {
+            rewrite(List.of(Collections.min(kept, Comparator.comparingLong(usage::usedBytes))), reader);
+        }
+    }
+
+    /** Copies what the new version needs from these packs, and drops them. */
+    private void rewrite(List<Pack> dropped, PackReader reader) throws IOException {
+        kept.removeAll(dropped);
+        ContentWriter content = new ContentWriter(packs);
+        for (Extent extent : extents) {
+            if (!liesIn(extent, dropped)) {
+                content.add(extent);
+                continue;
+            }
+            for (int at = 0; at < extent.length(); at += Extent.MAX_BLOCK_BYTES) {
+                int count = Math.min(Extent.MAX_BLOCK_BYTES, extent.length() - at);
+                content.write(new ByteArrayInputStream(reader.read(extent.slice(at, count))), count);
+            }
+        }
+        extents = content.finish();
+        for (int i = 0; i < entryPages.size(); i++) {
+            IndexPage page = entryPages.get(i);
+            if (liesIn(page.location(), dropped)) {
+                entryPages.set(i, page.movedTo(packs.write(reader.read(page.location()))));
+            }
+        }
+    }
+
+    private List<IndexPage> writeExtentPages() throws IOException {
+        PageWriter pages = new PageWriter(
+                packs, page -> previous.flatMap(it -> it.findPage(page)).filter(found -> liesIn(found, kept)));
+        for (Extent extent : extents) {
+            pages.add(extent.encode(), "", extent.length());
+        }
+        return pages.finish();
+    }
+
+    private static boolean liesIn(Extent extent, List<Pack> some) {
+        return some.stream().anyMatch(pack -> pack.number() == extent.pack());
+    }
+
+    private List<Pack> closedPacks() {
+        return Stream.concat(kept.stream(), packs.finished().stream()).toList();
+    }
+
+    private IndexRoot root(boolean singleFile, List<IndexPage> extentPages) {
+        return new IndexRoot(singleFile, closedPacks(), entryPages, extentPages);
+    }
+
+    private ZoneWriter.Result result(Snapshot snapshot, IndexRoot root) {
+        PackUsage usage = new PackUsage(extents, root.pages());
+        return new ZoneWriter.Result(
+                snapshot,
+                packs.finished().stream()
+                        .mapToLong(pack -> Pack.capsuleBytes(pack.dataBytes()))
+                        .sum(),
+                root.otherPacks().stream()
+                        .mapToLong(pack -> pack.dataBytes() - usage.usedBytes(pack))
+                        .sum());
+    }
+}

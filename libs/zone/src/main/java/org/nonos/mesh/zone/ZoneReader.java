@@ -1,0 +1,97 @@
+package org.nonos.mesh.zone;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/**
+ * Lists and reads the files of one version, fetching only the chunks that it needs. It blocks as its {@link PackSource} does,
+ * and neither it nor its streams are thread-safe.
+ *
+ * <p>The index is untrusted and is checked as it is read, so any method that reads may throw a {@link ZoneException}.
+ */
+public final class ZoneReader {
+
+    /** May read files during the walk. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(ZoneEntry entry) throws IOException;
+    }
+
+    final FileIndex index;
+
+    /** Reads the root of the index. */
+    public ZoneReader(Snapshot snapshot, PackSource source) throws IOException {
+        this.index = new FileIndex(snapshot, source);
+    }
+
+    /** Whether one file was shared, as opposed to a folder, which may also contain just one. */
+    public boolean isSingleFile() {
+        return index.root.singleFile();
+    }
+
+    /** The number of files and folders. No walk yields more. */
+    public int entryCount() {
+        return index.root.entryCount();
+    }
+
+    /** The size of all files together. It can far exceed that of the packs, so compare it with the free disk space. */
+    public long contentBytes() {
+        return IndexRoot.end(index.root.entryPages());
+    }
+
+    public Optional<ZoneEntry> find(String path) throws IOException {
+        return ZonePaths.isValid(path) ? index.find(path).map(IndexPage.Row::value) : Optional.empty();
+    }
+
+    /**
+     * Visits everything below a folder in {@link ZoneEntry#PATH_ORDER}: no path twice, and each after its parent.
+     *
+     * @param folder empty for the whole zone
+     */
+    public void walk(String folder, Visitor visitor) throws IOException {
+        String prefix = folder.isEmpty() ? "" : folder + "/";
+        for (int page = Math.max(0, index.pageOf(prefix));
+                page < index.root.entryPages().size();
+                page++) {
+            for (IndexPage.Row<ZoneEntry> row : index.entries(page)) {
+                if (row.value().path().startsWith(prefix)) {
+                    visitor.visit(row.value());
+                } else if (ZonePaths.compare(row.value().path(), prefix) > 0) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Streams a range that lies within a file of this version. */
+    public InputStream read(ZoneEntry file, long offset, long length) throws IOException {
+        return new ContentStream(index, position(file, offset, length), length);
+    }
+
+    /** The chunks of content that {@link #read} needs for this range, by capsule id, so that a transfer can fetch ahead. */
+    public Map<Bytes32, BitSet> chunksOf(ZoneEntry file, long offset, long length) throws IOException {
+        Map<Bytes32, BitSet> chunks = new LinkedHashMap<>();
+        long start = position(file, offset, length);
+        for (long done = 0; done < length; ) {
+            Extent extent = index.extentAt(start + done, length - done);
+            chunks.computeIfAbsent(index.packs.packOf(extent).capsuleId(), id -> new BitSet())
+                    .set(extent.offset() / Pack.CHUNK_BYTES, Math.ceilDiv(extent.end(), Pack.CHUNK_BYTES));
+            done += extent.length();
+        }
+        return chunks;
+    }
+
+    private long position(ZoneEntry file, long offset, long length) throws IOException {
+        Objects.checkFromIndexSize(offset, length, file.bytes());
+        IndexPage.Row<ZoneEntry> row = index.find(file.path())
+                .filter(it -> it.value().equals(file))
+                .orElseThrow(() -> new IllegalArgumentException("the entry is not in this version"));
+        return row.start() + offset;
+    }
+}

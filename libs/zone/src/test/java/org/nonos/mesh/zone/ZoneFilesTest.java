@@ -1,0 +1,293 @@
+package org.nonos.mesh.zone;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.nonos.mesh.zone.TestZone.assertRefused;
+import static org.nonos.mesh.zone.TestZone.ok;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.protocol.capsule.CapsuleDescription;
+import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.capsule.SizeClasses;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+class ZoneFilesTest {
+
+    private final Random random = new Random(1);
+    /** A name that ends in .d is a folder, and one that ends in .sh is executable. */
+    private final SortedMap<String, byte[]> files = new TreeMap<>(ZoneEntry.PATH_ORDER);
+
+    private final DiskPacks packs;
+
+    ZoneFilesTest(@TempDir Path folder) {
+        packs = new DiskPacks(folder);
+    }
+
+    private static byte[] text(int length, long seed) {
+        return Arrays.copyOf(
+                HexFormat.of().formatHex(TestZone.noise(length / 2 + 1, seed)).getBytes(UTF_8), length);
+    }
+
+    private ZoneEntry entry(String path) {
+        ZoneEntry.Kind file = path.endsWith(".sh") ? ZoneEntry.Kind.EXECUTABLE : ZoneEntry.Kind.FILE;
+        return new ZoneEntry(path, path.endsWith(".d") ? ZoneEntry.Kind.FOLDER : file, files.get(path).length);
+    }
+
+    /** Writes the files, and checks that exactly they are read back. */
+    private ZoneWriter.Result share(ZoneWriter writer) throws IOException {
+        for (String path : files.keySet()) {
+            writer.add(entry(path), new ByteArrayInputStream(files.get(path)));
+        }
+        ZoneWriter.Result version = writer.finish();
+        ZoneReader reader = packs.open(version);
+        List<ZoneEntry> listed = new ArrayList<>();
+        reader.walk("", listed::add);
+        assertThat(listed).isEqualTo(files.keySet().stream().map(this::entry).toList());
+        for (ZoneEntry entry : listed) {
+            assertThat(Arrays.mismatch(reader.read(entry, 0, entry.bytes()).readAllBytes(), files.get(entry.path())))
+                    .as(entry.path())
+                    .isNegative();
+        }
+        return version;
+    }
+
+    private ZoneWriter.Result create() throws IOException {
+        return share(ZoneWriter.create(packs, random));
+    }
+
+    private ZoneWriter.Result update(ZoneWriter.Result previous) throws IOException {
+        return share(ZoneWriter.update(packs.open(previous), packs, random));
+    }
+
+    @Test
+    void emptyFilesFoldersModesAndUnicodeNamesSurvive() throws IOException {
+        assertThat(packs.open(create()).entryCount()).isZero();
+        Stream.of("a.d", "a.d/empty.d", "a.d/empty").forEach(path -> files.put(path, new byte[0]));
+        assertThat(packs.open(create()).contentBytes()).isZero();
+        Stream.of("a.d/run.sh", "a.d-b", "a.d.txt", "é", "e\u0301", "😀", "😁", "ｚ", "Icon\r", "...")
+                .forEach(path -> files.put(path, path.getBytes(UTF_8)));
+
+        ZoneReader reader = packs.open(create());
+        List<String> below = new ArrayList<>();
+        reader.walk("a.d", entry -> below.add(entry.path()));
+        assertThat(below).containsExactly("a.d/empty", "a.d/empty.d", "a.d/run.sh");
+        assertThat(files.keySet()).endsWith("ｚ", "😀", "😁");
+        for (String missing : List.of("", "!", "a.d/run", "../é", "😂")) {
+            assertThat(reader.find(missing)).isEmpty();
+        }
+    }
+
+    @Test
+    void aSingleFileDiffersFromAFolderWithOne() throws IOException {
+        files.put("a", new byte[0]);
+        ZoneReader folder = packs.open(create());
+        ZoneWriter writer = ZoneWriter.update(folder, packs, random);
+        writer.add(entry("a"), InputStream.nullInputStream());
+        assertThat(folder.isSingleFile()).isFalse();
+        assertThat(packs.open(writer.finishSingleFile()).isSingleFile()).isTrue();
+    }
+
+    @Test
+    void longPathsAreSplitOverPages() throws IOException {
+        IntStream.range(100, 200).forEach(i -> files.put("x".repeat(4_092) + i, text(i, i)));
+        assertThat(packs.open(create()).index.root.entryPages()).hasSizeGreaterThan(6);
+    }
+
+    @Test
+    void aRangeFetchesExactlyTheChunksThatItAnnounces() throws IOException {
+        byte[] content = new ByteWriter()
+                .bytes(text(400_000, 1))
+                .bytes(TestZone.noise(400_000, 2))
+                .toArray();
+        files.putAll(Map.of("a", text(100, 3), "b", content, "c", TestZone.noise(100_000, 4)));
+        ZoneWriter.Result version = create();
+        for (int offset = 0; offset <= 700_000; offset += 50_000) {
+            ZoneReader reader = packs.open(version);
+            Map<Bytes32, BitSet> announced = reader.chunksOf(entry("b"), offset, 100_000);
+            packs.fetched.clear();
+            InputStream rest = reader.read(entry("b"), 0, offset + 100_000L);
+            rest.skipNBytes(offset);
+            assertThat(rest.readAllBytes()).isEqualTo(Arrays.copyOfRange(content, offset, offset + 100_000));
+            assertThat(packs.fetched).isEqualTo(announced);
+        }
+        assertThatThrownBy(() -> packs.open(version).read(entry("a"), 1, 100))
+                .isInstanceOf(IndexOutOfBoundsException.class);
+    }
+
+    @Test
+    void aFreshPackShowsOnlyItsSizeClass() throws IOException {
+        files.put("marker", "marker".repeat(50_000).getBytes(UTF_8));
+        assertThat(create().addedBytes()).isEqualTo(SizeClasses.LEAST_BYTES);
+        Bytes32 first =
+                share(ZoneWriter.fresh(packs, random)).snapshot().packs().getFirst();
+        Bytes32 again =
+                share(ZoneWriter.fresh(packs, random)).snapshot().packs().getFirst();
+        assertThat(packs.file(first)).hasSize(SizeClasses.padded(300_000));
+        assertThat(new String(Files.readAllBytes(packs.file(first)), UTF_8)).doesNotContain("marker", "\0".repeat(6));
+        assertThat(packs.chunk(first, 0)).isNotEqualTo(packs.chunk(again, 0));
+    }
+
+    @Test
+    void everySizeClassEndsInAChunkWithRoomForItsTag() {
+        assertThat(Pack.capsuleBytes(Pack.MAX_DATA_BYTES)).isEqualTo(1L << 30);
+        for (long size = SizeClasses.LEAST_BYTES; size <= 1L << 30; size = SizeClasses.padded(size + 1)) {
+            assertThat((size - 1) % ShardLayout.CHUNK_BYTES).isGreaterThanOrEqualTo(ZoneCipher.TAG_BYTES);
+        }
+    }
+
+    @Test
+    void manifestsOfPacksAreOrdinaryAndUnlinkable() {
+        ShardLayout layout = new ShardLayout(65_536, Coding.FOUR_PLUS_TWO);
+        CapsuleDescription first = ok(Manifest.decode(
+                        PackSink.manifest(layout, Bytes32.ZERO, random).encode()))
+                .description();
+        assertThat(first)
+                .isEqualTo(new CapsuleDescription(
+                        first.publisher(), 0, 65_536, layout.coding(), Bytes32.ZERO, List.of(), "-", ""));
+        assertThat(PackSink.manifest(layout, Bytes32.ZERO, random).description().publisher())
+                .isNotEqualTo(first.publisher());
+    }
+
+    @Test
+    void anUnchangedFolderCostsNothingButSwappedContentIsAChange() throws IOException {
+        files.putAll(Map.of(
+                "a", text(50_000, 1), "b", text(50_000, 2), "copy", text(50_000, 1), "zeros", new byte[200_000]));
+        ZoneWriter.Result first = create();
+        assertThat(update(first)).isEqualTo(new ZoneWriter.Result(first.snapshot(), 0, 0));
+        files.put("a", files.put("b", files.get("a")));
+        assertThat(update(first).snapshot()).isNotEqualTo(first.snapshot());
+    }
+
+    @Test
+    void deletedBytesAreReportedUntilTheirPackIsUnderHalfUsed() throws IOException {
+        files.putAll(Map.of(
+                "a", TestZone.noise(100_000, 1), "b", TestZone.noise(100_000, 2), "c", TestZone.noise(100_000, 3)));
+        ZoneWriter.Result first = create();
+        files.put("a", files.get("c"));
+        ZoneWriter.Result second = update(first);
+        assertThat(second.snapshot().packs()).containsAll(first.snapshot().packs());
+        assertThat(second.retainedBytes()).isBetween(100_000L, 100_200L);
+
+        files.remove("b");
+        ZoneWriter.Result third = update(second);
+        assertThat(third.snapshot().packs())
+                .hasSize(1)
+                .doesNotContainAnyElementsOf(second.snapshot().packs());
+        assertThat(third.retainedBytes()).isZero();
+    }
+
+    @Test
+    void theSmallestPacksAreMergedAtTheLimit() throws IOException {
+        files.putAll(Map.of("large", TestZone.noise(62 * 65_536, 1), "small", TestZone.noise(6_000, 2)));
+        ZoneWriter.Result first = share(new ZoneWriter(Optional.empty(), packs, random, false, 70_000));
+        List<Bytes32> before = first.snapshot().packs();
+        files.put("third", new byte[1]);
+        assertThat(update(first).snapshot().packs())
+                .hasSize(63)
+                .containsAll(before.subList(0, 62))
+                .doesNotContain(before.get(62));
+    }
+
+    @Test
+    void sixtyFourPacksAreTheLimit() throws IOException {
+        files.put("a", new byte[64 * 65_536]);
+        assertThat(share(new ZoneWriter(Optional.empty(), packs, random, false, 70_000))
+                        .snapshot()
+                        .packs())
+                .hasSize(64);
+        assertRefused(() -> share(new ZoneWriter(Optional.empty(), packs, random, false, 65_536)), "too-large");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3})
+    void randomEditsOverSmallPacksReadBack(long seed) throws IOException {
+        random.setSeed(seed);
+        IntStream.range(0, 600).forEach(i -> files.put("f" + i, text(i, i)));
+        ZoneWriter.Result version = create();
+        for (int round = 0; round < 15; round++) {
+            for (int edits = 0; edits < 4; edits++) {
+                edit("f" + random.nextInt(6));
+            }
+            version = share(new ZoneWriter(
+                    Optional.of(new PreviousVersion(packs.open(version), random)), packs, random, true, 70_000));
+            assertThat(version.retainedBytes())
+                    .isBetween(0L, packs.storedBytes(version.snapshot().packs()) / 2);
+        }
+    }
+
+    private void edit(String path) {
+        byte[] old = files.getOrDefault(path, new byte[0]);
+        int at = random.nextInt(old.length + 1);
+        int length = random.nextInt(120_000);
+        byte[] inserted = random.nextBoolean() ? text(length, length) : TestZone.noise(length, length);
+        switch (random.nextInt(6)) {
+            case 0 -> files.keySet().removeIf(other -> other.startsWith(path));
+            case 1 -> files.put("f" + random.nextInt(6), old);
+            case 2 -> files.put(path, Arrays.copyOf(old, at));
+            default ->
+                files.put(
+                        path,
+                        ByteBuffer.allocate(old.length + length)
+                                .put(old, 0, at)
+                                .put(inserted)
+                                .put(old, at, old.length - at)
+                                .array());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, 11})
+    void aFileThatChangesItsSizeFailsTheVersion(int actualBytes) throws IOException {
+        for (ZoneWriter writer :
+                List.of(ZoneWriter.create(packs, random), ZoneWriter.update(packs.open(create()), packs, random))) {
+            assertRefused(
+                    () -> writer.add(new ZoneEntry("a", ZoneEntry.Kind.FILE, 10), new NoiseStream(0, actualBytes)),
+                    "size-changed");
+            assertThatIllegalStateException().isThrownBy(writer::finish);
+        }
+    }
+
+    @Test
+    void theWriterRefusesWhatReadersWould() {
+        files.put("missing/a", new byte[0]);
+        assertThatIllegalArgumentException().isThrownBy(this::create);
+        ZoneEntry huge = new ZoneEntry("a", ZoneEntry.Kind.FILE, (64L << 30) + 1);
+        assertRefused(() -> ZoneWriter.create(packs, random).add(huge, InputStream.nullInputStream()), "too-large");
+    }
+
+    @Test
+    void aFullPieceTableKeepsWhatItHas() {
+        PieceTable table = new PieceTable(2, random);
+        byte[] pieces = {1, 2, 3};
+        IntStream.range(0, 3).forEach(i -> table.add(pieces, i, 1));
+        assertThat(table.find(pieces, 1, 1)).hasValue(1);
+        assertThat(table.find(pieces, 2, 1)).isEmpty();
+    }
+}
