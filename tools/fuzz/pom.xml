@@ -38,6 +38,10 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>gateway-service</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-zone</artifactId>
+    </dependency>
     <!-- Runs the campaign; the tests do without. -->
     <dependency>
       <groupId>com.code-intelligence</groupId>

@@ -63,7 +63,7 @@ final class DiscoveryTargets {
                 new OnionKemKey(Samples.bytes(OnionKemKey.BYTES, 11)),
                 Samples.KEY);
         NodeRecord plain = NodeRecord.sign(FACTS, STAMP, null, Samples.KEY);
-        String invitation = new Invitation(plain, Samples.TIME).uri(Samples.KEY);
+        String invitation = sampleInvitation();
         return List.of(
                 Target.<VouchedScore>of(
                                 "beacon-score",
@@ -184,6 +184,10 @@ final class DiscoveryTargets {
                         it -> NodeRecord.sign(it.facts(), it.stamp(), it.proofKey(), it.onionKemKey(), Samples.KEY)
                                 .encode())
                 .check(decoder, input, answer);
+    }
+
+    static String sampleInvitation() {
+        return new Invitation(NodeRecord.sign(FACTS, STAMP, null, Samples.KEY), Samples.TIME).uri(Samples.KEY);
     }
 
     private static Decoded<Invitation> invitation(byte[] frame) {

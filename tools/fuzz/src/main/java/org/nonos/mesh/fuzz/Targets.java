@@ -10,6 +10,7 @@ public final class Targets {
                     DiscoveryTargets.all(),
                     RecordTargets.all(),
                     CapsuleTargets.all(),
+                    ZoneTargets.all(),
                     AirTargets.all(),
                     AddressTargets.all(),
                     OnionTargets.all(),
