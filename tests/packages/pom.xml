@@ -15,6 +15,11 @@
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-admin-api</artifactId>
+      <version>${mesh.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-onion</artifactId>
       <version>${mesh.version}</version>
     </dependency>

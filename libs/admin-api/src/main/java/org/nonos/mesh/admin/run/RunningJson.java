@@ -4,7 +4,7 @@ package org.nonos.mesh.admin.run;
  * A capsule that this node runs, or that an outside runtime says it runs.
  *
  * @param reported by an outside runtime
- * @param kind as in Runnable; empty if reported
+ * @param kind as in {@link RunnableJson}; empty if reported
  * @param address of a site or web capsule
  */
 public record RunningJson(

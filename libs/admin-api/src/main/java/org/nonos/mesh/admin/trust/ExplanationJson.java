@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A trust score with its reasons.
  *
- * @param verdict as in Trust
+ * @param verdict as in {@link TrustJson}
  * @param issuers how many
  */
 public record ExplanationJson(
