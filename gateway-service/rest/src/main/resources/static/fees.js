@@ -92,7 +92,7 @@ for (const list of [accounts, bills]) list.onMore(() => { loadedAt = -Infinity; 
 function showFees(fees) {
   byId('fees-now').textContent = `Balance ${count(fees.balance)} units. ` + (fees.enabled
     ? `This node gives priority from fare ${fees.lowestFare}; its ordinary circuits ${fees.usualFare ? `pay fare ${fees.usualFare}` : 'go free'}. `
-      + `Debts cleared in rings since the start: ${count(fees.ringsClosed)}.`
+      + `Clearing loops closed since the start: ${count(fees.ringsClosed)}.`
     : 'Fees are off: this node neither earns nor pays.');
   showEarnings(fees);
   const fill = (list, id, items) => {

@@ -2,7 +2,7 @@
 
 import { refreshFees } from './fees.js';
 import { List } from './list.js';
-import { action, api, byId, made, pages, size, tell } from './page.js';
+import { SignedOut, action, api, byId, made, pages, size, tell } from './page.js';
 import { refreshPeers } from './peers.js';
 import { draw } from './picture.js';
 import { refreshRadio } from './radio.js';
@@ -12,12 +12,12 @@ import { publish } from './publish.js';
 
 const POLL_MILLIS = 1000;
 const MAX_EVENTS = 60;
+const REDUCED_ANONYMITY = ['ROUTING-REDUCED-ANONYMITY', 'ROUTING-NO-LINKS'];
 const transfers = new Map();
 
 function showStatus(status) {
   byId('self').textContent = status.onionAddress ?? '';
   byId('privacy').textContent = status.anonymity ?? '';
-  byId('privacy').classList.toggle('reduced', (status.anonymity ?? '').startsWith('reduced'));
   const state = status.state ?? {};
   const rows = [
     ['realm', status.realm], ['root', state.root], ['capsules', state.manifests], ['receipts', state.receipts], ['running', state.running],
@@ -33,6 +33,7 @@ function showStatus(status) {
     return row;
   }));
   const findings = (status.layers ?? []).flatMap(layer => layer.findings ?? []);
+  byId('privacy').classList.toggle('reduced', findings.some(finding => REDUCED_ANONYMITY.includes(finding.code)));
   byId('findings-box').hidden = findings.length === 0;
   byId('findings').replaceChildren(...findings.map(finding => {
     const row = made('li', finding.sentence, finding.severity);
@@ -313,7 +314,7 @@ async function loop() {
     if (!document.hidden) await refresh();
     live(true);
   } catch (error) {
-    if (error.message !== 'signed out') live(false);
+    if (!(error instanceof SignedOut)) live(false);
   }
   setTimeout(loop, POLL_MILLIS);
 }

@@ -2,11 +2,13 @@
 
 export const byId = id => document.getElementById(id);
 
+export class SignedOut extends Error {}
+
 export async function api(path, options) {
   const answer = await fetch(`api/v1/${path}`, { ...options, headers: { ...options?.headers, 'X-Mesh-Page': '1' } });
   if (answer.status === 401) {
     if (!byId('login').open) byId('login').showModal();
-    throw new Error('signed out');
+    throw new SignedOut('signed out');
   }
   const body = answer.headers.get('content-type')?.includes('json') ? await answer.json() : await answer.text();
   if (!answer.ok) throw new Error(body.detail ?? `HTTP ${answer.status}`);
