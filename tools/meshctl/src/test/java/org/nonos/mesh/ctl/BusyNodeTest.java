@@ -5,34 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.client.NodeClient;
 
 /** A layer that is busy is asked again where that does no harm. */
-class BusyNodeTest {
+class BusyNodeTest extends WithFakeNode {
 
     private static final String CAPSULE = "c0".repeat(32);
     private static final String BUSY =
             "{\"status\":503,\"code\":\"layer-busy\",\"detail\":\"The state layer is busy; try again.\"}";
-
-    @TempDir
-    Path data;
-
-    private FakeNode node;
-
-    @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode();
-        node.leaveTraces(data, FakeNode.TOKEN);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     @Test
     void whatIsReadIsAskedForAgainAndTheWaitIsSaid() {

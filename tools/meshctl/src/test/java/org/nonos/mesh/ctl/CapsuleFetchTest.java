@@ -10,16 +10,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import tools.jackson.databind.ObjectMapper;
 
 /** Whoever asks for a file gets the file, the whole file, or a sentence that says why not. */
-class CapsuleFetchTest {
+class CapsuleFetchTest extends WithFakeNode {
 
     private static final String CAPSULE = "c0".repeat(32);
     private static final String START = "POST capsules/" + CAPSULE + "/fetch";
@@ -27,25 +28,13 @@ class CapsuleFetchTest {
     private static final byte[] BYTES = "what crossed the mesh".getBytes(StandardCharsets.UTF_8);
 
     @TempDir
-    Path data;
-
-    @TempDir
     Path folder;
 
-    private FakeNode node;
-
     @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode();
-        node.leaveTraces(data, FakeNode.TOKEN);
+    void answer() {
         node.on(START, 202, "{\"transferId\":\"t1\"}")
                 .on("GET transfers/t1", 200, "{\"transferId\":\"t1\",\"state\":\"done\",\"verifiedChunks\":1}")
                 .onBytes(CONTENT, BYTES);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
     }
 
     @Test
@@ -58,10 +47,12 @@ class CapsuleFetchTest {
 
         assertThat(ran).isEqualTo(new Ran(0, "this node holds the capsule already\n", ""));
         assertThat(target).hasBinaryContent(BYTES);
-        assertThat(new ObjectMapper()
-                        .readTree(fetch(CAPSULE, "--json").out())
-                        .path("state")
-                        .asString(""))
+        assertThat(Answer.read(
+                                new ObjectMapper()
+                                        .readTree(fetch(CAPSULE, "--json").out()),
+                                TransferJson.class)
+                        .value()
+                        .state())
                 .isEqualTo("done");
     }
 
@@ -188,9 +179,7 @@ class CapsuleFetchTest {
     }
 
     private Ran fetch(String... arguments) {
-        return Ran.of(Stream.of(List.of("capsule", "fetch"), List.of(arguments), List.of("--data", data.toString()))
-                .flatMap(List::stream)
-                .toArray(String[]::new));
+        return mesh(List.of("capsule", "fetch"), arguments);
     }
 
     private static List<String> list(Path folder) throws IOException {

@@ -8,38 +8,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever can be read can be published, whole and under a name that fits. */
-class CapsulePublishTest {
+class CapsulePublishTest extends WithFakeNode {
 
     private static final String DONE = "{\"capsule\":{\"capsuleId\":\"c0\",\"length\":1,\"chunks\":1}}";
     private static final int HEAD_BYTES = 64 * 1024;
 
     @TempDir
-    Path data;
-
-    @TempDir
     Path folder;
-
-    private FakeNode node;
-
-    @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode();
-        node.leaveTraces(data, FakeNode.TOKEN);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     @Test
     void standardInputIsReadToItsEnd() {
@@ -56,7 +38,9 @@ class CapsulePublishTest {
                     .isEqualTo("naming the capsule \"unnamed\"; --name gives it another name\n" + PublishCommand.NOTICE
                             + "\n");
             assertThat(named.err()).isEqualTo(PublishCommand.NOTICE + "\n");
-            assertThat(node.calls().getLast().body()).isEqualTo(bytes);
+            assertThat(Arrays.mismatch(node.calls().getLast().body(), bytes))
+                    .as("first wrong byte")
+                    .isEqualTo(-1);
         }
     }
 
@@ -68,7 +52,9 @@ class CapsulePublishTest {
             Path file = Files.write(folder.resolve("file"), bytes);
 
             assertThat(publish(file.toString()).status()).isZero();
-            assertThat(node.calls().getLast().body()).isEqualTo(bytes);
+            assertThat(Arrays.mismatch(node.calls().getLast().body(), bytes))
+                    .as("first wrong byte")
+                    .isEqualTo(-1);
         }
     }
 
@@ -127,9 +113,7 @@ class CapsulePublishTest {
     }
 
     private Ran publish(String... arguments) {
-        return Ran.of(Stream.of(List.of("capsule", "publish"), List.of(arguments), List.of("--data", data.toString()))
-                .flatMap(List::stream)
-                .toArray(String[]::new));
+        return mesh(List.of("capsule", "publish"), arguments);
     }
 
     private static byte[] bytes(int length) {

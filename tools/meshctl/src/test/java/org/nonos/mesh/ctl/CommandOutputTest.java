@@ -7,37 +7,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.peer.InvitationJson;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** What each command prints for a person, and that --json prints the node's answer whole. */
-class CommandOutputTest {
+class CommandOutputTest extends WithFakeNode {
 
     private static final String CAPSULE = "c0".repeat(32);
     private static final String RECEIPT = "4e".repeat(32);
     private static final String ALICE = "alicealice".repeat(5) + "abcdef.mesh";
     private static final String BOB = "bobbobbobb".repeat(5) + "abcdef.mesh";
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    @TempDir
-    Path data;
-
-    private FakeNode node;
-
-    @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode();
-        node.leaveTraces(data, FakeNode.TOKEN);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     @Test
     void statusShowsTheNodeItsLayersAndItsFindings() {
@@ -355,7 +338,8 @@ class CommandOutputTest {
         Ran ran = Ran.of("join", "mesh://join/\"xyz", "--data", data.toString());
 
         assertThat(ran.out()).isEqualTo("invited by " + ALICE + "; dialling 192.0.2.1:40511\n");
-        assertThat(JSON.readTree(node.calls().getFirst().text()).path("uri").asString(""))
+        assertThat(JSON.readValue(node.calls().getFirst().text(), InvitationJson.class)
+                        .uri())
                 .isEqualTo("mesh://join/\"xyz");
     }
 
@@ -383,6 +367,13 @@ class CommandOutputTest {
                     .isEqualTo(JSON.readTree("{\"items\":[{\"n\":1},{\"n\":2},{\"n\":3},{\"n\":4}],\"nextCursor\":null,"
                             + "\"total\":4}"));
         }
+    }
+
+    @Test
+    void whatTheFirstReleaseListsAsRunningWasReported() {
+        node.on("GET runtime/capsules?limit=200", 200, "{\"items\":[{\"capsuleId\":\"c0\"}]}");
+
+        assertThat(mesh("capsule", "ps").out()).containsPattern("c0 +reported");
     }
 
     @Test

@@ -2,29 +2,9 @@ package org.nonos.mesh.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class EventCommandTest {
-    @TempDir
-    Path data;
-
-    private FakeNode node;
-
-    @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode();
-        node.leaveTraces(data, FakeNode.TOKEN);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
+class EventCommandTest extends WithFakeNode {
 
     @Test
     void theWordsAreOneText() {

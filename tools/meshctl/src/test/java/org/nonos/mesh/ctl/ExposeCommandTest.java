@@ -2,44 +2,26 @@ package org.nonos.mesh.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code mesh expose} asks of the node, and what it tells people to type. */
-class ExposeCommandTest {
+class ExposeCommandTest extends WithFakeNode {
 
     private static final String KEY = "ab".repeat(32);
     private static final String ADDRESS = "a".repeat(55) + "c.mesh";
 
-    @TempDir
-    Path data;
-
-    private FakeNode node;
-
     @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode();
-        node.leaveTraces(data, FakeNode.TOKEN);
+    void answer() {
         node.on("GET services", 200, "{\"socks\":\"127.0.0.1:40513\",\"items\":[]}");
     }
 
-    @AfterEach
-    void stop() {
-        node.close();
-    }
-
     private Ran expose(String... arguments) {
-        return Ran.of(Stream.concat(Stream.of("expose", "--data", data.toString()), Stream.of(arguments))
-                .toArray(String[]::new));
+        return mesh(List.of("expose"), arguments);
     }
 
     private void answers(int port, String clients) {

@@ -46,6 +46,11 @@ final class FakeNode implements AutoCloseable {
 
     private volatile Callable<?> beforeUpload = () -> null;
 
+    static {
+        // Otherwise every answer on a reused connection waits 40 ms for a delayed ACK.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+    }
+
     FakeNode() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/api/v1/", this::serve);
@@ -116,6 +121,7 @@ final class FakeNode implements AutoCloseable {
                     ? answer(exchange.getRequestMethod() + " " + path)
                     : problem(401, "{\"status\":401,\"detail\":\"the admin token is missing or wrong\"}");
             exchange.getResponseHeaders().set("Content-Type", answer.contentType());
+            exchange.getResponseHeaders().set("Retry-After", "0");
             exchange.sendResponseHeaders(answer.status(), answer.length() == 0 ? -1 : answer.length());
             exchange.getResponseBody().write(answer.body());
             exchange.getResponseBody().flush();

@@ -2,19 +2,14 @@ package org.nonos.mesh.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Locale;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FeesCommandTest {
+class FeesCommandTest extends WithFakeNode {
 
     private static final String CAPSULE = "c0".repeat(32);
     private static final String FETCH = "POST capsules/" + CAPSULE + "/fetch";
@@ -30,20 +25,9 @@ class FeesCommandTest {
                        "method":"a\\u001b[2J","currency":"\\u202etas","request":"x\\nstate    paid\\u009b","madeAtMillis":0}]}
             """.formatted(BILL);
 
-    @TempDir
-    Path data;
-
-    private FakeNode node;
-
     @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode().on("GET fees", 200, FEES);
-        node.leaveTraces(data, FakeNode.TOKEN);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
+    void answer() {
+        node.on("GET fees", 200, FEES);
     }
 
     @Test
@@ -168,10 +152,5 @@ class FeesCommandTest {
     private void fetches(String query, String fare) {
         node.on(FETCH + query, 202, "{\"transferId\":\"t1\"}")
                 .on("GET transfers/t1", 200, "{\"state\":\"done\",\"fare\":\"" + fare + "\"}");
-    }
-
-    private Ran mesh(String... words) {
-        return Ran.of(Stream.concat(Stream.of(words), Stream.of("--data", data.toString()))
-                .toArray(String[]::new));
     }
 }

@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.Invitation;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
@@ -25,7 +22,7 @@ import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 
 /** Invitations, receipts and ids as people copy, save and mail them. */
-class PastedInputTest {
+class PastedInputTest extends WithFakeNode {
 
     private static final IdentityKey KEY = new IdentityKey(new byte[IdentityKey.SEED_BYTES]);
     private static final String URI = invitation();
@@ -34,11 +31,6 @@ class PastedInputTest {
     private static final String SHOWN =
             "{\"receiptId\":\"%s\",\"kind\":\"executed\",\"encoded\":\"0200ff7f\"}".formatted(ID);
 
-    @TempDir
-    Path data;
-
-    private FakeNode node;
-
     private static String invitation() {
         Endpoint endpoint = Endpoint.parse("192.0.2.7:40511").asOptional().orElseThrow();
         NodeFacts facts = new NodeFacts(KEY.nodeId(), 7, 0, List.of(endpoint), 10, 10, null, null, null);
@@ -46,25 +38,11 @@ class PastedInputTest {
     }
 
     @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode();
-        node.leaveTraces(data, FakeNode.TOKEN);
+    void answer() {
         node.on("POST invitations/accept", 202, "{\"onionAddress\":\"a.mesh\",\"endpoints\":[]}")
                 .on("GET receipts/" + ID, 200, SHOWN)
                 .on("POST receipts/import", 201, SHOWN)
                 .on("POST receipts/verify", 200, "{\"valid\":true,\"receipt\":" + SHOWN + "}");
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
-
-    private Ran ran(String... arguments) {
-        String[] all = Arrays.copyOf(arguments, arguments.length + 2);
-        all[arguments.length] = "--data";
-        all[arguments.length + 1] = data.toString();
-        return Ran.of(all);
     }
 
     private String saved(String name, byte[] bytes) throws IOException {
@@ -79,10 +57,10 @@ class PastedInputTest {
     void joinTakesAnInvitationHoweverItWasPasted() {
         String wrapped = "> " + URI.replaceAll("(.{74})", "$1\n> ");
         for (String pasted : List.of(URI, "<" + URI + ">.", wrapped, "here it is: " + URI)) {
-            assertThat(ran("join", pasted).status()).as(pasted).isZero();
+            assertThat(mesh("join", pasted).status()).as(pasted).isZero();
             assertThat(sent()).isEqualTo("{\"uri\":\"" + URI + "\"}");
         }
-        assertThat(ran("join", URI.substring(0, 100), URI.substring(100)).status())
+        assertThat(mesh("join", URI.substring(0, 100), URI.substring(100)).status())
                 .as("without quotes in the shell")
                 .isZero();
         assertThat(sent()).isEqualTo("{\"uri\":\"" + URI + "\"}");
@@ -93,13 +71,13 @@ class PastedInputTest {
         String mail = "Hello,\r\n\r\nrun mesh join with this:\r\n\r\n" + URI.replaceAll("(.{76})", "$1\r\n")
                 + "\r\n\r\nGrüße, Bob\r\n";
         String file = saved("mail.txt", ("\ufeff" + mail).getBytes(StandardCharsets.UTF_16LE));
-        assertThat(ran("join", file).status()).isZero();
+        assertThat(mesh("join", file).status()).isZero();
         assertThat(sent()).isEqualTo("{\"uri\":\"" + URI + "\"}");
 
         InputStream real = System.in;
         try {
             System.setIn(new ByteArrayInputStream(mail.getBytes(StandardCharsets.UTF_8)));
-            assertThat(ran("join", "-").status()).isZero();
+            assertThat(mesh("join", "-").status()).isZero();
         } finally {
             System.setIn(real);
         }
@@ -109,10 +87,10 @@ class PastedInputTest {
     @Test
     void aFileWithoutAnInvitationIsNamedAndTheNodeNotAsked() throws IOException {
         String cut = saved("cut.txt", URI.substring(0, 500).getBytes(StandardCharsets.UTF_8));
-        assertThat(ran("join", cut))
+        assertThat(mesh("join", cut))
                 .isEqualTo(new Ran(
                         1, "", "error: The invitation in " + cut + " is not usable: it is cut off; copy all of it.\n"));
-        assertThat(ran("join", saved("picture.png", new byte[] {(byte) 0x89, 'P', 'N', 'G', 0}))
+        assertThat(mesh("join", saved("picture.png", new byte[] {(byte) 0x89, 'P', 'N', 'G', 0}))
                         .status())
                 .isEqualTo(1);
         assertThat(node.calls()).isEmpty();
@@ -131,7 +109,7 @@ class PastedInputTest {
                 ("\ufeff{\"provingMillis\": 7, \"receipt\": " + SHOWN + "}").getBytes(StandardCharsets.UTF_8))) {
             String file = saved("receipt", form);
             for (String command : new String[] {"import", "verify", "show"}) {
-                assertThat(ran("receipt", command, file).out())
+                assertThat(mesh("receipt", command, file).out())
                         .as("%s of %s", command, HexFormat.of().formatHex(form))
                         .contains("receipt   " + ID);
                 assertThat(sent()).isEqualTo("{\"encoded\":\"" + hex + "\"}");
@@ -142,11 +120,11 @@ class PastedInputTest {
     @Test
     void aFileWithoutAReceiptIsNamed() throws IOException {
         for (String text : List.of("", "Dear Bob", "{\"a\": 1}", "{\"encoded\": ", "0a0")) {
-            Ran ran = ran("receipt", "import", saved("note.txt", text.getBytes(StandardCharsets.UTF_8)));
+            Ran ran = mesh("receipt", "import", saved("note.txt", text.getBytes(StandardCharsets.UTF_8)));
             assertThat(ran.status()).as(text).isEqualTo(1);
             assertThat(ran.err()).contains("note.txt holds no receipt: ").hasLineCount(1);
         }
-        assertThat(ran("receipt", "show", "nothing").err()).contains("is no receipt's id");
+        assertThat(mesh("receipt", "show", "nothing").err()).contains("is no receipt's id");
         assertThat(node.calls()).isEmpty();
     }
 
@@ -157,15 +135,15 @@ class PastedInputTest {
                 .on("POST receipts", 201, "{\"receipt\":" + SHOWN + "}")
                 .on("POST ceremony", 201, "{\"ceremonyId\":\"" + ID + "\"}");
 
-        assertThat(ran("receipt", "show", typed).status()).isZero();
-        assertThat(ran("receipt", "verify", typed).status()).isZero();
-        assertThat(ran("ceremony", "status", typed).out()).startsWith("ceremony  " + ID);
-        assertThat(ran("receipt", "prove", "--capsule", typed, "--kind", "Executed")
+        assertThat(mesh("receipt", "show", typed).status()).isZero();
+        assertThat(mesh("receipt", "verify", typed).status()).isZero();
+        assertThat(mesh("ceremony", "status", typed).out()).startsWith("ceremony  " + ID);
+        assertThat(mesh("receipt", "prove", "--capsule", typed, "--kind", "Executed")
                         .status())
                 .isZero();
         assertThat(sent()).isEqualTo("{\"capsuleId\":\"" + ID + "\",\"kind\":\"executed\"}");
         String address = KEY.nodeId().onionAddress().text();
-        ran("ceremony", "start", "tiny", "--participant", "https://" + address.toUpperCase(Locale.ROOT) + "/");
+        mesh("ceremony", "start", "tiny", "--participant", "https://" + address.toUpperCase(Locale.ROOT) + "/");
         assertThat(sent()).contains("[\"" + address + "\"]");
     }
 }

@@ -19,14 +19,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Nothing leaves unasked, and what leaves is what was on the disk at one moment. */
-class SafePublishingTest {
+class SafePublishingTest extends WithFakeNode {
 
     private static final byte[] KEY = Arrays.copyOf(HexFormat.of().parseHex("4e4d494b0100010000000304"), 88);
     private static final String PEM = "-----BEGIN OPENSSH PRIVATE KEY-----\n" + "QUJD".repeat(16);
@@ -34,24 +33,11 @@ class SafePublishingTest {
     private static final int LARGE_BYTES = 24 << 20;
 
     @TempDir
-    Path data;
-
-    @TempDir
     Path folder;
 
-    private FakeNode node;
-
     @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode()
-                .on("POST capsules?name=x&version=1", 201, "{}")
-                .on("POST capsules?name=x.folder.zip&version=1", 201, "{}");
-        node.leaveTraces(data, FakeNode.TOKEN);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
+    void answer() {
+        node.on("POST capsules?name=x&version=1", 201, "{}").on("POST capsules?name=x.folder.zip&version=1", 201, "{}");
     }
 
     @Test
@@ -204,10 +190,7 @@ class SafePublishingTest {
     }
 
     private Ran publish(Path what, String... options) {
-        return Ran.of(Stream.concat(
-                        Stream.of("capsule", "publish", what.toString(), "--name", "x", "--data", data.toString()),
-                        Stream.of(options))
-                .toArray(String[]::new));
+        return mesh(List.of("capsule", "publish", what.toString(), "--name", "x"), options);
     }
 
     private List<byte[]> uploads() {

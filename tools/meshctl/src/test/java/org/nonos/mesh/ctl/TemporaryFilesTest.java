@@ -50,10 +50,12 @@ class TemporaryFilesTest {
         String[] again = {"backup", folder + "/b.zip", "--data", data.toString()};
 
         Process stalled = mesh("backup", folder + "/a.zip");
-        // Opening returns once the backup reads the pipe.
-        try (OutputStream _ = ForkJoinPool.commonPool()
+        // Opening returns once the backup has opened the pipe.
+        try (OutputStream writer = ForkJoinPool.commonPool()
                 .submit(() -> Files.newOutputStream(pipe))
                 .get(2, TimeUnit.MINUTES)) {
+            // More than a pipe holds, so the backup is reading: before that it would skip a file that vanishes.
+            writer.write(new byte[2 << 20]);
             Files.delete(pipe);
             assertThat(Ran.of(again).status()).isZero();
             assertThat(folder.toFile().list()).hasSize(2);
