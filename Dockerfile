@@ -15,18 +15,21 @@ FROM eclipse-temurin:25-jre AS base
 RUN groupadd --gid 10001 mesh \
  && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/nonos-mesh --shell /usr/sbin/nologin mesh \
  && install -d -m 0700 -o 10001 -g 10001 /var/lib/nonos-mesh /run/nonos-mesh /run/nonos-mesh-runtime
-COPY docker/check-mesh docker/compiler-options docker/healthcheck docker/java-options docker/runtime /opt/mesh/
+COPY docker/check-mesh docker/*-options docker/healthcheck docker/runtime /opt/mesh/
 WORKDIR /opt/mesh
+# What every service is started with, whatever JDK_JAVA_OPTIONS says.
+RUN cat access-options cache-options memory-options >java-options
 
 FROM base AS cached
-COPY docker/record-caches docker/recording-options ./
+COPY docker/record-caches ./
 COPY --from=build /out /out
 RUN ./record-caches
 
 FROM base
 ARG SERVICE
 RUN case "$SERVICE" in \
-      gateway|discovery|trust|routing|gossip|state) ;; \
+      gateway|gossip|state) cat default-options container-options >service-options ;; \
+      discovery|trust|routing) cat default-options container-options control-options >service-options ;; \
       *) echo "SERVICE is '$SERVICE'; it must be gateway, discovery, trust, routing, gossip or state." >&2; exit 1 ;; \
     esac
 COPY --from=cached /out/${SERVICE}/dependencies/ ./
@@ -39,7 +42,7 @@ LABEL org.opencontainers.image.title="Sovereign Mesh ${SERVICE} service" \
 
 # What a deployment may want to change; ENTRYPOINT holds the flags without which the program does not run.
 ENV NODE_SERVICE=${SERVICE} \
-    JDK_JAVA_OPTIONS="-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError" \
+    JDK_JAVA_OPTIONS=@/opt/mesh/service-options \
     MALLOC_ARENA_MAX=2 \
     MESH_GATEWAY_PORTMAPPING=false \
     MESH_DATADIR=/var/lib/nonos-mesh \

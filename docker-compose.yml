@@ -37,11 +37,6 @@ x-settings: &settings
   MESH_LOCAL_TARGETS_GOSSIP: gossip:9644
   MESH_LOCAL_TARGETS_STATE: state:9645
 
-# The three services that decide much and compute little start faster with the quick compiler alone, and with nothing compiled ahead.
-x-control-settings: &control-settings
-  <<: *settings
-  JDK_JAVA_OPTIONS: "-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError"
-
 # For the three services that prove or verify receipts: the others refuse a setting that is not theirs.
 x-proof-settings: &proof-settings
   MESH_PROOF_GROTH16_ENABLED: ${MESH_GROTH16:-false}
@@ -97,7 +92,7 @@ services:
       args: {<<: *build-args, SERVICE: discovery}
     mem_limit: 384m
     environment:
-      <<: *control-settings
+      <<: *settings
       MESH_DISCOVERY_UNICASTTARGETS: ${MESH_UNICAST_TARGETS:-}
       MESH_DISCOVERY_ADVERTISEDENDPOINTS: ${MESH_ADVERTISED:-}
     networks: [local]
@@ -113,7 +108,7 @@ services:
       args: {<<: *build-args, SERVICE: trust}
     mem_limit: 384m
     environment:
-      <<: [*control-settings, *proof-settings]
+      <<: [*settings, *proof-settings]
     networks: [local]
     volumes:
       - trust:/var/lib/nonos-mesh
@@ -127,7 +122,7 @@ services:
       args: {<<: *build-args, SERVICE: routing}
     mem_limit: 384m
     environment:
-      <<: *control-settings
+      <<: *settings
     networks: [local]
     volumes:
       - routing:/var/lib/nonos-mesh

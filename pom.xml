@@ -91,8 +91,8 @@
       junit.jupiter.execution.timeout.threaddump.enabled = true
     </mesh.test.timeouts>
     <mesh.it.timeout.seconds>4200</mesh.it.timeout.seconds>
-    <!-- What a mesh JVM is started with: blst, SQLite and BoringSSL are native libraries; GHASH is inside the JDK. -->
-    <mesh.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED</mesh.jvm.flags>
+    <!-- For the JVMs of tests. GHASH is inside the JDK; the runnable jars open it in their manifests. -->
+    <mesh.jvm.flags>"@${maven.multiModuleProjectDirectory}/docker/access-options" --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED</mesh.jvm.flags>
     <argLine/>
     <!-- Tests that need containers or network namespaces; the profile "containers" runs them too. -->
     <mesh.excluded-tags>containers</mesh.excluded-tags>
@@ -405,6 +405,7 @@
               <configuration>
                 <executable>${mesh.java}</executable>
                 <arguments>
+                  <argument>@${project.basedir}/../docker/access-options</argument>
                   <argument>@${project.basedir}/../docker/prepare-beans</argument>
                   <argument>-cp</argument>
                   <argument>${project.build.directory}/${project.build.finalName}-exec.jar</argument>

@@ -58,7 +58,7 @@ behind() {
 
 # up NODE [OPTION…]: on the island of the same name.
 up() {
-  behind "$1" "$1" env JAVA_TOOL_OPTIONS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1" \
+  behind "$1" "$1" env JAVA_TOOL_OPTIONS="-XX:TieredStopAtLevel=1" \
     "$mesh" up --data "$folder/$1" --heap 192m --realm islands "${@:2}"
 }
 

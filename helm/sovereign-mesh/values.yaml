@@ -38,8 +38,7 @@ discovery:
 # refuses a setting that it does not know, so what only one layer knows goes to services.<layer>.config.
 config: {}
 
-# javaOptions: flags for the JVM in place of the image's own; empty keeps those. The three services that decide much
-# and compute little start faster with the quick compiler alone.
+# javaOptions: flags for the JVM in place of the image's own; empty keeps those.
 # config: further settings of this service only.
 services:
   gateway:
@@ -49,25 +48,19 @@ services:
       requests: {cpu: 100m, memory: 320Mi}
       limits: {memory: 640Mi}
   discovery:
-    javaOptions: >-
-      -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1
-      -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
+    javaOptions: ""
     config: {}
     resources:
       requests: {cpu: 25m, memory: 224Mi}
       limits: {memory: 384Mi}
   trust:
-    javaOptions: >-
-      -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1
-      -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
+    javaOptions: ""
     config: {}
     resources:
       requests: {cpu: 25m, memory: 224Mi}
       limits: {memory: 384Mi}
   routing:
-    javaOptions: >-
-      -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1
-      -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
+    javaOptions: ""
     config: {}
     resources:
       requests: {cpu: 50m, memory: 224Mi}

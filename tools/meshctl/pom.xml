@@ -62,8 +62,7 @@
         <directory>../../docker</directory>
         <targetPath>org/nonos/mesh/ctl/run</targetPath>
         <includes>
-          <include>compiler-options</include>
-          <include>recording-options</include>
+          <include>*-options</include>
         </includes>
       </resource>
     </resources>

@@ -22,6 +22,11 @@ public final class Jars {
         return runnable(root().resolve(layer.id() + "-service"));
     }
 
+    /** The JVM argument that reads a file of flags in {@code docker/}. */
+    public static String options(String file) {
+        return "@" + root().resolve("docker").resolve(file);
+    }
+
     private static Path runnable(Path module) {
         Path target = module.resolve("target");
         if (Files.isDirectory(target)) {

@@ -88,8 +88,12 @@ public final class MeshCtl {
         });
         line.setParameterExceptionHandler((e, words) -> {
             PrintWriter err = e.getCommandLine().getErr();
-            err.println("error: " + e.getMessage());
-            err.println("See " + e.getCommandLine().getCommandSpec().qualifiedName() + " --help");
+            if (!words[0].startsWith("-") && e.getCommandLine().getParent() == null) {
+                err.println("error: there is no command \"" + words[0] + "\"; mesh --help lists them");
+            } else {
+                err.println("error: " + e.getMessage());
+                err.println("See " + e.getCommandLine().getCommandSpec().qualifiedName() + " --help");
+            }
             err.flush();
             return ExitCode.USAGE;
         });

@@ -4,32 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The fixed exit statuses, each with one sentence on standard error and nothing on standard output. */
-class ExitStatusTest {
+class ExitStatusTest extends WithFakeNode {
 
     private static final String CAPSULE = "c0".repeat(32);
-
-    @TempDir
-    Path data;
-
-    private FakeNode node;
-
-    @BeforeEach
-    void start() throws IOException {
-        node = new FakeNode();
-        node.leaveTraces(data, FakeNode.TOKEN);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     @Test
     void oneWhenTheNodeCouldNotDoIt() {
@@ -87,6 +67,7 @@ class ExitStatusTest {
             assertThat(ran.err()).startsWith("error: ").contains(" --help");
             assertThat(ran.out()).isEmpty();
         }
+        assertThat(Ran.of("staus").err()).startsWith("error: there is no command \"staus\"");
         assertThat(Ran.of().status()).isEqualTo(64);
     }
 
@@ -168,9 +149,6 @@ class ExitStatusTest {
     }
 
     private void refused(int status, String err, String... arguments) {
-        String[] all = java.util.Arrays.copyOf(arguments, arguments.length + 2);
-        all[arguments.length] = "--data";
-        all[arguments.length + 1] = data.toString();
-        assertThat(Ran.of(all)).isEqualTo(new Ran(status, "", err));
+        assertThat(mesh(arguments)).isEqualTo(new Ran(status, "", err));
     }
 }

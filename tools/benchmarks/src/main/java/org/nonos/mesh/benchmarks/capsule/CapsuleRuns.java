@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.nonos.mesh.benchmarks.Jars;
 import org.nonos.mesh.benchmarks.Report;
 import org.nonos.mesh.benchmarks.Samples;
 import org.nonos.mesh.benchmarks.node.Waiting;
@@ -118,7 +119,7 @@ public final class CapsuleRuns {
                         "--module-path=" + jars,
                         "--add-modules=org.graalvm.polyglot",
                         "--enable-native-access=org.graalvm.truffle",
-                        "--sun-misc-unsafe-memory-access=allow",
+                        Jars.options("access-options"),
                         "tools/benchmarks/graalwasm/OnGraalWasm.java",
                         module,
                         MEBIBYTES,

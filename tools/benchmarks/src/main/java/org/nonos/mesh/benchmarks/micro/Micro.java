@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.benchmarks.Jars;
 import org.nonos.mesh.benchmarks.Report;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.profile.GCProfiler;
@@ -26,8 +27,7 @@ public final class Micro {
         Options options = new OptionsBuilder()
                 .include(pattern.isEmpty() ? "org\\.nonos\\.mesh\\.benchmarks\\.micro\\..*" : pattern)
                 .jvmArgs(
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
+                        Jars.options("access-options"),
                         "--add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED",
                         "-XX:+UseSerialGC")
                 .addProfiler(GCProfiler.class)

@@ -53,10 +53,8 @@ final class SixProcesses implements AutoCloseable {
         for (Layer layer : Layer.values()) {
             List<String> command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow",
-                    "-XX:+UseSerialGC",
-                    "-XX:+UseCompactObjectHeaders",
+                    Jars.options("access-options"),
+                    Jars.options("default-options"),
                     "-Xmx256m",
                     "-jar",
                     Jars.service(layer).toString(),

@@ -28,24 +28,8 @@ record NodeProgram(Path jar, @Nullable Path cache) {
 
     private static final String CACHE = "node.aot";
 
-    /** A cache is used only under the collector and the object layout that it was recorded with. */
-    private static final List<String> JVM_FLAGS = List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-XX:+UseSerialGC",
-            "-XX:+UseCompactObjectHeaders",
-            // Better none than one that lacks the threads which asked for memory last.
-            "-XX:+ExitOnOutOfMemoryError",
-            // A full collection gives back at once what the heap no longer needs.
-            "-XX:MinHeapFreeRatio=20",
-            "-XX:MaxHeapFreeRatio=40",
-            "-XX:-ShrinkHeapInSteps",
-            // Gives back what the compilers have freed.
-            "-XX:TrimNativeHeapInterval=5000",
-            // Machine code in a cache is for the processor that recorded it, and kills the JVM on a lesser one.
-            "-XX:-AOTAdapterCaching",
-            // Moved to a random address, all of the cache becomes this process's own memory.
-            "-XX:ArchiveRelocationMode=0");
+    private static final List<String> OPTION_FILES =
+            List.of("access-options", "cache-options", "default-options", "memory-options", "compiler-options");
 
     /** The heap grows with what is alive. A young generation sized by the machine's memory is filled once and kept for good. */
     private static final long FIRST_HEAP_MIB = 48;
@@ -80,14 +64,17 @@ record NodeProgram(Path jar, @Nullable Path cache) {
      * @param own what the operator gives the JVM: here, and in variables that it reads by itself; it wins over ours
      */
     List<String> command(String java, long heapMib, JvmOptions own) {
-        List<String> ours = new ArrayList<>(JVM_FLAGS);
-        ours.addAll(flagsIn("compiler-options"));
+        List<String> ours = new ArrayList<>();
+        OPTION_FILES.forEach(file -> ours.addAll(flagsIn(file)));
         ours.add("-Xmx" + heapMib + "m");
         if (!own.decide(ours.getLast())) {
             ours.add("-Xms" + Math.min(heapMib, FIRST_HEAP_MIB) + "m");
         }
-        List<String> command = new ArrayList<>(List.of(java, "-XX:+UnlockDiagnosticVMOptions"));
-        ours.stream().filter(flag -> !own.decide(flag)).forEach(command::add);
+        List<String> command = new ArrayList<>(List.of(java));
+        // An operator's own unlocking may come too late for our flags.
+        ours.stream()
+                .filter(flag -> flag.startsWith("-XX:+Unlock") || !own.decide(flag))
+                .forEach(command::add);
         if (cache != null) {
             command.add("-XX:AOTCache=" + cache);
             // Of a cache that does not fit the JVM says a lot and then starts without it.

@@ -46,7 +46,7 @@ class LauncherTest {
         assertThat(java.toFile().setExecutable(true)).isTrue();
     }
 
-    private List<String> run(Map<String, String> environment, String... arguments) throws Exception {
+    private Process start(Map<String, String> environment, String... arguments) throws Exception {
         List<String> command =
                 new ArrayList<>(List.of("sh", root.resolve("mesh").toString()));
         command.addAll(List.of(arguments));
@@ -54,7 +54,11 @@ class LauncherTest {
         builder.environment().clear();
         builder.environment().putAll(Map.of("PATH", "/usr/bin:/bin", "JAVA_HOME", root.resolve("jdk") + ""));
         builder.environment().putAll(environment);
-        Process ran = builder.start();
+        return builder.start();
+    }
+
+    private List<String> run(Map<String, String> environment, String... arguments) throws Exception {
+        Process ran = start(environment, arguments);
         String output = new String(ran.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(ran.waitFor()).as(output).isZero();
         return output.lines().toList();
@@ -88,13 +92,37 @@ class LauncherTest {
 
     @Test
     void whoStartsMeanwhileWaitsForThePreparation() throws Exception {
-        Process preparing = new ProcessBuilder("sleep", "2").start();
+        Process preparing = new ProcessBuilder("cat").start();
         Path busy = Files.createDirectories(root.resolve("target")).resolve("busy");
         Files.createSymbolicLink(busy, Path.of(String.valueOf(preparing.pid())));
-        assertThat(run(Map.of(), "up"))
-                .contains("waiting for process " + preparing.pid() + ", which makes the node ready");
-        assertThat(preparing.isAlive()).isFalse();
+        Process waiting = start(Map.of(), "up");
+        try {
+            assertThat(waiting.inputReader().readLine())
+                    .isEqualTo("waiting for process " + preparing.pid() + ", which makes the node ready");
+            assertThat(Files.readSymbolicLink(busy)).hasToString(String.valueOf(preparing.pid()));
+            assertThat(waiting.isAlive()).isTrue();
+        } finally {
+            preparing.destroyForcibly().waitFor();
+        }
+
+        assertThat(waiting.inputReader().lines()).endsWith("up");
+        assertThat(waiting.waitFor()).isZero();
+
         assertThat(Files.isSymbolicLink(busy)).isFalse();
+    }
+
+    @Test
+    void helpIsMeshctlsAndBuildsNothing() throws Exception {
+        assertThat(run(Map.of(), "help")).containsSubsequence("--help", "Commands of the launcher:");
+
+        Files.delete(root.resolve("tools/meshctl/target/meshctl-1.2.3-exec.jar"));
+
+        assertThat(run(Map.of(), "help")).startsWith("Usage: mesh COMMAND [OPTIONS]");
+    }
+
+    @Test
+    void aNewVerbNeedsNoEditOfTheLauncher() throws Exception {
+        assertThat(run(Map.of(), "new-verb")).endsWith("new-verb");
     }
 
     @Test
