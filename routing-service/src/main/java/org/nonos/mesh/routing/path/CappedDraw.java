@@ -54,7 +54,7 @@ final class CappedDraw {
 
     /** Numbers from 0; a node of no branch is one of its own. */
     private static int[] groups(List<Relay> candidates, Branches branches) {
-        Map<NodeId, Integer> numbers = new HashMap<>();
+        Map<NodeId, Integer> numbers = HashMap.newHashMap(candidates.size());
         return candidates.stream()
                 .mapToInt(node ->
                         numbers.computeIfAbsent(branches.of(node.id()).orElse(node.id()), branch -> numbers.size()))
@@ -88,6 +88,9 @@ final class CappedDraw {
      * largest cut, {@code t = share × rest / (1 - k × share)}. Unchanged where there are too few for any such cut.
      */
     private static double[] cap(double[] values, double share) {
+        if (isWithin(values, share)) {
+            return values;
+        }
         double[] sorted =
                 Arrays.stream(values).filter(value -> value > 0).sorted().toArray();
         double rest = Arrays.stream(sorted).sum();
@@ -100,6 +103,17 @@ final class CappedDraw {
             rest -= largest;
         }
         return values;
+    }
+
+    /** Whether no value is above that share of the sum: the usual case, which needs no sorting. */
+    private static boolean isWithin(double[] values, double share) {
+        double sum = 0;
+        double largest = 0;
+        for (double value : values) {
+            sum += value;
+            largest = Math.max(largest, value);
+        }
+        return largest <= share * sum;
     }
 
     /** The better candidates, or all where none is better. */

@@ -90,10 +90,11 @@ final class RollDraw {
     }
 
     private Optional<NodeId> middle(Relay first, Relay next, Apart apart) {
+        boolean nextIsLast = next.equals(last);
         List<Relay> middles = nodes.all().stream()
                 .filter(node -> serves(node) && first.canDial(node) && node.canDial(next))
-                .filter(node ->
-                        areApart(node, first, apart) && areApart(node, next, apart) && areApart(node, last, apart))
+                .filter(node -> areApart(node, first, apart) && areApart(node, next, apart))
+                .filter(node -> nextIsLast || areApart(node, last, apart))
                 .toList();
         return middles.isEmpty()
                 ? Optional.empty()

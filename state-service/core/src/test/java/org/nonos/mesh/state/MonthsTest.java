@@ -29,9 +29,10 @@ class MonthsTest {
         holder.step(SimulatedMesh.fetch(capsule));
         mesh.run(20_000);
         mesh.cut(publisher, holder);
-        publisher.host.kill();
+        mesh.nodes.stream().filter(node -> node != holder).forEach(node -> node.host.kill());
         mesh.runDays(120);
 
+        newcomer.restart();
         newcomer.receipts.knowsRings = false;
         mesh.gossip = false;
         mesh.link(holder, newcomer);

@@ -78,6 +78,9 @@ public final class PrivateRecords {
 
     /** Of the manifests that are not needed, those that have expired and the oldest beyond {@link #MAX_UNUSED}. */
     List<Bytes32> evictable(Predicate<Bytes32> needed, long oldestCycle) {
+        if (manifests.isEmpty()) {
+            return List.of();
+        }
         List<Manifest> newestFirst = manifests.values().stream()
                 .filter(stored -> !needed.test(stored.manifest().capsuleId()))
                 .sorted(Comparator.comparingLong(StoredManifest::storedAtMillis).reversed())

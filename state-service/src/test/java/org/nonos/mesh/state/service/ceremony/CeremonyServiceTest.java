@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
 import org.nonos.mesh.kit.groth16.MemberProofs;
@@ -45,6 +47,7 @@ import org.nonos.mesh.state.ceremony.NamedCircuit;
 import org.nonos.mesh.state.service.TwoNodes;
 
 /** Four real state layers in one JVM; three of them hold a ceremony, over their capsules. */
+@Execution(ExecutionMode.CONCURRENT)
 class CeremonyServiceTest {
 
     private static final TinyCircuit CIRCUIT = new TinyCircuit(5);

@@ -30,6 +30,9 @@ final class Valley {
     private static final long LOOK_MILLIS = 250;
     private static final long WINDOW_MILLIS = 600_000;
 
+    /** The radio does not depend on proof cycles, and simulating them is most of the work. */
+    private static final ProofCycles CYCLES = ProofCycles.ofSeconds(3_600);
+
     private final VirtualTime time = new VirtualTime();
     private final SplittableRandom random;
     private final SimulatedNetwork network;
@@ -38,7 +41,8 @@ final class Valley {
     private final List<Transmission> air = new ArrayList<>();
     private long allKnownMillis = -1;
 
-    private record Station(SimulatedNode node, Receiver receiver, Transmitter transmitter) {}
+    /** @param heard the receiver's stations, which change only with a frame */
+    private record Station(SimulatedNode node, Receiver receiver, Transmitter transmitter, List<NodeId> heard) {}
 
     private record Transmission(long fromMillis, long toMillis) {}
 
@@ -58,7 +62,7 @@ final class Valley {
 
     Outcome run(int count, long millis) {
         MeshSettings settings = new MeshSettings(
-                new ProofCycles(ProofCycles.DEFAULT_LENGTH_MILLIS),
+                CYCLES,
                 0,
                 PlantedFault.NONE,
                 Cryptography.STAND_IN,
@@ -106,20 +110,19 @@ final class Valley {
         Station station = new Station(
                 node,
                 new Receiver(MeshSettings.REALM, node.id()),
-                new Transmitter(modem, Region.EU868, own, new byte[0], random.split(), 0));
+                new Transmitter(modem, Region.EU868, own, new byte[0], random.split(), 0),
+                new ArrayList<>());
         stations.add(station);
         time.afterMillis(random.nextLong(1_000), () -> look(station));
     }
 
     private void look(Station station) {
-        station.transmitter
-                .next(station.receiver.stations().on(PORT), station.node.clocks())
-                .ifPresent(frame -> {
-                    Transmission sent = new Transmission(
-                            time.nowMillis(), time.nowMillis() + modem.airMicros(frame.length) / 1_000);
-                    air.add(sent);
-                    time.afterMillis(sent.toMillis - sent.fromMillis, () -> arrive(station, sent, frame));
-                });
+        station.transmitter.next(station.heard, station.node.clocks()).ifPresent(frame -> {
+            Transmission sent =
+                    new Transmission(time.nowMillis(), time.nowMillis() + modem.airMicros(frame.length) / 1_000);
+            air.add(sent);
+            time.afterMillis(sent.toMillis - sent.fromMillis, () -> arrive(station, sent, frame));
+        });
         time.afterMillis(LOOK_MILLIS, () -> look(station));
     }
 
@@ -130,6 +133,8 @@ final class Valley {
         for (Station to : stations) {
             if (!to.equals(from) && random.nextDouble() >= LOSS) {
                 to.receiver.hear(PORT, frame, to.node.clocks(), effect -> carryOut(to, effect));
+                to.heard.clear();
+                to.heard.addAll(to.receiver.stations().on(PORT));
             }
         }
         if (allKnownMillis < 0

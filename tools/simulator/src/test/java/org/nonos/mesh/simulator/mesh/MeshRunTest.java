@@ -2,8 +2,10 @@ package org.nonos.mesh.simulator.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,8 +18,14 @@ class MeshRunTest {
 
     private static final long SEED = 7;
 
-    private static RunResult run(int nodes, PlantedFault fault, String... scenario) {
-        return run(Cryptography.REAL, nodes, fault, scenario);
+    private static final Map<Cryptography, RunResult> EVENTFUL_RUNS = new EnumMap<>(Cryptography.class);
+
+    private static RunResult eventfulRun(Cryptography cryptography) {
+        return run(cryptography, 6, PlantedFault.NONE, "4m kill 0.4 30s", "6m partition 0.5 1m", "10m join 1");
+    }
+
+    private static RunResult sharedEventfulRun(Cryptography cryptography) {
+        return EVENTFUL_RUNS.computeIfAbsent(cryptography, MeshRunTest::eventfulRun);
     }
 
     private static RunResult run(Cryptography cryptography, int nodes, PlantedFault fault, String... scenario) {
@@ -45,8 +53,7 @@ class MeshRunTest {
     @ParameterizedTest
     @EnumSource
     void aMeshWithoutAFaultKeepsItsInvariantsThroughDeathsAndAPartition(Cryptography cryptography) {
-        RunResult found =
-                run(cryptography, 6, PlantedFault.NONE, "4m kill 0.4 30s", "6m partition 0.5 1m", "10m join 1");
+        RunResult found = sharedEventfulRun(cryptography);
         assertThat(found.broken()).as(String.join("\n", found.table())).isEmpty();
         for (Invariant invariant : EnumSet.complementOf(EnumSet.of(Invariant.FOUND))) {
             assertThat(found.count(invariant)).as(invariant.name()).isPositive();
@@ -113,14 +120,14 @@ class MeshRunTest {
 
     @Test
     void everythingFollowsFromTheSeed() {
-        assertThat(run(4, PlantedFault.NONE).table())
-                .isEqualTo(run(4, PlantedFault.NONE).table());
+        assertThat(eventfulRun(Cryptography.REAL).table())
+                .isEqualTo(sharedEventfulRun(Cryptography.REAL).table());
     }
 
     @ParameterizedTest
     @CsvSource({"FORGOTTEN_WRITE, KEPT", "SKIPPED_PEER, HEARD", "UNTOLD_RING, RING"})
     void aPlantedFaultIsFound(PlantedFault fault, Invariant broken) {
-        RunResult found = run(5, fault);
+        RunResult found = run(Cryptography.STAND_IN, 5, fault);
         assertThat(found.broken()).as(String.join("\n", found.table())).contains(broken);
     }
 }
