@@ -1,6 +1,7 @@
 package org.nonos.mesh.tests.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -8,14 +9,24 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.ceremony.CeremonyApi;
+import org.nonos.mesh.admin.ceremony.NewCeremonyJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
+import org.nonos.mesh.admin.trust.TrustApi;
 import org.nonos.mesh.ctl.demo.CeremonyDemo;
 import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoNode;
-import tools.jackson.databind.JsonNode;
 
-/** Three nodes make a key together, and the receipts made with it are verified in flight. Over the smallest trees. */
+/** A ceremony makes a key, and the receipts made with it are verified in flight. Over the smallest trees. */
 class CeremonyIT {
 
     private static final int DEPTH = 2;
@@ -24,7 +35,57 @@ class CeremonyIT {
     @TempDir
     Path folder;
 
+    /** Following a ceremony costs each node half a CPU-minute, so only one does; CeremonyServiceTest has several. */
     @Test
+    void aNodeMakesAKeyAndItsPeerVerifiesWithIt() throws IOException {
+        QuickStarts.prepare();
+        try (DemoMesh mesh = new DemoMesh(folder, 2, false, number -> CeremonyDemo.settings(DEPTH))) {
+            DemoNode maker = mesh.node(1);
+            DemoNode peer = mesh.node(2);
+            maker.start();
+            soon("ready").until(maker::isReady);
+            NewCeremonyJson plan = new NewCeremonyJson("receipt-" + DEPTH, List.of(TestMesh.address(maker)), null);
+            String id = maker.client().send(CeremonyApi.start(plan)).ceremonyId();
+            String keyId = soon("the key")
+                    .until(
+                            () -> maker.client().send(CeremonyApi.show(id)),
+                            it -> it.state().equals("accepted"))
+                    .keyId();
+
+            Path key = Path.of("state", "ceremony", id + "." + keyId + ".key");
+            Files.createDirectories(
+                    peer.folder().resolve(key).getParent(),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.copy(maker.folder().resolve(key), peer.folder().resolve(key));
+            peer.start();
+            soon("ready").until(peer::isReady);
+            for (DemoNode node : mesh.nodes()) {
+                soon("the key in use").until(() -> new Figures(node).value("mesh_state_ceremony_keys") == 1);
+                soon("a ring of both")
+                        .until(() -> node.client().send(TrustApi.rings()).items().stream()
+                                .anyMatch(ring -> ring.chosen() && ring.members() == 2));
+            }
+
+            String capsule = peer.client()
+                    .send(CapsuleApi.publish(new byte[1], "attested", "1"))
+                    .capsule()
+                    .capsuleId();
+            soon("the manifest")
+                    .until(() -> maker.client()
+                            .list(CapsuleApi.list())
+                            .anyMatch(it -> it.capsuleId().equals(capsule)));
+            ReceiptJson made =
+                    maker.client().send(ReceiptApi.prove(capsule, "relayed")).receipt();
+
+            assertThat(made.system()).isEqualTo(SYSTEM);
+            assertThat(made.encoded()).contains(keyId);
+            soon("verified by both").untilAsserted(() -> assertAllVerified(mesh));
+        }
+    }
+
+    /** Needs no container; the tag leaves its two CPU-minutes to CI. */
+    @Test
+    @Tag("containers")
     void threeNodesMakeAKeyAndProveWithIt() throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("capsule.txt"), "proved with a key of three\n");
         ByteArrayOutputStream said = new ByteArrayOutputStream();
@@ -34,21 +95,23 @@ class CeremonyIT {
 
             System.out.println(said.toString(StandardCharsets.UTF_8));
             assertThat(held).as("every step of the demo held").isTrue();
-            for (DemoNode node : mesh.nodes()) {
-                Figures figures = new Figures(node);
-                assertThat(figures.value("mesh_state_ceremony_keys")).isEqualTo(1);
-                assertThat(figures.verified(SYSTEM)).isPositive();
-                assertThat(receipt(node).path("prover").asString("")).isEmpty();
-            }
+            assertAllVerified(mesh);
         }
     }
 
-    private static JsonNode receipt(DemoNode node) {
-        for (JsonNode receipt : node.client().get("receipts?limit=200").path("items")) {
-            if (receipt.path("system").asString("").equals(SYSTEM)) {
-                return receipt;
-            }
+    private static void assertAllVerified(DemoMesh mesh) throws IOException {
+        for (DemoNode node : mesh.nodes()) {
+            Figures figures = new Figures(node);
+            assertThat(figures.value("mesh_state_ceremony_keys")).isEqualTo(1);
+            assertThat(figures.verified(SYSTEM)).isPositive();
+            assertThat(node.client().list(ReceiptApi.list()))
+                    .filteredOn(receipt -> receipt.system().equals(SYSTEM))
+                    .isNotEmpty()
+                    .allMatch(receipt -> receipt.prover().isEmpty());
         }
-        throw new AssertionError("node " + node.number() + " has no receipt of " + SYSTEM);
+    }
+
+    private static ConditionFactory soon(String what) {
+        return await(what).atMost(TestMesh.LIMIT).pollInterval(Duration.ofMillis(300));
     }
 }
