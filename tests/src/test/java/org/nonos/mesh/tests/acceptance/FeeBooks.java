@@ -5,143 +5,64 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/**
- * The accounts of all nodes of a mesh. They are never at rest: some cheques for proofs are always under way, and an idle
- * circuit pays for the renewal of its keys in each cycle.
- */
+/** What nodes show of their accounts. */
 final class FeeBooks {
 
-    /** What bringing receipts can add to an account during a test. */
-    private static final long PROOF_UNITS = 64;
+    /** For cells that were under way when a circuit or a node ended. */
+    static final long MAX_LOST_UNITS = 64;
 
-    private static final Duration LONGER_THAN_A_COUNT = Duration.ofSeconds(4);
-    private static final Duration LONGER_THAN_A_CHEQUE = Duration.ofSeconds(12);
+    private FeeBooks() {}
 
-    private final TestMesh mesh;
-    private final Map<Account, Long> writtenOff = new HashMap<>();
-
-    private record Account(DemoNode at, String peer) {}
-
-    /** What one node owes another, as the creditor sees it. */
-    final class Debt {
-
-        private final Account account;
-        private final long unitsThen;
-        private final long spentThen = spentByAll();
-
-        private Debt(Account account) {
-            this.account = account;
-            this.unitsThen = balance(account);
-        }
-
-        void assertTakenOff(JsonNode bill) {
-            long units = bill.path("units").asLong(0);
-            assertThat(units).isBetween(1_024L, unitsThen + meanwhile());
-            assertFallenBy(units);
-        }
-
-        void assertFallenBy(long units) {
-            awaitAddingUp();
-            assertThat(unitsThen - balance(account)).isCloseTo(units, within(meanwhile()));
-        }
-
-        /** The most that proofs and idle circuits can have changed it by. */
-        private long meanwhile() {
-            return PROOF_UNITS + spentByAll() - spentThen;
-        }
-    }
-
-    FeeBooks(TestMesh mesh) {
-        this.mesh = mesh;
-    }
-
-    Debt debt(String debtor, DemoNode creditor) {
-        awaitAddingUp();
-        return new Debt(new Account(creditor, debtor));
-    }
-
-    /** From now on no cheque is expected for what stays without one for longer than cheques take; answers how much that is. */
-    long writeOff() {
-        // What is not in the first look is never written off, and a gateway may not have told its last count yet.
-        Map<Account, Long> least = new HashMap<>(
-                soon("the last counts").pollDelay(LONGER_THAN_A_COUNT).until(this::unsigned, _ -> true));
-        soon("what stays unsigned").during(LONGER_THAN_A_CHEQUE).untilAsserted(() -> {
-            Map<Account, Long> now = unsigned();
-            least.replaceAll((account, units) -> Math.min(units, now.getOrDefault(account, 0L)));
+    /** Until the node's claims have fallen below its net earnings by its paid bills, each counted once, and by no others. */
+    static void awaitPaidBillsTakenOff(DemoNode creditor) {
+        soon("paid bills taken off the debt").untilAsserted(() -> {
+            JsonNode fees = fees(creditor);
+            long paid = fees.path("bills")
+                    .valueStream()
+                    .filter(bill -> bill.path("state").asString("").equals("paid"))
+                    .mapToLong(bill -> bill.path("units").asLong(0))
+                    .sum();
+            long earned = total(fees, "relaying") + total(fees, "seeding") - total(fees, "spentOnCircuits");
+            long claims = balance(fees)
+                    + fees.path("accounts")
+                            .valueStream()
+                            .mapToLong(FeeBooks::uncovered)
+                            .sum();
+            assertThat(earned - claims).as("%s", fees).isCloseTo(paid, within(MAX_LOST_UNITS));
         });
-        least.forEach((account, units) -> writtenOff.merge(account, units, Long::sum));
-        return sum(least);
     }
 
-    /** Until there are cheques for all cells so far, and both ends of each link count alike. */
-    void awaitAddingUp() {
-        Map<Account, Long> open = unsigned();
-        soon("cheques for all that was counted").untilAsserted(() -> {
-            Map<Account, Long> now = unsigned();
-            open.keySet().retainAll(now.keySet());
-            open.replaceAll((account, _) -> now.get(account));
-            assertThat(open).isEmpty();
-        });
-
-        soon("balances that add up").during(Duration.ofSeconds(1)).untilAsserted(() -> {
+    /** Until every debt has its cheque, so that the balances of all nodes add up to zero. */
+    static void awaitAddingUp(TestMesh mesh) {
+        soon("balances that add up").untilAsserted(() -> {
             List<JsonNode> all = mesh.nodes().stream().map(FeeBooks::fees).toList();
-            assertThat(all.stream().mapToLong(FeeBooks::claims).sum())
-                    .as("the sum of the claims in %s", all)
-                    .isEqualTo(sum(writtenOff));
+            assertThat(all.stream().mapToLong(FeeBooks::balance).sum())
+                    .as("the sum of the balances in %s", all)
+                    .isZero();
         });
     }
 
-    /** Signed or not, without proofs. */
-    private static long claims(JsonNode fees) {
-        return fees.path("balance").asLong(0)
-                + fees.path("accounts")
-                        .valueStream()
-                        .mapToLong(FeeBooks::uncovered)
-                        .sum()
-                + fees.path("total").path("spentOnProofs").asLong(0)
-                - fees.path("total").path("proofs").asLong(0);
+    /** Without proofs, for which some cheques are always under way. */
+    private static long balance(JsonNode fees) {
+        return fees.path("balance").asLong(0) + total(fees, "spentOnProofs") - total(fees, "proofs");
     }
 
-    private Map<Account, Long> unsigned() {
-        Map<Account, Long> unsigned = new HashMap<>();
-        for (DemoNode node : mesh.nodes()) {
-            for (JsonNode shown : fees(node).path("accounts")) {
-                Account account = new Account(node, shown.path("peer").asString(""));
-                unsigned.put(account, uncovered(shown) - writtenOff.getOrDefault(account, 0L));
-            }
-        }
-        unsigned.values().removeIf(units -> units == 0);
-        return unsigned;
-    }
-
-    private static long sum(Map<Account, Long> units) {
-        return units.values().stream().mapToLong(Long::longValue).sum();
-    }
-
-    private long spentByAll() {
-        return mesh.nodes().stream().mapToLong(FeeBooks::spent).sum();
+    private static long total(JsonNode fees, String name) {
+        return fees.required("total").required(name).asLong();
     }
 
     static long spent(DemoNode node) {
         return fees(node).path("total").path("spentOnCircuits").asLong(0);
     }
 
-    private static long uncovered(JsonNode account) {
+    static long uncovered(JsonNode account) {
         return account.path("uncovered").asLong(0);
-    }
-
-    /** Signed or not. */
-    private static long balance(Account account) {
-        JsonNode shown = account(account.at(), account.peer());
-        return shown.path("balance").asLong(0) + uncovered(shown);
     }
 
     static JsonNode account(DemoNode at, String peer) {

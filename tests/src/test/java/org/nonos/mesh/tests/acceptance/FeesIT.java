@@ -5,6 +5,7 @@ import static org.nonos.mesh.tests.acceptance.FeeBooks.bill;
 import static org.nonos.mesh.tests.acceptance.FeeBooks.fees;
 import static org.nonos.mesh.tests.acceptance.FeeBooks.soon;
 import static org.nonos.mesh.tests.acceptance.FeeBooks.spent;
+import static org.nonos.mesh.tests.acceptance.FeeBooks.uncovered;
 import static org.nonos.mesh.tests.acceptance.PageIT.shows;
 import static org.nonos.mesh.tests.acceptance.TestMesh.address;
 
@@ -14,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -28,12 +31,11 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.demo.DemoNode;
-import org.nonos.mesh.ctl.demo.NarrowLink;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Fees among five real nodes. Bans leave the payer one way to the holder, whose only link is narrow: payer, payee,
- * neighbour, holder. Payer and payee have the example wallet, the neighbour takes money by hand.
+ * What fees need real processes for: wallets, the command line, the page, kill -9. The payer fetches from each of the other two
+ * nodes through the third. Payer and payee have the example wallet, the neighbour takes money by hand.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FeesIT {
@@ -41,8 +43,8 @@ class FeesIT {
     private static final String NOTE = "<em>cash</em> &amp; carry " + "w".repeat(200);
     private static final long FIRST_CREDIT_UNITS = 65_536;
 
-    /** Some 5,000 units at fare 3 over three nodes: enough for a bill, and for a cheque at once. */
-    private static final int DEBT_BYTES = 600_000;
+    /** Some 5,000 units at fare 3 over two hops: enough for a bill, and for a cheque at once. */
+    private static final int DEBT_BYTES = 1_000_000;
 
     @TempDir
     static Path folder;
@@ -53,32 +55,29 @@ class FeesIT {
     private static WalletTap payersWallet;
     private static WalletTap payeesWallet;
     private static TestMesh mesh;
-    private static FeeBooks books;
-    private static DemoNode fifth;
+    private static Future<Typed> walletTests;
     private static DemoNode neighbour;
-    private static DemoNode holder;
+
     private static DemoNode payee;
     private static DemoNode payer;
-    private static NarrowLink link;
-    private static String debtCapsule;
+    private static String neighboursCapsule;
+    private static String payeesCapsule;
 
     @BeforeAll
     static void start() throws Exception {
         startWallets();
-        mesh = closedAtTheEnd(TestMesh.start(5, FeesIT::settings));
-        books = new FeeBooks(mesh);
-        fifth = mesh.node(1);
-        neighbour = mesh.node(2);
-        holder = mesh.node(3);
-        payee = mesh.node(4);
-        payer = mesh.node(5);
+        mesh = closedAtTheEnd(TestMesh.start(3, FeesIT::settings));
+        neighbour = mesh.node(1);
+        payee = mesh.node(2);
+        payer = mesh.node(3);
+        if (noWallet.isEmpty()) {
+            // They have a mint and wallets of their own, so they run while the tests below wait.
+            walletTests = closedAtTheEnd(Executors.newSingleThreadExecutor()).submit(() -> EcashProgram.npm("test"));
+        }
         mesh.awaitLinked();
-        link = new NarrowLink(holder, payer, List.of(fifth, payee));
-        debtCapsule = published(holder, payer);
-        soon("capsules known").until(link::isKnown);
-        Stream.of(fifth, payee, payer).forEach(other -> holder.client().put("bans/" + address(other), "{}"));
-        payer.client().put("bans/" + address(fifth), "{}");
-        awaitTheWay();
+        neighboursCapsule = published(neighbour);
+        payeesCapsule = published(payee);
+        awaitCreditAndPaths();
     }
 
     private static void startWallets() throws Exception {
@@ -100,15 +99,12 @@ class FeesIT {
 
     private static List<String> settings(int number) {
         List<String> own = switch (number) {
-            case 1 -> List.of();
-            case 2 -> List.of("--mesh.trust.settlement.note=" + NOTE);
-            case 3 -> List.of(NarrowLink.CAP);
-            case 4 -> List.of("--mesh.trust.settlement.desk=" + payeesWallet.url());
+            case 1 -> List.of("--mesh.trust.settlement.note=" + NOTE);
+            case 2 -> List.of("--mesh.trust.settlement.desk=" + payeesWallet.url());
             default -> List.of("--mesh.trust.settlement.desk=" + payersWallet.url());
         };
         List<String> common = List.of(
-                "--mesh.cycle-seconds=10",
-                "--mesh.trust.uptime-probe=2s",
+                "--mesh.trust.uptime-probe=1s",
                 "--mesh.trust.loss-grace=1h",
                 "--mesh.trust.settlement.method=cashu",
                 "--mesh.trust.settlement.currency=sat",
@@ -129,67 +125,46 @@ class FeesIT {
     }
 
     @Test
-    void onANarrowLinkAFareBuysThreeQuartersAndFreeTrafficKeepsOne() throws Exception {
-        books.awaitAddingUp();
-        long earnedBefore = fees(holder).path("total").path("seeding").asLong(0);
-
-        NarrowLink.Race free = link.race(0);
-        NarrowLink.Race paid = link.race(1);
-
-        System.out.printf(
-                "free: %d ms, others %.2f; paid: %d ms, others %.2f%n",
-                free.millis(), free.freeShare(), paid.millis(), paid.freeShare());
-        assertThat(free.freeShare()).as("four of five free fetches").isBetween(0.7, 0.9);
-        assertThat(paid.freeShare()).as("four free fetches beside a paid one").isBetween(0.22, 0.35);
-        assertThat(paid.transfer().fare()).startsWith("fare 1");
-        books.awaitAddingUp();
-        assertThat(fees(holder).path("total").path("seeding").asLong(0) - earnedBefore)
-                .as("a unit for each cell of the paid fetch but its first few")
-                .isGreaterThan(NarrowLink.CAPSULE_BYTES / 4_096 * 3 / 4);
-    }
-
-    @Test
+    @Order(1)
     void aFetchSpendsNoMoreThanItMayAndEndsFree() throws IOException {
-        books.awaitAddingUp();
-        long before = spent(payer);
 
         Typed fetched =
-                Typed.mesh(payer.folder(), "capsule", "fetch", debtCapsule, "--legs=1", "--fare=3", "--at-most=3k");
+                Typed.mesh(payer.folder(), "capsule", "fetch", payeesCapsule, "--legs=1", "--fare=3", "--at-most=3k");
 
         assertThat(fetched.done()).contains("verified", "circuits: ");
         assertThat(fetched.err()).contains("few others pay fare 3");
-        payer.client().delete("capsules/" + debtCapsule);
-        soon("something spent").until(() -> spent(payer) > before);
-        // The limit is kept even against cells that were under way; the first hop gets no cheque for those.
-        books.writeOff();
-        books.awaitAddingUp();
-        assertThat(spent(payer) - before).isBetween(1L, 3_000L);
+        payer.client().delete("capsules/" + payeesCapsule);
+        soon("the cheque").until(() -> debtTo(neighbour) > FeeBooks.MAX_LOST_UNITS);
+        FeeBooks.awaitAddingUp(mesh);
+        assertThat(spent(payer)).isBetween(1L, 3_000L);
     }
 
     /** Last, since in so small a mesh nobody pays once one relay takes no fares. */
     @Test
     @Order(Integer.MAX_VALUE)
     void aNodeWithoutFeesFetchesAndServesAsFreeTraffic() throws IOException {
-        fifth.stop();
-        fifth.start("--mesh.trust.fees.enabled=false");
-        soon("back").until(fifth::isReady);
-        awaitTheWay();
+        neighbour.stop();
+        neighbour.start("--mesh.trust.fees.enabled=false");
+        soon("back").until(neighbour::isReady);
+        mesh.awaitLinked();
         soon("word of it").until(() -> payee.client().get("market").toString().contains("would leave you"));
-        JsonNode before = fees(fifth);
-        String its = published(fifth, payee);
+        JsonNode before = fees(neighbour);
 
-        assertThat(fetch(fifth, debtCapsule, 1).path("fare").asString("")).isEqualTo("free: fees are switched off");
-        assertThat(fetch(payee, its, 1).path("fare").asString("")).startsWith("free: fare 1 would leave you");
+        assertThat(fetch(neighbour, payeesCapsule, 1).path("fare").asString(""))
+                .isEqualTo("free: fees are switched off");
+        assertThat(fetch(payee, neighboursCapsule, 1).path("fare").asString(""))
+                .startsWith("free: fare 1 would leave you");
 
         assertThat(before.path("enabled").asBoolean(true)).isFalse();
-        assertThat(fees(fifth).path("total")).isEqualTo(before.path("total"));
-        assertThat(account(payee, fifth).path("creditGot").asLong(0)).isZero();
+        assertThat(fees(neighbour).path("total")).isEqualTo(before.path("total"));
+        assertThat(account(payee, neighbour).path("creditGot").asLong(0)).isZero();
     }
 
     @Test
-    void theExampleWalletPassesItsOwnTests() throws IOException {
+    @Order(Integer.MAX_VALUE)
+    void theExampleWalletPassesItsOwnTests() throws Exception {
         assumeAWallet();
-        EcashProgram.npm("test").done();
+        walletTests.get().done();
     }
 
     @Test
@@ -215,10 +190,11 @@ class FeesIT {
         awaitBill(payee, second.id, "refused");
         assertThat(payeesWallet.answers("/check", second.id)).containsOnly("{\"paid\":\"no\"}");
         assertThat(payeesWallet.coins()).isEqualTo(second.payeesCoins);
-        assertThat(books.writeOff())
-                .as("in dispute")
-                .isEqualTo(bill(payee, second.id).path("units").asLong(0));
-        second.debt.assertFallenBy(0);
+        long disputed = bill(payee, second.id).path("units").asLong(0);
+        soon("the sum in dispute")
+                .untilAsserted(
+                        () -> assertThat(uncovered(account(payer, payee))).isEqualTo(disputed));
+        FeeBooks.awaitPaidBillsTakenOff(payee);
     }
 
     @Test
@@ -245,6 +221,8 @@ class FeesIT {
     @Order(Integer.MAX_VALUE - 1)
     void nodesThatAreKilledBetweenPayingAndNotingItPayOnce() throws Exception {
         Settlement bill = new Settlement();
+        FeeBooks.awaitAddingUp(mesh);
+        long uncoveredBefore = uncoveredOnTheirLink();
         Semaphore billed = new Semaphore(0);
         Semaphore killed = new Semaphore(0);
         payersWallet.atNext("/pay", token -> {
@@ -267,23 +245,28 @@ class FeesIT {
             soon("back").until(node::isReady);
         }
 
-        awaitBill(payer, bill.id, "paid");
-        assertThat(books.writeOff()).as("for cells that crossed as a node died").isBetween(0L, 64L);
         bill.awaitPaidOnce();
+        FeeBooks.awaitAddingUp(mesh);
+        soon("cheques for all but the cells that crossed as a node died")
+                .untilAsserted(() -> assertThat(uncoveredOnTheirLink())
+                        .isLessThanOrEqualTo(uncoveredBefore + FeeBooks.MAX_LOST_UNITS));
         assertThat(payersWallet.answers("/pay", bill.id)).hasSizeGreaterThan(1);
         assertThat(payeesWallet.answers("/check", bill.id)).hasSizeGreaterThan(1);
     }
 
-    /** By the keyboard, on the creditor's page; the debtor's shows the creditor's words as text. */
+    /**
+     * By the keyboard, on the creditor's page; the debtor's shows the creditor's words as text. Early, while the
+     * neighbour has one debtor: when rows change places, the page keeps the focus by position.
+     */
     @Test
+    @Order(2)
     void aBillIsMadeAndMarkedPaidByHand(@TempDir(cleanup = CleanupMode.NEVER) Path profile) throws Exception {
         String program = Browser.program().orElse("");
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
-        fetch(payer, debtCapsule, 3);
-        FeeBooks.Debt debt = books.debt(address(payee), neighbour);
+        owe(neighbour, payeesCapsule);
         try (Browser browser = Browser.start(program, profile)) {
             browser.open(neighbour.client().loginUrl());
-            press(browser, "#accounts button[aria-label='Bill " + address(payee).substring(0, 8) + "']");
+            press(browser, "#accounts button[aria-label='Bill " + address(payer).substring(0, 8) + "']");
             shows(browser, "document.querySelector('#bills button')?.textContent", "Mark paid…");
             JsonNode bill = fees(neighbour).path("bills").path(0);
             String id = bill.path("billId").asString("");
@@ -292,8 +275,8 @@ class FeesIT {
             browser.evaluate("document.getElementById('fees').scrollIntoView()");
             browser.screenshot(Path.of("target", "page-fees.png"));
 
-            awaitBill(payee, id, "open");
-            browser.open(payee.client().loginUrl());
+            awaitBill(payer, id, "open");
+            browser.open(payer.client().loginUrl());
             browser.darken();
             press(
                     browser,
@@ -304,7 +287,7 @@ class FeesIT {
             browser.press("Escape");
             PageIT.fitsATelephone(browser);
             browser.screenshot(Path.of("target", "page-fees-telephone.png"));
-            assertThat(new RawHttp(payee)
+            assertThat(new RawHttp(payer)
                             .call("PUT", "fees/bills/" + id + "/paid", "", "")
                             .status())
                     .as("a debtor marks its own debt paid")
@@ -314,8 +297,8 @@ class FeesIT {
             press(browser, "#bills button[aria-label^='Mark paid']");
             press(browser, "#details-body button");
             shows(browser, "document.querySelector('#bills tr').cells[2].textContent", "paid");
-            awaitBill(payee, id, "paid");
-            debt.assertTakenOff(bill);
+            awaitBill(payer, id, "paid");
+            assertTakenOff(neighbour, bill);
             assertThat(browser.complaints()).isEmpty();
         }
     }
@@ -324,6 +307,7 @@ class FeesIT {
         String button = "document.querySelector(\"" + selector + "\")";
         shows(browser, "(" + button + "?.focus(), document.activeElement === " + button + ")", "true");
         // A page that has not been painted yet gets no keys.
+        browser.evaluate("window.painted = false");
         browser.evaluate("requestAnimationFrame(() => requestAnimationFrame(() => window.painted = true))");
         shows(browser, "window.painted", "true");
         browser.press("Enter");
@@ -333,14 +317,13 @@ class FeesIT {
     private static final class Settlement {
 
         final String id;
-        final FeeBooks.Debt debt;
+
         final long payersCoins;
         final long payeesCoins;
 
         Settlement() throws Exception {
             assumeAWallet();
-            fetch(payer, debtCapsule, 3);
-            debt = books.debt(address(payer), payee);
+            owe(payee, neighboursCapsule);
             payersCoins = payersWallet.coins();
             payeesCoins = payeesWallet.coins();
             String asked = payee.client().json().put("peer", address(payer)).toString();
@@ -359,7 +342,7 @@ class FeesIT {
             assertThat(amount).isEqualTo(bill.path("units").asLong(0) * 10_000 >> 20);
             assertThat(payersWallet.coins()).isEqualTo(payersCoins - amount);
             assertThat(payeesWallet.coins()).isEqualTo(payeesCoins + amount);
-            debt.assertTakenOff(bill);
+            assertTakenOff(payee, bill);
         }
     }
 
@@ -367,27 +350,45 @@ class FeesIT {
         noWallet.ifPresent(why -> Assumptions.abort("The example wallet needs Node 20.19 or later, and npm: " + why));
     }
 
-    /** Until each node of the way has credit from the next, and the payer knows that there is no other. */
-    private static void awaitTheWay() {
-        List<DemoNode> way = List.of(payer, payee, neighbour, holder);
-        for (int i = 1; i < way.size(); i++) {
-            DemoNode debtor = way.get(i - 1);
-            DemoNode creditor = way.get(i);
+    /** Until each node has credit from the others, and the payer knows the link between those. */
+    private static void awaitCreditAndPaths() {
+        for (DemoNode node : mesh.nodes()) {
             soon("credit")
-                    .untilAsserted(() -> assertThat(
-                                    account(debtor, creditor).path("creditGot").asLong(0))
-                            .isGreaterThanOrEqualTo(FIRST_CREDIT_UNITS));
+                    .untilAsserted(() -> assertThat(fees(node).path("accounts").valueStream())
+                            .filteredOn(account -> account.path("creditGot").asLong(0) >= FIRST_CREDIT_UNITS)
+                            .hasSize(2));
         }
-        for (DemoNode node : List.of(fifth, payee, payer)) {
-            soon("ten links less four that are banned")
-                    .untilAsserted(() -> assertThat(
-                                    node.client().get("topology").path("edges").valueStream())
-                            .filteredOn(edge -> edge.path("bothSigned").asBoolean(false))
-                            .hasSize(6));
-        }
+        soon("three links")
+                .untilAsserted(() -> assertThat(
+                                payer.client().get("topology").path("edges").valueStream())
+                        .filteredOn(edge -> edge.path("bothSigned").asBoolean(false))
+                        .hasSize(3));
     }
 
-    private static String published(DemoNode publisher, DemoNode fetcher) throws IOException {
+    /** The payer fetches through the creditor, which then has a cheque that is worth a bill. */
+    private static void owe(DemoNode creditor, String capsule) {
+        long before = debtTo(creditor);
+        assertThat(fetch(payer, capsule, 3).path("fare").asString("")).startsWith("fare 3");
+        soon("the cheque").until(() -> debtTo(creditor) >= before + 2_048);
+    }
+
+    private static long debtTo(DemoNode creditor) {
+        return account(creditor, payer).path("balance").asLong(0);
+    }
+
+    private static long uncoveredOnTheirLink() {
+        return uncovered(account(payer, payee)) + uncovered(account(payee, payer));
+    }
+
+    private static void assertTakenOff(DemoNode creditor, JsonNode bill) {
+        assertThat(bill.path("units").asLong(0)).isGreaterThanOrEqualTo(1_024);
+        FeeBooks.awaitPaidBillsTakenOff(creditor);
+        assertThat(debtTo(creditor))
+                .as("no more was billed than owed")
+                .isGreaterThanOrEqualTo(-FeeBooks.MAX_LOST_UNITS);
+    }
+
+    private static String published(DemoNode publisher) throws IOException {
         byte[] bytes = new byte[DEBT_BYTES];
         new Random(publisher.number()).nextBytes(bytes);
         String id = TestMesh.publish(publisher, bytes, "owed-for")
@@ -395,7 +396,9 @@ class FeesIT {
                 .path("capsuleId")
                 .asString("");
         soon("the manifest")
-                .until(() -> TestMesh.ids(fetcher, "capsules", "capsuleId").contains(id));
+                .until(() -> mesh.nodes().stream()
+                        .allMatch(node ->
+                                TestMesh.ids(node, "capsules", "capsuleId").contains(id)));
         return id;
     }
 

@@ -2,6 +2,7 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.simulation.SimulatedWire;
@@ -17,6 +18,8 @@ final class SimulatedLink {
     private final SimulatedNode from;
     private final SimulatedNode to;
     private @Nullable SimulatedLink other;
+    private long capBytesPerSecond;
+    private boolean full;
 
     SimulatedLink(SimulatedNetwork network, VirtualTime time, SimulatedNode from, SimulatedNode to) {
         this.wire = new SimulatedWire(time, () -> network.travelMicros(from, to));
@@ -41,12 +44,28 @@ final class SimulatedLink {
         send(payload.length, layer, message, () -> to.frameIn(from.id(), layer, message, payload));
     }
 
+    /** From now on the sender's plane keeps its cells queued while earlier ones leave at this rate. */
+    void cap(long bytesPerSecond) {
+        capBytesPerSecond = bytesPerSecond;
+    }
+
+    boolean wantsCells() {
+        return !full;
+    }
+
     void cells(byte[][] cells) {
         int bytes = 0;
         for (byte[] cell : cells) {
             bytes += cell.length;
         }
         send(bytes, Layer.GATEWAY, 0, () -> to.cellsIn(from.id(), cells));
+        if (capBytesPerSecond > 0) {
+            full = true;
+            from.after(1_000_000L * bytes / capBytesPerSecond, () -> {
+                full = false;
+                from.program().plane().tell(new ForwardingInput.LinkWritable(to.id()));
+            });
+        }
     }
 
     private void send(int bytes, Layer layer, int message, Runnable arrival) {

@@ -91,7 +91,8 @@ final class SimulatedPlane {
 
         @Override
         public boolean wantsCells(NodeId peer) {
-            return links.containsKey(peer);
+            SimulatedLink link = links.get(peer);
+            return link != null && link.wantsCells();
         }
 
         @Override
