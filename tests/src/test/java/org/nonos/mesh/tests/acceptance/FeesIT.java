@@ -10,6 +10,7 @@ import static org.nonos.mesh.tests.acceptance.PageIT.shows;
 import static org.nonos.mesh.tests.acceptance.TestMesh.address;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -264,7 +265,7 @@ class FeesIT {
         String program = Browser.program().orElse("");
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
         owe(neighbour, payeesCapsule);
-        try (Browser browser = Browser.start(program, profile)) {
+        try (Browser browser = Browser.start(program, Files.createDirectory(profile.resolve("creditor")))) {
             browser.open(neighbour.client().loginUrl());
             press(browser, "#accounts button[aria-label='Bill " + address(payer).substring(0, 8) + "']");
             shows(browser, "document.querySelector('#bills button')?.textContent", "Mark paid…");
@@ -276,6 +277,24 @@ class FeesIT {
             browser.screenshot(Path.of("target", "page-fees.png"));
 
             awaitBill(payer, id, "open");
+            showsTheBillToTheDebtor(program, Files.createDirectory(profile.resolve("debtor")));
+            assertThat(new RawHttp(payer)
+                            .call("PUT", "fees/bills/" + id + "/paid", "", "")
+                            .status())
+                    .as("a debtor marks its own debt paid")
+                    .isBetween(400, 409);
+
+            press(browser, "#bills button[aria-label^='Mark paid']");
+            press(browser, "#details-body button");
+            shows(browser, "document.querySelector('#bills tr').cells[2].textContent", "paid");
+            awaitBill(payer, id, "paid");
+            assertTakenOff(neighbour, bill);
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    private static void showsTheBillToTheDebtor(String program, Path profile) throws Exception {
+        try (Browser browser = Browser.start(program, profile)) {
             browser.open(payer.client().loginUrl());
             browser.darken();
             press(
@@ -287,18 +306,6 @@ class FeesIT {
             browser.press("Escape");
             PageIT.fitsATelephone(browser);
             browser.screenshot(Path.of("target", "page-fees-telephone.png"));
-            assertThat(new RawHttp(payer)
-                            .call("PUT", "fees/bills/" + id + "/paid", "", "")
-                            .status())
-                    .as("a debtor marks its own debt paid")
-                    .isBetween(400, 409);
-
-            browser.open(neighbour.client().loginUrl());
-            press(browser, "#bills button[aria-label^='Mark paid']");
-            press(browser, "#details-body button");
-            shows(browser, "document.querySelector('#bills tr').cells[2].textContent", "paid");
-            awaitBill(payer, id, "paid");
-            assertTakenOff(neighbour, bill);
             assertThat(browser.complaints()).isEmpty();
         }
     }
