@@ -43,11 +43,11 @@ import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.api.TransferInfo;
+import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
-import org.nonos.mesh.state.message.TransferShape;
 
 /** State cores on the simulator's engine, with stand-ins for content files, circuits and gossip, all of one seed. */
 public final class SimulatedMesh {

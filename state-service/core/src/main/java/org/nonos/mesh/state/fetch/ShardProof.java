@@ -8,9 +8,9 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.fetch.GenerationWindow.Place;
 import org.nonos.mesh.state.message.StreamMessage.Shard;
-import org.nonos.mesh.state.message.TransferShape;
 
 /** Checks that a shard is the one that the manifest's root commits to at a place. */
 final class ShardProof {

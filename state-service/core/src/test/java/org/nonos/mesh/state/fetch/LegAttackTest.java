@@ -23,9 +23,9 @@ import org.nonos.mesh.state.api.Limits;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.TransferInfo;
+import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.api.TransferState;
 import org.nonos.mesh.state.message.StreamCodec;
-import org.nonos.mesh.state.message.TransferShape;
 
 /** Legs that lie, stall, die or send too much, and what a fetch makes of them; in virtual time. */
 class LegAttackTest {

@@ -11,8 +11,8 @@ import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.StateEffect.ServeShard;
+import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.message.StreamMessage.Shard;
-import org.nonos.mesh.state.message.TransferShape;
 
 /**
  * Shards of capsules whose content is on the disk, each checked against its hash whenever it is read. Parities are not

@@ -13,8 +13,8 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect.ServeShard;
+import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.message.StreamMessage.Shard;
-import org.nonos.mesh.state.message.TransferShape;
 
 /** The content on a node's disk, by capsule and generation. It outlives the node's process. */
 final class SimulatedContent {

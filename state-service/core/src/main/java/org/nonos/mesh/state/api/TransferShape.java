@@ -1,8 +1,9 @@
-package org.nonos.mesh.state.message;
+package org.nonos.mesh.state.api;
 
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.SizeClasses;
 import org.nonos.mesh.state.api.FetchOptions.Profile;
+import org.nonos.mesh.state.message.StreamCodec;
 
 /**
  * How a transfer looks to whoever sees only its volume: so many answers of one length as the size class of the
