@@ -13,11 +13,8 @@ if ! hash ip nft miniupnpd faketime sshd ssh nc curl python3 sysctl || ! unshare
 fi
 # Builds on first use, which needs the real network.
 "$mesh" prepare
-folder=$(mktemp -d -t mesh-lab-XXXXXX)
-trap remove_lab EXIT
 declare -A id
 
-prefix=${folder##*/}
 hosts=(net public second router-a router-b router-inner a b)
 declare -A network=([public]=11.1.0 [second]=11.4.0 [router-a]=11.2.0 [router-b]=11.3.0)
 moves=1
@@ -42,6 +39,9 @@ delay() { echo "$1" >"$folder/delay"; }
 
 build_lab() {
   local host
+  folder=$(mktemp -d -t mesh-lab-XXXXXX)
+  prefix=${folder##*/}
+  trap remove_lab EXIT
   for host in "${hosts[@]}"; do
     ip netns add "$prefix-$host"
     on "$host" ip link set lo up
@@ -57,7 +57,8 @@ build_lab() {
     address "$host" wan "${network[$host]}" 2
   done
   delay 30
-  ip netns exec "$prefix-net" python3 "$here/delay.py" slow "$folder/delay" &
+  # A wire does not wait for a processor.
+  ip netns exec "$prefix-net" nice -n -10 python3 "$here/delay.py" slow "$folder/delay" &
   disown
 }
 
@@ -153,7 +154,7 @@ fail() {
     done
     echo
     on "$host" ss -Htn '( sport = :40511 or dport = :40511 )' || true
-    tail -n 15 "$folder/$host.log"
+    tail -n 15 "$folder/$host.log" || true
   done
   exit 1
 }
