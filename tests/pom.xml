@@ -12,6 +12,10 @@
   <artifactId>mesh-tests</artifactId>
   <name>Architecture and acceptance tests</name>
 
+  <properties>
+    <argLine>-XX:TieredStopAtLevel=1</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
@@ -72,6 +76,12 @@
       <artifactId>kubernetes-server-mock</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The web page. -->
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The clusters. -->
     <dependency>
       <groupId>org.testcontainers</groupId>
@@ -88,8 +98,18 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <excludedGroups>${mesh.excluded-tags}</excludedGroups>
+          <!-- Reports name a script's scenarios instead of numbering them. -->
+          <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
+            <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
+          </statelessTestsetReporter>
           <systemPropertyVariables>
-            <junit.jupiter.testclass.order.default>org.nonos.mesh.tests.acceptance.SharedMeshLast</junit.jupiter.testclass.order.default>
+            <!-- Each class gets a thread, and ClassScheduler decides when it runs. -->
+            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+            <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
+            <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>64</junit.jupiter.execution.parallel.config.fixed.parallelism>
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            <junit.jupiter.extensions.autodetection.include>org.nonos.*</junit.jupiter.extensions.autodetection.include>
             <mesh.node-jar>${project.basedir}/../node/target/mesh-node-${project.version}-exec.jar</mesh.node-jar>
           </systemPropertyVariables>
           <environmentVariables>

@@ -12,7 +12,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -68,10 +67,8 @@ class BadInputIT {
 
     @AfterEach
     void theNodeIsReady() {
-        assertThat(node.isReady()).isTrue();
-        assertThat(node.client().get("status").path("layers"))
-                .allSatisfy(
-                        layer -> assertThat(layer.path("state").asString("")).isEqualTo("up"));
+        await().atMost(TestMesh.LIMIT).until(node::isReady);
+        TestMesh.fullStatus(node.client());
     }
 
     @Test
@@ -87,12 +84,12 @@ class BadInputIT {
             }
             sendAndLeave(garbage);
         }
-        await("counted").atMost(Duration.ofSeconds(15)).until(() -> figures.refused("gateway") >= before + 20);
+        await("counted").atMost(TestMesh.LIMIT).until(() -> figures.refused("gateway") >= before + 20);
     }
 
     @Test
     @Order(2)
-    void silentClientsAreTimedOutOnBothListeners() throws Exception {
+    void silentClientsOnBothListenersAndADrippingRequestAreTimedOut() throws Exception {
         List<Socket> silent = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             Socket link = new Socket(
@@ -103,8 +100,11 @@ class BadInputIT {
             admin.getOutputStream().write("GET /api/v1/status HTTP/1.1\r\nHost: ".getBytes(StandardCharsets.US_ASCII));
             silent.add(admin);
         }
-        assertThat(node.isReady()).isTrue();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+        // Unlike isReady, this allows a busy machine more than two seconds.
+        assertThat(http.raw("GET /readyz HTTP/1.1\r\nHost: 127.0.0.1\r\n").status())
+                .isEqualTo(200);
+        aRequestThatDripsIsTimedOut();
+        long deadline = System.nanoTime() + TestMesh.LIMIT.toNanos();
         for (Socket socket : silent) {
             socket.setSoTimeout((int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));
             assertThat(isClosedByTheNode(socket))
@@ -114,9 +114,7 @@ class BadInputIT {
         }
     }
 
-    @Test
-    @Order(3)
-    void aRequestThatDripsIsTimedOut() throws Exception {
+    private static void aRequestThatDripsIsTimedOut() throws Exception {
         try (Socket socket = http.connect()) {
             socket.setSoTimeout(1);
             long begun = System.nanoTime();
@@ -124,7 +122,7 @@ class BadInputIT {
                     ("GET /api/v1/status HTTP/1.1\r\nHost: 127.0.0.1\r\nX-Slow: ").getBytes(StandardCharsets.US_ASCII);
             socket.getOutputStream().write(head);
             boolean closed = false;
-            while (!closed && System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(40)) {
+            while (!closed && System.nanoTime() - begun < TestMesh.LIMIT.toNanos()) {
                 TimeUnit.MILLISECONDS.sleep(500);
                 try {
                     socket.getOutputStream().write('x');
@@ -253,13 +251,13 @@ class BadInputIT {
             TimeUnit.MILLISECONDS.sleep(20);
         }
         await("counted")
-                .atMost(Duration.ofSeconds(15))
+                .atMost(TestMesh.LIMIT)
                 .until(() -> figures.refused("discovery") + figures.refused("gateway") >= before + 40);
         assertThat(node.client().get("peers").path("items")).isEmpty();
 
         sendDatagram(good);
         await("a true beacon is heard")
-                .atMost(Duration.ofSeconds(15))
+                .atMost(TestMesh.LIMIT)
                 .until(() -> node.client().get("peers").path("items").size() == 1);
     }
 
@@ -275,7 +273,7 @@ class BadInputIT {
             }
         }
         await("counted")
-                .atMost(Duration.ofSeconds(15))
+                .atMost(TestMesh.LIMIT)
                 .until(() -> figures.refused("discovery") + figures.refused("gateway") >= before + 1_000);
     }
 

@@ -1,5 +1,8 @@
 package org.nonos.mesh.tests.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -79,9 +82,9 @@ final class Capture {
                 .redirectErrorStream(true)
                 .redirectOutput(said.toFile())
                 .start();
-        for (int i = 0; i < 100 && !Files.readString(said).contains("listening"); i++) {
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
+        await("tcpdump listens")
+                .atMost(TestMesh.LIMIT)
+                .untilAsserted(() -> assertThat(said).content().contains("listening"));
         return new Capture(process, file);
     }
 
@@ -102,9 +105,17 @@ final class Capture {
         }
     }
 
-    Traffic stop() throws IOException, InterruptedException {
-        TimeUnit.MILLISECONDS.sleep(500);
-        process.destroy();
+    /** @param port a captured one: once a text sent there is in the file, so is everything before it */
+    Traffic stop(int port) throws IOException, InterruptedException {
+        try {
+            String last = control(port);
+            await("the capture is complete")
+                    .atMost(TestMesh.LIMIT)
+                    .until(() ->
+                            Files.readString(file, StandardCharsets.ISO_8859_1).contains(last));
+        } finally {
+            process.destroy();
+        }
         if (!process.waitFor(10, TimeUnit.SECONDS)) {
             process.destroyForcibly();
         }

@@ -10,7 +10,6 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -18,7 +17,7 @@ import org.nonos.mesh.protocol.identity.OnionAddress;
 import tools.jackson.databind.JsonNode;
 
 /** What somebody on the wire, and the node that serves a capsule, can learn of a fetch. */
-@ExtendWith(SharedMesh.class)
+@Uses(Uses.Resource.SHARED_MESH)
 class CaptureIT {
 
     @TempDir
@@ -43,7 +42,7 @@ class CaptureIT {
         mesh.awaitEverywhere(id, published.path("receipt").path("receiptId").asString(""));
         int logBefore = TestMesh.log(server).length();
         JsonNode transfer = TestMesh.fetch(fetcher, id);
-        Capture.Traffic traffic = capture.stop();
+        Capture.Traffic traffic = capture.stop(mesh.linkPorts().getFirst());
 
         assertThat(transfer.path("state").asString("")).as(transfer.toString()).isEqualTo("done");
         assertThat(transfer.path("path")).hasSize(3);

@@ -1,32 +1,31 @@
 package org.nonos.mesh.tests.acceptance;
 
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code tests/radio/run} and {@code tests/overlay/run}, which say what they try. */
-@Timeout(value = 21, unit = TimeUnit.MINUTES)
+@Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
 @Tag("containers")
+@Uses(Uses.Resource.NAMESPACES)
 class CarriersIT {
 
-    @TempDir
-    Path folder;
-
-    @Test
-    void aCapsuleCrossesByLoraSatelliteAndCardAndAnInvitationOnPaper() throws Exception {
-        Script.run(folder, 20, "radio/run");
+    @TestFactory
+    Stream<DynamicTest> radio() throws Exception {
+        return Script.scenarios("radio/run");
     }
 
-    @Test
-    void aHiddenNodeWithoutItsDaemonIsSilentAndABridgeCarriesALink() throws Exception {
-        Script.run(folder, 20, "overlay/run");
+    @TestFactory
+    Stream<DynamicTest> overlay() throws Exception {
+        return Script.scenarios("overlay/run");
     }
 
     @Test
     void hiddenNodesFetchOverAnyoneWhereAPersonHasAgreedToItsTerms() throws Exception {
-        Script.run(folder, 20, "overlay/run", "anyone");
+        Script.run("overlay/run", "anyone");
     }
 }

@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import org.nonos.mesh.ctl.demo.DemoNode;
 
 /** What a running node says of itself in its metrics. */
-final class Figures {
+public final class Figures {
 
     private final DemoNode node;
     private final HttpClient http = HttpClient.newHttpClient();
 
-    Figures(DemoNode node) {
+    public Figures(DemoNode node) {
         this.node = node;
     }
 
@@ -79,7 +79,7 @@ final class Figures {
         jcmd.onExit().join();
     }
 
-    private String scrape() throws IOException {
+    public String scrape() throws IOException {
         try {
             return http.send(
                             HttpRequest.newBuilder(URI.create(node.client().url() + "actuator/prometheus"))

@@ -18,12 +18,11 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import tools.jackson.databind.JsonNode;
 
 /** The main job, once through: five processes, none configured with an address of another. */
-@ExtendWith(SharedMesh.class)
+@Uses(Uses.Resource.SHARED_MESH)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FiveNodesIT {
 
@@ -133,17 +132,10 @@ class FiveNodesIT {
     @Order(5)
     void answersHaveTheFieldsThatTheToolsShow(TestMesh mesh) {
         DemoNode node = mesh.node(5);
-        holds(
-                node.client().get("status"),
-                "onionAddress",
-                "realm",
-                "cycle",
-                "uptimeSeconds",
-                "links",
-                "peers",
-                "anonymity");
-        assertThat(node.client().get("status").path("anonymity").asString("")).isEqualTo("3 hops");
-        assertThat(node.client().get("status").path("layers")).hasSize(6).allSatisfy(layer -> {
+        JsonNode status = TestMesh.fullStatus(node.client());
+        holds(status, "onionAddress", "realm", "cycle", "uptimeSeconds", "links", "peers", "anonymity");
+        assertThat(status.path("anonymity").asString("")).isEqualTo("3 hops");
+        assertThat(status.path("layers")).hasSize(6).allSatisfy(layer -> {
             holds(layer, "name", "state", "facts", "findings");
             assertThat(layer.path("state").asString("")).isEqualTo("up");
         });

@@ -1,19 +1,20 @@
 package org.nonos.mesh.tests.acceptance;
 
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code tests/networks/run}, which says what it tries. */
 @Tag("containers")
+@Uses(Uses.Resource.NAMESPACES)
 class HomeNetworksIT {
 
-    @Test
-    @Timeout(value = 31, unit = TimeUnit.MINUTES)
-    void nodesLinkBehindRoutersAndLiveThroughMovesOutagesAndWrongClocks(@TempDir Path folder) throws Exception {
-        Script.run(folder, 30, "networks/run");
+    @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
+    @TestFactory
+    Stream<DynamicTest> networks() throws Exception {
+        return Script.scenarios("networks/run");
     }
 }

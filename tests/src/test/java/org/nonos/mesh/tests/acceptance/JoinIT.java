@@ -101,7 +101,7 @@ class JoinIT {
         assertThat(TestMesh.content(mesh.node(2), capsuleId)).isEqualTo(bytes);
         assertThat(transfer.path("path")).hasSize(1);
         assertThat(transfer.path("anonymity").asString("")).contains("reduced anonymity");
-        assertThat(mesh.node(2).client().get("status").path("anonymity").asString(""))
+        assertThat(TestMesh.fullStatus(mesh.node(2).client()).path("anonymity").asString(""))
                 .contains("reduced anonymity");
         mesh.awaitAgreement();
     }

@@ -12,8 +12,12 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -48,7 +52,7 @@ class KillIT {
     private record Acknowledged(DemoNode node, String capsuleId, String receiptId, Bytes32 hash) {}
 
     private final Queue<Acknowledged> acknowledged = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean over = new AtomicBoolean();
+    private final AtomicInteger publications = new AtomicInteger();
 
     @BeforeAll
     static void start() throws IOException {
@@ -68,22 +72,17 @@ class KillIT {
     @Order(1)
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void nothingAcknowledgedIsEverLost() throws Exception {
-        List<Thread> publishers = new ArrayList<>();
-        for (DemoNode node : mesh.nodes()) {
-            publishers.add(Thread.ofVirtual().start(() -> publish(node)));
-        }
         Random random = new Random(SEED);
         for (int kill = 1; kill <= KILLS; kill++) {
-            TimeUnit.MILLISECONDS.sleep(300 + random.nextInt(1_200));
             DemoNode victim = mesh.node(1 + random.nextInt(NODES));
-            victim.kill();
-            TimeUnit.MILLISECONDS.sleep(random.nextInt(500));
+            killWhileAllPublish(victim, 300 + random.nextInt(1_200));
+            // What the victim misses, and has to catch up on.
+            mesh.nodes().stream().filter(node -> node != victim).forEach(this::publish);
             victim.start();
+            await("node " + victim.number() + " publishes as early as it can")
+                    .atMost(TestMesh.LIMIT)
+                    .until(() -> publish(victim));
             await("node " + victim.number() + " back").atMost(TestMesh.LIMIT).until(victim::isReady);
-        }
-        over.set(true);
-        for (Thread publisher : publishers) {
-            publisher.join();
         }
         System.out.println(acknowledged.size() + " publications acknowledged");
         assertThat(acknowledged).hasSizeGreaterThan(KILLS);
@@ -183,34 +182,49 @@ class KillIT {
         return true;
     }
 
-    /** One capsule after the other; what the node does not acknowledge does not count. */
-    private void publish(DemoNode node) {
-        Random random = new Random(SEED + node.number());
-        for (int number = 0; !over.get(); number++) {
-            byte[] bytes = new byte[1 + random.nextInt(MAX_CAPSULE_BYTES)];
-            random.nextBytes(bytes);
-            try {
-                JsonNode answer = TestMesh.publish(node, bytes, "kill-" + node.number() + "-" + number);
-                acknowledged.add(new Acknowledged(
-                        node,
-                        answer.path("capsule").path("capsuleId").asString(""),
-                        answer.path("receipt").path("receiptId").asString(""),
-                        Hashes.sha256(bytes)));
-                TimeUnit.MILLISECONDS.sleep(PUBLISH_PAUSE_MILLIS);
-            } catch (CtlFailure | IOException e) {
-                pause();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
+    /** The victim publishes without a pause, so that the signal meets a publication under way. */
+    private void killWhileAllPublish(DemoNode victim, int afterMillis) throws Exception {
+        await("a publication to lose").atMost(TestMesh.LIMIT).until(() -> publish(victim));
+        AtomicBoolean over = new AtomicBoolean();
+        List<Future<?>> publishers = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (DemoNode node : mesh.nodes()) {
+                publishers.add(threads.submit(() -> {
+                    while (!over.get()) {
+                        publish(node);
+                        TimeUnit.MILLISECONDS.sleep(node == victim ? 0 : PUBLISH_PAUSE_MILLIS);
+                    }
+                    return null;
+                }));
             }
+            try {
+                TimeUnit.MILLISECONDS.sleep(afterMillis);
+                victim.kill();
+            } finally {
+                over.set(true);
+            }
+        }
+        for (Future<?> publisher : publishers) {
+            publisher.get();
         }
     }
 
-    private static void pause() {
+    /** Whether the node acknowledged it; otherwise it does not count. */
+    private boolean publish(DemoNode node) {
+        int number = publications.incrementAndGet();
+        Random random = new Random(SEED + number);
+        byte[] bytes = new byte[1 + random.nextInt(MAX_CAPSULE_BYTES)];
+        random.nextBytes(bytes);
         try {
-            TimeUnit.MILLISECONDS.sleep(100);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            JsonNode answer = TestMesh.publish(node, bytes, "kill-" + node.number() + "-" + number);
+            acknowledged.add(new Acknowledged(
+                    node,
+                    answer.path("capsule").path("capsuleId").asString(""),
+                    answer.path("receipt").path("receiptId").asString(""),
+                    Hashes.sha256(bytes)));
+            return true;
+        } catch (CtlFailure | IOException e) {
+            return false;
         }
     }
 }

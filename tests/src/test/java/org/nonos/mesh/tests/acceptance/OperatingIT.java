@@ -244,6 +244,7 @@ class OperatingIT {
                 Browser.program().get(),
                 Files.createTempDirectory(Path.of("target").toAbsolutePath(), "browser"),
                 "--ignore-certificate-errors")) {
+            await("nginx listens").atMost(TestMesh.LIMIT).until(() -> Files.exists(folder.resolve("pid")));
             browser.open(second.client()
                     .loginUrl()
                     .replace(second.client().url().toString(), "https://localhost:" + port + "/mesh/"));

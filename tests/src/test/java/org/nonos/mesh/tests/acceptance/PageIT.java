@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -19,7 +18,7 @@ import org.nonos.mesh.ctl.demo.DemoNode;
 import tools.jackson.databind.JsonNode;
 
 /** The web page in a real browser, while a capsule is on its way. */
-@ExtendWith(SharedMesh.class)
+@Uses(Uses.Resource.SHARED_MESH)
 class PageIT {
 
     /** So small that the fetch is likely to be over before the page looks again. */
@@ -31,7 +30,7 @@ class PageIT {
     @Test
     void itShowsTheMeshAndTheCapsulesWay(TestMesh mesh) throws Exception {
         String program = Browser.program().orElse("");
-        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
+        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
         DemoNode fetcher = mesh.node(3);
         String id = published(mesh, fetcher);
         try (Browser browser = Browser.start(program, profile)) {
@@ -162,7 +161,7 @@ class PageIT {
     @Test
     void itSendsAnOperatorEventAndShowsThoseOfOthersAsText(TestMesh mesh) throws Exception {
         String program = Browser.program().orElse("");
-        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
+        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
         String text = "<em>maintenance</em> &amp; " + "w".repeat(120);
         NodeClient other = mesh.node(2).client();
         other.post(
@@ -186,7 +185,7 @@ class PageIT {
     @Test
     void withoutTheTokenItShowsNothingButTheQuestion(TestMesh mesh) throws Exception {
         String program = Browser.program().orElse("");
-        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
+        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
         try (Browser browser = Browser.start(program, Files.createTempDirectory(profile, "stranger"))) {
             browser.open(mesh.node(1).client().url().toString());
             shows(browser, "document.getElementById('login').open", "true");
@@ -209,7 +208,7 @@ class PageIT {
 
     static void shows(Browser browser, String script, String wanted) {
         await(script)
-                .atMost(Duration.ofSeconds(60))
+                .atMost(TestMesh.LIMIT)
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() ->
                         assertThat(browser.evaluate("String(" + script + ")")).isEqualTo(wanted));

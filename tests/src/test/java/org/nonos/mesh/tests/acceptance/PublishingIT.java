@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,7 @@ import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.file.Backup;
 
 /** The node itself refuses what must not be published, whoever uploads it. */
-@ExtendWith(SharedMesh.class)
+@Uses(Uses.Resource.SHARED_MESH)
 class PublishingIT {
 
     private static final String UPLOAD = "capsules?name=unwanted&version=1";
@@ -117,7 +116,7 @@ class PublishingIT {
     @Test
     void thePageWarnsAndTellsWhyItRefuses(@TempDir(cleanup = CleanupMode.NEVER) Path profile) throws Exception {
         String program = Browser.program().orElse("");
-        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
+        Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
         try (Browser browser = Browser.start(program, profile)) {
             browser.open(node.client().loginUrl());
             PageIT.shows(browser, "document.getElementById('live').textContent", "live");

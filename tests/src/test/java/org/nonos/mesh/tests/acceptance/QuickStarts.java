@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** Has the launcher prepare the node as it does for people, which more than halves each of the suite's many starts. */
-public final class QuickStarts {
+final class QuickStarts {
 
     private static boolean prepared;
 
     private QuickStarts() {}
 
-    public static synchronized void prepare() throws IOException {
+    static synchronized void prepare() throws IOException {
         if (prepared) {
             return;
         }

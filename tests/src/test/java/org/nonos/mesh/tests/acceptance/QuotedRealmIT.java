@@ -25,7 +25,7 @@ class QuotedRealmIT {
             await().atMost(TestMesh.LIMIT)
                     .untilAsserted(() -> assertThat(old.client().get("status").findValuesAsString("remedy"))
                             .anyMatch(it -> it.contains("mesh.realm=\"“home”\"")));
-            assertThat(mesh.node(2).client().get("status").findValuesAsString("code"))
+            assertThat(TestMesh.fullStatus(mesh.node(2).client()).findValuesAsString("code"))
                     .doesNotContain("GATEWAY-REALM-QUOTES");
 
             String invitation =

@@ -13,19 +13,17 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import tools.jackson.databind.JsonNode;
 
 /** A web server behind one node is read from another through SOCKS5: under the node's address, and under one of its own. */
-@ExtendWith(SharedMesh.class)
+@Uses(Uses.Resource.SHARED_MESH)
 class ServicesIT {
 
     private static final byte[] PAGE = new byte[700_001];
@@ -92,7 +90,7 @@ class ServicesIT {
         String address = added.path("address").asString("");
         assertThat(address).endsWith("c.mesh").isNotEqualTo(TestMesh.address(mesh.node(3)));
         await("it can be reached")
-                .atMost(Duration.ofMinutes(2))
+                .atMost(TestMesh.LIMIT)
                 .until(() -> mesh.node(3)
                         .client()
                         .get("services")

@@ -3,30 +3,56 @@ package org.nonos.mesh.tests.acceptance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** Hands tests five linked nodes that are started once for all test classes: a start costs seconds. */
-final class SharedMesh implements ParameterResolver {
+final class SharedMesh implements ParameterResolver, AfterTestExecutionCallback {
 
     static final int NODES = 5;
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == TestMesh.class;
+        return parameter.getParameter().getType() == TestMesh.class && isUsedBy(context);
     }
 
     @Override
     public TestMesh resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return context.getRoot()
-                .getStore(ExtensionContext.Namespace.create(SharedMesh.class))
-                .computeIfAbsent(TestMesh.class, key -> started(), TestMesh.class);
+        return store(context).computeIfAbsent(TestMesh.class, key -> started(), TestMesh.class);
+    }
+
+    static void stop(ExtensionContext context) {
+        TestMesh mesh = store(context).remove(TestMesh.class, TestMesh.class);
+        if (mesh != null) {
+            mesh.close();
+        }
+    }
+
+    @Override
+    public void afterTestExecution(ExtensionContext context) throws IOException {
+        if (context.getExecutionException().isPresent()
+                && isUsedBy(context)
+                && store(context).get(TestMesh.class) instanceof TestMesh mesh) {
+            mesh.tellLogs();
+        }
+    }
+
+    private static boolean isUsedBy(ExtensionContext context) {
+        return ClassScheduler.resource(context.getRequiredTestClass()) == Uses.Resource.SHARED_MESH;
+    }
+
+    private static ExtensionContext.Store store(ExtensionContext context) {
+        return context.getRoot().getStore(ExtensionContext.Namespace.create(SharedMesh.class));
     }
 
     private static TestMesh started() {
         try {
-            TestMesh mesh = TestMesh.start(NODES, number -> List.of("--mesh.proof.groth16.enabled=true"));
+            // Groth16 makes a start much slower, so only the two nodes of PageIT's ceremony have it.
+            TestMesh mesh = TestMesh.start(
+                    NODES,
+                    number -> number == 2 || number == 3 ? List.of("--mesh.proof.groth16.enabled=true") : List.of());
             mesh.awaitLinked();
             return mesh;
         } catch (IOException e) {

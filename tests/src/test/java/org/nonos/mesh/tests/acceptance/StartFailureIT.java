@@ -1,6 +1,7 @@
 package org.nonos.mesh.tests.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,16 +15,14 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.ctl.run.NodeProcess;
 
 /** A start that cannot succeed ends with status 78 and one sentence that says what is wrong. */
-@ExtendWith(SharedMesh.class)
 class StartFailureIT {
 
-    private static final int LIMIT_SECONDS = 60;
+    private static final long LIMIT_SECONDS = TestMesh.LIMIT.toSeconds();
 
     @TempDir
     Path home;
@@ -43,18 +42,14 @@ class StartFailureIT {
     }
 
     @Test
-    void theSameIsSaidWithPreparedBeansAndWithout() throws Exception {
+    void aSettingOutOfRangeWithPreparedBeansAndWithout() throws Exception {
         Ended prepared = start("--mesh.gateway.link-port=99999");
         Ended usual = start("--mesh.gateway.link-port=99999", "--management.health.ping.enabled=false");
 
         assertThat(prepared.out()).contains("Starting AOT-processed NodeApplication");
         assertThat(usual.out()).contains("Starting NodeApplication");
         assertThat(prepared.err()).isEqualTo(usual.err());
-    }
-
-    @Test
-    void aSettingOutOfRange() throws Exception {
-        assertRefused(start("--mesh.gateway.link-port=99999"), "mesh.gateway.link-port", "99999", "65535");
+        assertRefused(prepared, "mesh.gateway.link-port", "99999", "65535");
     }
 
     @Test
@@ -69,15 +64,6 @@ class StartFailureIT {
             assertRefused(start("--mesh.gateway.link-port=" + port), "mesh.gateway.link-port", String.valueOf(port));
             assertRefused(start("--mesh.gateway.admin-port=" + port), "mesh.gateway.admin-port", String.valueOf(port));
         }
-    }
-
-    @Test
-    void aDataFolderThatAnotherNodeHolds(TestMesh mesh) throws Exception {
-        data = mesh.node(1).folder();
-
-        assertRefused(start(), data.toString(), "in use by another node", "mesh.data-dir");
-
-        assertThat(mesh.node(1).isReady()).isTrue();
     }
 
     @Test
@@ -98,25 +84,20 @@ class StartFailureIT {
     }
 
     @Test
-    void aPassphraseFileThatOpensNothing() throws Exception {
+    void aDataFolderThatAnotherNodeHoldsAndAPassphraseFileThatOpensNothing() throws Exception {
         Path right = secret("right", "a passphrase to seal the key with");
         Path wrong = secret("wrong", "another passphrase altogether");
-        Process node = process("--mesh.gateway.passphrase-file=" + right);
-        try {
-            Path token = data.resolve("gateway").resolve("admin-token");
-            for (int i = 0; i < LIMIT_SECONDS * 10 && !Files.exists(token); i++) {
-                TimeUnit.MILLISECONDS.sleep(100);
-            }
-            assertThat(token).exists();
-        } finally {
-            node.destroyForcibly().waitFor();
+        try (TestMesh mesh = TestMesh.start(1, _ -> List.of("--mesh.gateway.passphrase-file=" + right))) {
+            data = mesh.node(1).folder();
+            assertRefused(start(), data.toString(), "in use by another node", "mesh.data-dir");
+            await().atMost(TestMesh.LIMIT).until(mesh.node(1)::isReady);
+            mesh.node(1).kill();
+
+            Ended ended = start("--mesh.gateway.passphrase-file=" + wrong);
+            assertRefused(ended, "passphrase");
+            assertThat(ended.err()).doesNotContain("a passphrase to seal", "another passphrase altogether");
+            assertRefused(start("--mesh.gateway.passphrase-file=" + home.resolve("nowhere")), "nowhere");
         }
-
-        Ended ended = start("--mesh.gateway.passphrase-file=" + wrong);
-
-        assertRefused(ended, "passphrase");
-        assertThat(ended.err()).doesNotContain("a passphrase to seal", "another passphrase altogether");
-        assertRefused(start("--mesh.gateway.passphrase-file=" + home.resolve("nowhere")), "nowhere");
     }
 
     @Test
@@ -128,7 +109,7 @@ class StartFailureIT {
 
     @Test
     void aNodeThatIsStoppedWarnsOfNothing() throws Exception {
-        stopOnceItSays("state layer of", process("--mesh.gateway.socks-port=0"));
+        stopOnceItSays("state layer of", process());
 
         assertThat(home.resolve("out")).content().contains("AOT-processed").doesNotContain(" WARN ", " ERROR ");
     }
@@ -136,9 +117,8 @@ class StartFailureIT {
     private void stopOnceItSays(String words, Process process) throws Exception {
         try {
             Path out = home.resolve("out");
-            for (int i = 0; i < LIMIT_SECONDS * 10 && !Files.readString(out).contains(words); i++) {
-                TimeUnit.MILLISECONDS.sleep(100);
-            }
+            await().atMost(TestMesh.LIMIT)
+                    .until(() -> !process.isAlive() || Files.readString(out).contains(words));
             assertThat(out).content().contains(words);
 
             process.destroy();
@@ -179,6 +159,7 @@ class StartFailureIT {
                 "--mesh.data-dir=" + data,
                 "--mesh.realm=start-" + UUID.randomUUID(),
                 "--mesh.gateway.loopback=true",
+                "--mesh.gateway.socks-port=0",
                 "--mesh.gateway.beacon-port=" + FreePorts.udp()));
         List<String> given = List.of(settings);
         for (String port : List.of("--mesh.gateway.link-port=", "--mesh.gateway.admin-port=")) {

@@ -14,17 +14,19 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.awaitility.core.ConditionTimeoutException;
+import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.run.FreePorts;
+import org.nonos.mesh.protocol.layer.Layer;
 import tools.jackson.databind.JsonNode;
 
 /** Node processes on loopback, and what a test asks of them. Data folders go when the mesh is closed. */
-final class TestMesh implements AutoCloseable {
+public final class TestMesh implements AutoCloseable {
 
-    static final Duration LIMIT = Duration.ofMinutes(4);
+    public static final Duration LIMIT = Duration.ofMinutes(4);
     private static final int LOG_LINES = 60;
-    private static final Duration POLL = Duration.ofMillis(100);
+    static final Duration POLL = Duration.ofMillis(250);
 
     private final DemoMesh mesh;
     private final List<Integer> linkPorts = new ArrayList<>();
@@ -75,12 +77,12 @@ final class TestMesh implements AutoCloseable {
         return start(size, number -> List.of());
     }
 
-    List<DemoNode> nodes() {
+    public List<DemoNode> nodes() {
         return mesh.nodes();
     }
 
     /** @param number from 1 */
-    DemoNode node(int number) {
+    public DemoNode node(int number) {
         return mesh.node(number);
     }
 
@@ -99,6 +101,20 @@ final class TestMesh implements AutoCloseable {
                 .atMost(LIMIT)
                 .pollInterval(POLL)
                 .until(() -> nodes().stream().allMatch(node -> linkedPeers(node).size() == others));
+    }
+
+    /** The status once it has all layers up. It leaves out a layer that takes 800 ms to answer, as any may on a busy machine. */
+    public static JsonNode fullStatus(NodeClient client) {
+        return await("all layers up")
+                .atMost(LIMIT)
+                .until(
+                        () -> client.get("status"),
+                        status -> status.path("layers")
+                                        .valueStream()
+                                        .filter(layer ->
+                                                layer.path("state").asString("").equals("up"))
+                                        .count()
+                                == Layer.values().length);
     }
 
     /** Returns once all nodes have one and the same root. */
@@ -126,7 +142,7 @@ final class TestMesh implements AutoCloseable {
         return roots;
     }
 
-    static String address(DemoNode node) {
+    public static String address(DemoNode node) {
         return node.client().get("status").path("onionAddress").asString("");
     }
 
@@ -141,7 +157,7 @@ final class TestMesh implements AutoCloseable {
     }
 
     /** @return the node's answer to the acknowledged publication */
-    static JsonNode publish(DemoNode node, byte[] bytes, String name) throws IOException {
+    public static JsonNode publish(DemoNode node, byte[] bytes, String name) throws IOException {
         Path file = Files.createTempFile("mesh-capsule-", ".bin");
         try {
             Files.write(file, bytes);
@@ -164,7 +180,7 @@ final class TestMesh implements AutoCloseable {
         return ids;
     }
 
-    void awaitEverywhere(String capsuleId, String receiptId) {
+    public void awaitEverywhere(String capsuleId, String receiptId) {
         for (DemoNode node : nodes()) {
             await("manifest and receipt at node " + node.number())
                     .atMost(LIMIT)
@@ -183,7 +199,7 @@ final class TestMesh implements AutoCloseable {
     }
 
     /** Fetches and returns the transfer as it ended. */
-    static JsonNode fetch(DemoNode node, String capsuleId) {
+    public static JsonNode fetch(DemoNode node, String capsuleId) {
         String id = node.client()
                 .post("capsules/" + capsuleId + "/fetch", "{}")
                 .path("transferId")

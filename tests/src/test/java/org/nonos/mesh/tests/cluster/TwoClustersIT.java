@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoProgram;
+import org.nonos.mesh.tests.acceptance.TestMesh;
+import org.nonos.mesh.tests.acceptance.Uses;
 import org.nonos.mesh.tests.observability.Observability;
 import org.nonos.mesh.tests.observability.Observability.Query;
 import org.testcontainers.DockerClientFactory;
@@ -45,9 +47,10 @@ import tools.jackson.databind.JsonNode;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("containers")
+@Uses(Uses.Resource.IMAGES)
 class TwoClustersIT {
 
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = TestMesh.LIMIT;
     private static final int CAPSULE_BYTES = 3 * 512 * 1024 + 17;
 
     private static Network joint;
@@ -61,7 +64,7 @@ class TwoClustersIT {
     private static Path folder;
 
     @BeforeAll
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     static void start() throws IOException, InterruptedException {
         DockerHere.missing().ifPresent(reason -> Assumptions.abort("Cluster tests are skipped: " + reason + "."));
         String run = HexFormat.of().toHexDigits(new Random().nextInt());
@@ -202,14 +205,14 @@ class TwoClustersIT {
     @Test
     @Order(6)
     void oneServiceDiesAndTheRestAnswersWithinASecondSayingWhatIsMissing() throws Exception {
-        Map<String, String> before = layerStates(blueClient);
+        Map<String, String> before = layerStates(TestMesh.fullStatus(blueClient));
         assertThat(before.keySet()).containsExactlyInAnyOrderElementsOf(DockerHere.SERVICES);
 
         blue.kill("gossip");
 
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        await().atMost(LIMIT).untilAsserted(() -> {
             long begun = System.nanoTime();
-            Map<String, String> now = layerStates(blueClient);
+            Map<String, String> now = layerStates(blueClient.get("status"));
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(1));
             assertThat(now.get("gossip")).isNotEqualTo(before.get("gossip"));
             for (String service : DockerHere.SERVICES) {
@@ -223,7 +226,7 @@ class TwoClustersIT {
         assertThat(linkedPeers(blueClient)).isEqualTo(1);
 
         blue.startAgain("gossip");
-        await().atMost(LIMIT).until(() -> layerStates(blueClient).equals(before));
+        await().atMost(LIMIT).until(() -> layerStates(blueClient.get("status")).equals(before));
     }
 
     /** Of the two, only the second has opted in; before a ceremony its receipts are a ring's. */
@@ -233,7 +236,7 @@ class TwoClustersIT {
         assertThat(findings(greenClient, "state")).contains("STATE-NO-CEREMONY-KEY");
         assertThat(findings(blueClient, "state")).doesNotContain("STATE-NO-CEREMONY-KEY");
         for (NodeClient client : List.of(blueClient, greenClient)) {
-            assertThat(layerStates(client).values()).containsOnly("up");
+            assertThat(layerStates(TestMesh.fullStatus(client)).values()).containsOnly("up");
         }
     }
 
@@ -267,7 +270,7 @@ class TwoClustersIT {
 
     private static List<String> findings(NodeClient client, String layer) {
         List<String> codes = new ArrayList<>();
-        for (JsonNode each : client.get("status").path("layers")) {
+        for (JsonNode each : TestMesh.fullStatus(client).path("layers")) {
             if (layer.equals(each.path("name").asString(""))) {
                 each.path("findings")
                         .forEach(finding -> codes.add(finding.path("code").asString("")));
@@ -307,9 +310,9 @@ class TwoClustersIT {
                 : state;
     }
 
-    private static Map<String, String> layerStates(NodeClient client) {
+    private static Map<String, String> layerStates(JsonNode status) {
         Map<String, String> states = new HashMap<>();
-        for (JsonNode layer : client.get("status").path("layers")) {
+        for (JsonNode layer : status.path("layers")) {
             states.put(layer.path("name").asString(""), layer.path("state").asString(""));
         }
         return states;

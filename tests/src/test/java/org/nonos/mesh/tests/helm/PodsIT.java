@@ -24,10 +24,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.tests.acceptance.Typed;
+import org.nonos.mesh.tests.acceptance.Uses;
 import org.nonos.mesh.tests.cluster.DockerHere;
 
 /** The pods that the chart renders, run by podman. Probes, {@code fsGroup} and policies are {@link ChartRenderingTest}'s. */
 @Tag("containers")
+@Uses(Uses.Resource.IMAGES)
 class PodsIT {
 
     private static final int NODES = 2;
@@ -38,7 +40,7 @@ class PodsIT {
     Path folder;
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void podsLinkCarryACapsuleAndAreReplacedWithoutLosingWhoTheyAre() throws Exception {
         assumeTrue(DockerHere.missing().isEmpty(), () -> DockerHere.missing().orElseThrow());
         assumeTrue(

@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.run.FreePorts;
+import org.nonos.mesh.tests.acceptance.TestMesh;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
  * A Prometheus that runs with the repository's own configuration files. Two things differ from a deployment: the
- * targets file names the node under test, and the intervals are a second, so that a test need not wait minutes.
+ * targets file names the node under test, and the intervals are two seconds, so that a test need not wait minutes.
  */
 final class LivePrometheus implements AutoCloseable {
 
@@ -48,8 +49,8 @@ final class LivePrometheus implements AutoCloseable {
         Files.writeString(
                 config,
                 Files.readString(config)
-                        .replaceAll("(scrape|evaluation)_interval: 15s", "$1_interval: 1s")
-                        .replace("scrape_timeout: 10s", "scrape_timeout: 1s"));
+                        .replaceAll("(scrape|evaluation)_interval: 15s", "$1_interval: 2s")
+                        .replace("scrape_timeout: 10s", "scrape_timeout: 2s"));
         int port = FreePorts.tcp();
         Process process = new ProcessBuilder(
                         "prometheus",
@@ -106,7 +107,7 @@ final class LivePrometheus implements AutoCloseable {
         try {
             HttpResponse<String> response = http.send(
                     HttpRequest.newBuilder(base.resolve(path))
-                            .timeout(Duration.ofSeconds(10))
+                            .timeout(TestMesh.LIMIT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
             JsonNode answer = new ObjectMapper().readTree(response.body());

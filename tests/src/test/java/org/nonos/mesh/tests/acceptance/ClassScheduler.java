@@ -1,0 +1,98 @@
+package org.nonos.mesh.tests.acceptance;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.nonos.mesh.tests.acceptance.Uses.Resource;
+
+/**
+ * Runs test classes side by side: one for each processor, and one at a time of those that {@link Uses use} the same resource.
+ * JUnit's own limit counts threads, while the load here is in child processes, and its resource locks have no order.
+ *
+ * <p>A class waits in an execution condition, so that its reported time does not include the wait.
+ */
+public final class ClassScheduler implements ExecutionCondition {
+
+    /** Each class may need 2 GB for its nodes, hence the upper bound. */
+    private static final int MAX_CLASSES = Integer.getInteger(
+            "it.parallelism", Math.min(4, Runtime.getRuntime().availableProcessors()));
+
+    private final Set<Class<?>> waiting =
+            new TreeSet<>(Comparator.comparing(ClassScheduler::resource).thenComparing(Class::getName));
+    private final Set<Class<?>> running = new HashSet<>();
+
+    static {
+        // Otherwise a thread that dies in one test fails a wait in another.
+        Awaitility.doNotCatchUncaughtExceptionsByDefault();
+        Awaitility.setDefaultTimeout(TestMesh.LIMIT);
+        Awaitility.setDefaultPollInterval(TestMesh.POLL);
+        Awaitility.setDefaultPollDelay(Duration.ZERO);
+    }
+
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        if (context.getParent().filter(context.getRoot()::equals).isPresent()) {
+            Class<?> test = context.getRequiredTestClass();
+            AutoCloseable release = () -> release(test, context);
+            context.getStore(ExtensionContext.Namespace.create(ClassScheduler.class))
+                    .put(test, release);
+            enqueue(test);
+            try {
+                QuickStarts.prepare();
+                awaitTurn(test);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException(test.getSimpleName() + " was interrupted before it began", e);
+            }
+        }
+        return ConditionEvaluationResult.enabled("scheduled");
+    }
+
+    static Resource resource(Class<?> test) {
+        Uses uses = test.getAnnotation(Uses.class);
+        return uses == null ? Resource.NOTHING : uses.value();
+    }
+
+    private synchronized void enqueue(Class<?> test) {
+        waiting.add(test);
+    }
+
+    private synchronized void awaitTurn(Class<?> test) throws InterruptedException {
+        while (waiting.stream().filter(this::canRun).limit(1).noneMatch(test::equals)) {
+            wait();
+        }
+        waiting.remove(test);
+        running.add(test);
+        notifyAll();
+    }
+
+    private boolean canRun(Class<?> test) {
+        Resource wanted = resource(test);
+        boolean resourceFree = wanted == Resource.NOTHING || users(running, wanted) == 0;
+        boolean processorFree = running.size() - users(running, Resource.NAMESPACES) < MAX_CLASSES;
+        return resourceFree && (processorFree || wanted == Resource.NAMESPACES);
+    }
+
+    private static long users(Set<Class<?>> tests, Resource resource) {
+        return tests.stream().filter(test -> resource(test) == resource).count();
+    }
+
+    private synchronized void release(Class<?> test, ExtensionContext context) {
+        waiting.remove(test);
+        running.remove(test);
+        notifyAll();
+        if (users(waiting, Resource.SHARED_MESH) + users(running, Resource.SHARED_MESH) == 0) {
+            SharedMesh.stop(context);
+        }
+    }
+}
