@@ -23,6 +23,8 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.protocol.discovery.Beacon;
 import org.nonos.mesh.protocol.discovery.NeighbourDigest;
@@ -235,7 +237,7 @@ class BadInputIT {
     @Order(7)
     void garbageAndForgedBeaconsChangeNothingAndAreCounted() throws Exception {
         double before = figures.refused("discovery") + figures.refused("gateway");
-        String realm = node.client().get("status").path("realm").asString("");
+        String realm = node.client().send(NodeApi.status()).realm();
         byte[] good = beacon(realm, 1);
         for (int i = 0; i < 60; i++) {
             byte[] datagram = switch (i % 6) {
@@ -253,12 +255,12 @@ class BadInputIT {
         await("counted")
                 .atMost(TestMesh.LIMIT)
                 .until(() -> figures.refused("discovery") + figures.refused("gateway") >= before + 40);
-        assertThat(node.client().get("peers").path("items")).isEmpty();
+        assertThat(node.client().list(PeerApi.list()).toList()).isEmpty();
 
         sendDatagram(good);
         await("a true beacon is heard")
                 .atMost(TestMesh.LIMIT)
-                .until(() -> node.client().get("peers").path("items").size() == 1);
+                .until(() -> node.client().list(PeerApi.list()).toList().size() == 1);
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.OnionAddress;
@@ -37,15 +39,15 @@ class CaptureIT {
 
         Capture capture = Capture.start(folder.resolve("fetch.pcap"), ports + " or udp port " + mesh.beaconPort());
         String control = Capture.control(mesh.linkPorts().getFirst());
-        JsonNode published = TestMesh.publish(server, bytes, name);
-        String id = published.path("capsule").path("capsuleId").asString("");
-        mesh.awaitEverywhere(id, published.path("receipt").path("receiptId").asString(""));
+        PublishedJson published = TestMesh.publishCapsule(server, bytes, name);
+        String id = published.capsule().capsuleId();
+        mesh.awaitEverywhere(id, published.receipt().receiptId());
         int logBefore = TestMesh.log(server).length();
-        JsonNode transfer = TestMesh.fetch(fetcher, id);
+        TransferJson transfer = TestMesh.fetch(fetcher, id);
         Capture.Traffic traffic = capture.stop(mesh.linkPorts().getFirst());
 
-        assertThat(transfer.path("state").asString("")).as(transfer.toString()).isEqualTo("done");
-        assertThat(transfer.path("path")).hasSize(3);
+        assertThat(transfer.state()).as(transfer.toString()).isEqualTo("done");
+        assertThat(transfer.path()).hasSize(3);
         assertThat(TestMesh.content(fetcher, id)).isEqualTo(bytes);
         assertNothingInClear(mesh, traffic, control, bytes, name, id);
         assertServerIsBlind(server, fetcher, id, TestMesh.log(server).substring(logBefore));

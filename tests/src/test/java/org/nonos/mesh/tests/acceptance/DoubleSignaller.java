@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.proof.Attestation;
@@ -44,8 +45,8 @@ final class DoubleSignaller {
 
     /** @param workFolder an empty one, for copies of the keys: a running node has its own locked */
     static DoubleSignaller as(DemoNode offender, List<DemoNode> nodes, Path workFolder) throws IOException {
-        RealmTag realm = RealmTag.of(
-                new Realm(offender.client().get("status").path("realm").asString("")));
+        RealmTag realm =
+                RealmTag.of(new Realm(offender.client().send(NodeApi.status()).realm()));
         Map<DemoNode, ProverKey> keys = new HashMap<>();
         Map<PublicBytes, NodeId> owners = new HashMap<>();
         for (DemoNode node : nodes) {

@@ -6,9 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,6 +16,18 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.event.EventApi;
+import org.nonos.mesh.admin.event.NewOperatorEventJson;
+import org.nonos.mesh.admin.event.OperatorEventJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.admin.peer.PeerJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import tools.jackson.databind.JsonNode;
 
@@ -42,9 +52,9 @@ class FiveNodesIT {
             Set<String> others = new HashSet<>(all);
             others.remove(TestMesh.address(node));
             assertThat(TestMesh.linkedPeers(node)).isEqualTo(others);
-            for (JsonNode peer : node.client().get("peers?limit=200").path("items")) {
-                assertThat(peer.path("postQuantum").asBoolean(false)).isTrue();
-            }
+            assertThat(node.client().list(PeerApi.list()))
+                    .extracting(PeerJson::postQuantum)
+                    .containsOnly(true);
         }
     }
 
@@ -54,40 +64,41 @@ class FiveNodesIT {
         System.out.println("capsule seed " + SEED);
         bytes = new byte[CAPSULE_BYTES];
         new Random(SEED).nextBytes(bytes);
-        JsonNode published = TestMesh.publish(mesh.node(1), bytes, "acceptance");
-        capsuleId = published.path("capsule").path("capsuleId").asString("");
-        String receiptId = published.path("receipt").path("receiptId").asString("");
+        PublishedJson published = TestMesh.publishCapsule(mesh.node(1), bytes, "acceptance");
+        capsuleId = published.capsule().capsuleId();
+        String receiptId = published.receipt().receiptId();
 
         mesh.awaitEverywhere(capsuleId, receiptId);
 
         for (DemoNode node : mesh.nodes()) {
-            JsonNode capsule = node.client().get("capsules/" + capsuleId);
-            assertThat(capsule.path("held").asBoolean(false)).isEqualTo(node.number() == 1);
-            assertThat(capsule.path("length").asLong(0)).isEqualTo(CAPSULE_BYTES);
-            assertThat(capsule.path("name").asString("")).isEqualTo("acceptance");
-            JsonNode receipt = node.client().get("receipts/" + receiptId);
-            assertThat(receipt.path("capsuleId").asString("")).isEqualTo(capsuleId);
-            assertThat(receipt.path("kind").asString("")).isEqualTo("published");
-            boolean named =
-                    "chaum-pedersen-bls12381-v1".equals(receipt.path("system").asString(""));
-            assertThat(receipt.path("prover").asString(""))
+            CapsuleJson capsule = node.client().send(CapsuleApi.show(capsuleId));
+            assertThat(capsule.held()).isEqualTo(node.number() == 1);
+            assertThat(capsule.length()).isEqualTo(CAPSULE_BYTES);
+            assertThat(capsule.name()).isEqualTo("acceptance");
+            ReceiptJson receipt = node.client().send(ReceiptApi.show(receiptId));
+            assertThat(receipt.capsuleId()).isEqualTo(capsuleId);
+            assertThat(receipt.kind()).isEqualTo("published");
+            boolean named = "chaum-pedersen-bls12381-v1".equals(receipt.system());
+            assertThat(receipt.prover())
                     .as("one of a ring has no name")
                     .isEqualTo(named ? TestMesh.address(mesh.node(1)) : "");
-            assertThat(receipt.path("slot").asString("").isEmpty()).isEqualTo(named);
+            assertThat(receipt.slot().isEmpty()).isEqualTo(named);
         }
     }
 
     @Test
     @Order(2)
     void anOperatorEventReachesEveryNode(TestMesh mesh) {
-        JsonNode sent = mesh.node(2).client().post("operator-events", "{\"text\":\"back at noon\"}");
-        assertThat(sent.path("issuer").asString("")).isEqualTo(TestMesh.address(mesh.node(2)));
-        String id = sent.path("eventId").asString("");
+        OperatorEventJson sent =
+                mesh.node(2).client().send(EventApi.send(new NewOperatorEventJson(null, "back at noon", null)));
+        assertThat(sent.issuer()).isEqualTo(TestMesh.address(mesh.node(2)));
+        String id = sent.eventId();
         for (DemoNode node : mesh.nodes()) {
             await("the event at node " + node.number())
                     .atMost(TestMesh.LIMIT)
-                    .until(() ->
-                            TestMesh.ids(node, "operator-events", "eventId").contains(id));
+                    .until(() -> node.client()
+                            .list(EventApi.operatorEvents())
+                            .anyMatch(event -> event.eventId().equals(id)));
         }
     }
 
@@ -96,25 +107,22 @@ class FiveNodesIT {
     void anotherFetchesItOverThreeHopsAndItsBytesAreEqual(TestMesh mesh) throws IOException {
         DemoNode fetcher = mesh.node(5);
 
-        JsonNode transfer = TestMesh.fetch(fetcher, capsuleId);
+        TransferJson transfer = TestMesh.fetch(fetcher, capsuleId);
 
-        assertThat(transfer.path("state").asString("")).as(transfer.toString()).isEqualTo("done");
-        List<String> path = new ArrayList<>();
-        transfer.path("path").forEach(hop -> path.add(hop.asString("")));
-        assertThat(path)
+        assertThat(transfer.state()).as(transfer.toString()).isEqualTo("done");
+        assertThat(transfer.path())
                 .hasSize(3)
                 .doesNotHaveDuplicates()
                 .doesNotContain(TestMesh.address(fetcher))
                 .last()
                 .isEqualTo(TestMesh.address(mesh.node(1)));
-        assertThat(transfer.path("refusedShards").asInt(-1)).isZero();
-        assertThat(transfer.path("verifiedChunks").asInt(-1)).isEqualTo((CAPSULE_BYTES + 65_535) / 65_536);
-        assertThat(transfer.path("anonymity").asString("")).startsWith("3 hops");
-        assertThat(transfer.path("legsWanted").asInt(0)).isEqualTo(3);
-        assertThat(transfer.path("legs")).hasSizeGreaterThanOrEqualTo(3);
+        assertThat(transfer.refusedShards()).isZero();
+        assertThat(transfer.verifiedChunks()).isEqualTo((CAPSULE_BYTES + 65_535) / 65_536);
+        assertThat(transfer.anonymity()).startsWith("3 hops");
+        assertThat(transfer.legsWanted()).isEqualTo(3);
+        assertThat(transfer.legs()).hasSizeGreaterThanOrEqualTo(3);
         assertThat(TestMesh.content(fetcher, capsuleId)).isEqualTo(bytes);
-        assertThat(fetcher.client().get("capsules/" + capsuleId).path("held").asBoolean(false))
-                .isTrue();
+        assertThat(fetcher.client().send(CapsuleApi.show(capsuleId)).held()).isTrue();
     }
 
     @Test
@@ -122,8 +130,8 @@ class FiveNodesIT {
     void theFiveRootsAgree(TestMesh mesh) {
         mesh.awaitAgreement();
         for (DemoNode node : mesh.nodes()) {
-            assertThat(node.client().get("state").path("manifests").asInt(0)).isPositive();
-            assertThat(node.client().get("state").path("receipts").asInt(0)).isPositive();
+            assertThat(node.client().send(NodeApi.roots()).manifests()).isPositive();
+            assertThat(node.client().send(NodeApi.roots()).receipts()).isPositive();
         }
     }
 
@@ -132,7 +140,14 @@ class FiveNodesIT {
     @Order(5)
     void answersHaveTheFieldsThatTheToolsShow(TestMesh mesh) {
         DemoNode node = mesh.node(5);
-        JsonNode status = TestMesh.fullStatus(node.client());
+        JsonNode status = await("all layers up")
+                .atMost(TestMesh.LIMIT)
+                .until(
+                        () -> node.client().get("status"),
+                        it -> it.path("layers")
+                                .valueStream()
+                                .allMatch(layer ->
+                                        layer.path("state").asString("").equals("up")));
         holds(status, "onionAddress", "realm", "cycle", "uptimeSeconds", "links", "peers", "anonymity");
         assertThat(status.path("anonymity").asString("")).isEqualTo("3 hops");
         assertThat(status.path("layers")).hasSize(6).allSatisfy(layer -> {

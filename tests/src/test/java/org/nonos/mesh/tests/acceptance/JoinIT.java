@@ -12,10 +12,13 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.peer.InvitedJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.run.FreePorts;
-import tools.jackson.databind.JsonNode;
 
 /** Two nodes that cannot hear each other's beacons meet by an invitation, as over the internet. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -35,7 +38,8 @@ class JoinIT {
     private static void awaitDiscovery() {
         await("discovery attached").atMost(TestMesh.LIMIT).until(() -> {
             try {
-                return !invitation().isEmpty() && accept("nonsense").isEmpty();
+                return !invitation().isEmpty()
+                        && accept("nonsense").onionAddress().isEmpty();
             } catch (CtlFailure e) {
                 return e.getMessage().contains("invitation");
             }
@@ -53,7 +57,7 @@ class JoinIT {
     @Order(1)
     void withoutAnInvitationTheyDoNotMeet() {
         for (DemoNode node : mesh.nodes()) {
-            assertThat(node.client().get("peers").path("items")).isEmpty();
+            assertThat(node.client().list(PeerApi.list()).toList()).isEmpty();
         }
     }
 
@@ -75,9 +79,9 @@ class JoinIT {
     @Test
     @Order(3)
     void anInvitationLinksThem() {
-        JsonNode answer = accept(invitation());
+        InvitedJson answer = accept(invitation());
 
-        assertThat(answer.path("onionAddress").asString("")).isEqualTo(TestMesh.address(mesh.node(1)));
+        assertThat(answer.onionAddress()).isEqualTo(TestMesh.address(mesh.node(1)));
         mesh.awaitLinked();
     }
 
@@ -86,31 +90,29 @@ class JoinIT {
     void aCapsuleCrossesAndReducedAnonymityIsSaid() throws IOException {
         byte[] bytes = new byte[300_000];
         new Random(7).nextBytes(bytes);
-        JsonNode published = TestMesh.publish(mesh.node(1), bytes, "invited");
-        String capsuleId = published.path("capsule").path("capsuleId").asString("");
-        mesh.awaitEverywhere(
-                capsuleId, published.path("receipt").path("receiptId").asString(""));
+        PublishedJson published = TestMesh.publishCapsule(mesh.node(1), bytes, "invited");
+        String capsuleId = published.capsule().capsuleId();
+        mesh.awaitEverywhere(capsuleId, published.receipt().receiptId());
 
         // The far node's onion key is in its record, which may still be on its way.
-        JsonNode transfer = await("fetched")
+        TransferJson transfer = await("fetched")
                 .atMost(TestMesh.LIMIT)
                 .until(
                         () -> TestMesh.fetch(mesh.node(2), capsuleId),
-                        ended -> ended.path("state").asString("").equals("done"));
+                        ended -> ended.state().equals("done"));
 
         assertThat(TestMesh.content(mesh.node(2), capsuleId)).isEqualTo(bytes);
-        assertThat(transfer.path("path")).hasSize(1);
-        assertThat(transfer.path("anonymity").asString("")).contains("reduced anonymity");
-        assertThat(TestMesh.fullStatus(mesh.node(2).client()).path("anonymity").asString(""))
-                .contains("reduced anonymity");
+        assertThat(transfer.path()).hasSize(1);
+        assertThat(transfer.anonymity()).contains("reduced anonymity");
+        assertThat(TestMesh.fullStatus(mesh.node(2).client()).anonymity()).contains("reduced anonymity");
         mesh.awaitAgreement();
     }
 
     private static String invitation() {
-        return mesh.node(1).client().post("invitations", "{}").path("uri").asString("");
+        return mesh.node(1).client().send(PeerApi.invite()).uri();
     }
 
-    private static JsonNode accept(String uri) {
-        return mesh.node(2).client().post("invitations/accept", "{\"uri\":\"" + uri + "\"}");
+    private static InvitedJson accept(String uri) {
+        return mesh.node(2).client().send(PeerApi.accept(uri));
     }
 }

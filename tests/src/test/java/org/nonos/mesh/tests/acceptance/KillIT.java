@@ -26,12 +26,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.trust.ExplanationJson;
+import org.nonos.mesh.admin.trust.TrustApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Nodes are killed with SIGKILL while all of them publish. {@code -Dmesh.kills=20} kills more often than the suite
@@ -96,8 +102,8 @@ class KillIT {
         }
         mesh.awaitAgreement();
         for (DemoNode node : mesh.nodes()) {
-            Set<String> manifests = TestMesh.ids(node, "capsules", "capsuleId");
-            Set<String> receipts = TestMesh.ids(node, "receipts", "receiptId");
+            Set<String> manifests = TestMesh.capsuleIds(node);
+            Set<String> receipts = TestMesh.receiptIds(node);
             assertThat(acknowledged).allSatisfy(one -> {
                 assertThat(manifests).as("node %d", node.number()).contains(one.capsuleId());
                 assertThat(receipts).as("node %d", node.number()).contains(one.receiptId());
@@ -120,7 +126,7 @@ class KillIT {
             assertThat(verdict(node, offender)).isNotEqualTo("distrusted");
         }
         // Before the mesh began, so that the offender's node has not used the slot itself.
-        long cycle = offender.client().get("status").path("cycle").asLong(0) - 50;
+        long cycle = offender.client().send(NodeApi.status()).cycle() - 50;
 
         String first = bring(mesh.node(1), key.receipt(cycle, 0, "01"));
         mesh.awaitReceipt(first);
@@ -130,10 +136,10 @@ class KillIT {
             await("node " + node.number() + " convicts")
                     .atMost(TestMesh.LIMIT)
                     .until(() -> verdict(node, offender).equals("distrusted"));
-            JsonNode why = node.client().get("trust/" + TestMesh.address(offender));
+            ExplanationJson why = node.client().send(TrustApi.explain(TestMesh.address(offender)));
             System.out.println("node " + node.number() + ": " + why);
-            assertThat(why.path("score").asDouble(1)).isZero();
-            assertThat(why.path("reasons").toString()).contains("double-signalled");
+            assertThat(why.score()).isZero();
+            assertThat(why.reasons().toString()).contains("double-signalled");
             await("node " + node.number() + " has the record by gossip")
                     .atMost(TestMesh.LIMIT)
                     .until(() -> new Figures(node).value("mesh_gossip_items_accepted_total", "kind=\"slashing\"") > 0);
@@ -142,9 +148,9 @@ class KillIT {
 
     /** @return the receipt's id, or nothing where it lost the slot to the other one */
     private static String bring(DemoNode node, String encoded) {
-        String body = node.client().json().put("encoded", encoded).toString();
+
         try {
-            return node.client().post("receipts/import", body).path("receiptId").asString("");
+            return node.client().send(ReceiptApi.importReceipt(encoded)).receiptId();
         } catch (CtlFailure refusal) {
             assertThat(refusal.getMessage()).contains("slot");
             return "";
@@ -153,28 +159,18 @@ class KillIT {
 
     private static Set<String> rings(DemoNode node) {
         Set<String> roots = new HashSet<>();
-        node.client()
-                .get("rings")
-                .path("items")
-                .forEach(ring -> roots.add(ring.path("root").asString("")));
+        node.client().send(TrustApi.rings()).items().forEach(ring -> roots.add(ring.root()));
         return roots;
     }
 
     private static String verdict(DemoNode node, DemoNode subject) {
-        return node.client()
-                .get("trust/" + TestMesh.address(subject))
-                .path("verdict")
-                .asString("");
+        return node.client().send(TrustApi.explain(TestMesh.address(subject))).verdict();
     }
 
     private static boolean isHeld(Acknowledged one) throws IOException {
-        JsonNode capsule = one.node().client().get("capsules/" + one.capsuleId());
-        assertThat(capsule.path("held").asBoolean(false)).as(one.toString()).isTrue();
-        assertThat(one.node()
-                        .client()
-                        .get("receipts/" + one.receiptId())
-                        .path("capsuleId")
-                        .asString(""))
+        CapsuleJson capsule = one.node().client().send(CapsuleApi.show(one.capsuleId()));
+        assertThat(capsule.held()).as(one.toString()).isTrue();
+        assertThat(one.node().client().send(ReceiptApi.show(one.receiptId())).capsuleId())
                 .isEqualTo(one.capsuleId());
         assertThat(Hashes.sha256(TestMesh.content(one.node(), one.capsuleId())))
                 .as(one.toString())
@@ -216,14 +212,11 @@ class KillIT {
         byte[] bytes = new byte[1 + random.nextInt(MAX_CAPSULE_BYTES)];
         random.nextBytes(bytes);
         try {
-            JsonNode answer = TestMesh.publish(node, bytes, "kill-" + node.number() + "-" + number);
+            PublishedJson answer = TestMesh.publishCapsule(node, bytes, "kill-" + node.number() + "-" + number);
             acknowledged.add(new Acknowledged(
-                    node,
-                    answer.path("capsule").path("capsuleId").asString(""),
-                    answer.path("receipt").path("receiptId").asString(""),
-                    Hashes.sha256(bytes)));
+                    node, answer.capsule().capsuleId(), answer.receipt().receiptId(), Hashes.sha256(bytes)));
             return true;
-        } catch (CtlFailure | IOException e) {
+        } catch (CtlFailure e) {
             return false;
         }
     }

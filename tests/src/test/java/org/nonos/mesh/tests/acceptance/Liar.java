@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.OptionalInt;
+import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.proof.RealmTag;
@@ -39,8 +40,7 @@ final class Liar {
         try (IdentityCustody identity = IdentityCustody.open(copy, null, random)) {
             ReceiptIssuer issuer = new ReceiptIssuer(
                     identity.key().deriveSecret("proof-key"),
-                    RealmTag.of(
-                            new Realm(node.client().get("status").path("realm").asString(""))),
+                    RealmTag.of(new Realm(node.client().send(NodeApi.status()).realm())),
                     identity.key(),
                     new ReceiptIssuer.Systems(
                             new ChaumPedersen(), new Triptych(new RingTable(), TriptychLimits.DEFAULTS)),
@@ -51,7 +51,7 @@ final class Liar {
                     .formatHex(issuer.issueNamed(new ReceiptIssuer.Wish(
                                     ReceiptKind.EXECUTED,
                                     Bytes32.of(HexFormat.of().parseHex(capsule)),
-                                    node.client().get("state").path("cycle").asLong(0),
+                                    node.client().send(NodeApi.roots()).cycle(),
                                     10,
                                     Bytes32.ZERO))
                             .encode());

@@ -21,8 +21,10 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.expose.ExposeApi;
+import org.nonos.mesh.admin.expose.ServiceJson;
 import org.nonos.mesh.ctl.demo.DemoNode;
-import tools.jackson.databind.JsonNode;
 
 /**
  * A node of today starts on the data folder of an earlier release, and a newcomer joins it. The mesh that the data comes
@@ -92,10 +94,11 @@ class OldDataIT {
     void theNodeIsWhoItWasAndHasAllThatItHad() throws IOException {
         DemoNode node = mesh.node(1);
         assertThat(TestMesh.address(node)).isEqualTo(ADDRESS);
-        assertThat(TestMesh.ids(node, "capsules", "capsuleId")).contains(OWN, FETCHED);
+        assertThat(TestMesh.capsuleIds(node)).contains(OWN, FETCHED);
         assertThat(TestMesh.content(node, OWN)).isEqualTo(OWN_CONTENT);
         assertThat(TestMesh.content(node, FETCHED)).isEqualTo(FETCHED_CONTENT);
-        assertThat(node.client().get("services").path("items").findValuesAsString("address"))
+        assertThat(node.client().send(ExposeApi.list()).items())
+                .extracting(ServiceJson::address)
                 .containsExactly(SERVICE);
     }
 
@@ -105,11 +108,9 @@ class OldDataIT {
         for (String capsule : List.of(OWN, FETCHED)) {
             await("the manifest")
                     .atMost(TestMesh.LIMIT)
-                    .until(() -> TestMesh.ids(newcomer, "capsules", "capsuleId").contains(capsule));
-            JsonNode transfer = TestMesh.fetch(newcomer, capsule);
-            assertThat(transfer.path("state").asString(""))
-                    .as(transfer.toString())
-                    .isEqualTo("done");
+                    .until(() -> TestMesh.capsuleIds(newcomer).contains(capsule));
+            TransferJson transfer = TestMesh.fetch(newcomer, capsule);
+            assertThat(transfer.state()).as(transfer.toString()).isEqualTo("done");
         }
         assertThat(TestMesh.content(newcomer, OWN)).isEqualTo(OWN_CONTENT);
         assertThat(TestMesh.content(newcomer, FETCHED)).isEqualTo(FETCHED_CONTENT);

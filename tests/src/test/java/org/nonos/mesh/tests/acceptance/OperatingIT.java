@@ -23,11 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.kit.store.DataFolder;
-import tools.jackson.databind.JsonNode;
 
 /** What an operator does over the years, on two real nodes. The second has a quota of 1 MB. */
 class OperatingIT {
@@ -53,14 +54,14 @@ class OperatingIT {
     }
 
     private static String publish(DemoNode node, int bytes, String name) throws IOException {
-        JsonNode published = TestMesh.publish(node, new byte[bytes], name);
-        String id = published.path("capsule").path("capsuleId").asString("");
-        nodes.awaitEverywhere(id, published.path("receipt").path("receiptId").asString(""));
+        PublishedJson published = TestMesh.publishCapsule(node, new byte[bytes], name);
+        String id = published.capsule().capsuleId();
+        nodes.awaitEverywhere(id, published.receipt().receiptId());
         return id;
     }
 
     private static boolean holds(DemoNode node, String id) {
-        return node.client().get("capsules/" + id).path("held").asBoolean(false);
+        return node.client().send(CapsuleApi.show(id)).held();
     }
 
     @Test
@@ -70,17 +71,15 @@ class OperatingIT {
             ids.add(publish(first, 220_000, name));
             TestMesh.fetch(second, ids.getLast());
             TestMesh.content(second, ids.getLast());
-            second.client().put("capsules/" + ids.get(1) + "/pin", "{}");
+            second.client().send(CapsuleApi.pin(ids.get(1)));
         }
-        assertThat(TestMesh.fetch(second, publish(first, 700_000, "too large"))
-                        .path("failure")
-                        .asString(""))
+        assertThat(TestMesh.fetch(second, publish(first, 700_000, "too large")).failure())
                 .contains("quota of 1.0 MB");
         assertThat(ids).map(id -> holds(second, id)).containsExactly(true, true, false, true, true);
         assertThat(mesh(second.folder(), "capsule", "remove", ids.get(1)).err()).contains("unpin it first");
         mesh(second.folder(), "capsule", "unpin", ids.get(1)).done();
-        ids.forEach(id -> second.client().delete("capsules/" + id));
-        assertThat(second.client().get("storage").path("usedBytes").asLong(-1)).isZero();
+        ids.forEach(id -> second.client().send(CapsuleApi.remove(id)));
+        assertThat(second.client().send(CapsuleApi.storage()).usedBytes()).isZero();
         assertThat(second.folder().resolve("state/content/" + ids.get(1).substring(0, 2) + "/" + ids.get(1)))
                 .doesNotExist();
     }
@@ -105,12 +104,12 @@ class OperatingIT {
         assertThat(ids).allSatisfy(id -> assertThat(folder.resolve(id)).hasBinaryContent(new byte[400_000]));
         assertThat(ids).filteredOn(id -> holds(second, id)).hasSize(2);
 
-        ids.forEach(id -> nodes.nodes().forEach(node -> node.client().delete("capsules/" + id)));
+        ids.forEach(id -> nodes.nodes().forEach(node -> node.client().send(CapsuleApi.remove(id))));
         await().atMost(TestMesh.LIMIT)
                 .until(() -> ids.stream()
                         .allMatch(id -> first.client()
-                                .get("capsules/" + id)
-                                .path("holders")
+                                .send(CapsuleApi.show(id))
+                                .holders()
                                 .isEmpty()));
         assertThat(mesh(second.folder(), "capsule", "fetch", ids.getFirst()).err())
                 .contains("no known holder has it");
@@ -152,10 +151,10 @@ class OperatingIT {
                         mesh(first.folder(), "capsule", "publish", folder.resolve("back"))
                                 .id()))
                 .isEqualTo(TestMesh.content(first, id));
-        String hostile = TestMesh.publish(first, TestModules.zip(Map.of("../outside", new byte[1])), "x.folder.zip")
-                .path("capsule")
-                .path("capsuleId")
-                .asString("");
+        String hostile = TestMesh.publishCapsule(
+                        first, TestModules.zip(Map.of("../outside", new byte[1])), "x.folder.zip")
+                .capsule()
+                .capsuleId();
         assertThat(mesh(first.folder(), "capsule", "fetch", hostile, "-o", folder.resolve("x"))
                         .err())
                 .contains("lies outside");
@@ -182,8 +181,7 @@ class OperatingIT {
         assertThat(TestMesh.address(first)).isEqualTo(address);
         assertThat(holds(first, before)).isEqualTo(withContent);
         assertThat(TestMesh.fetch(second, withContent ? before : publish(first, 9, "anew"))
-                        .path("state")
-                        .asString(""))
+                        .state())
                 .isEqualTo("done");
         assertThat(second.client().get("trust").toString()).doesNotContain("distrusted");
     }

@@ -8,14 +8,20 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.ceremony.CeremonyApi;
+import org.nonos.mesh.admin.ceremony.NewCeremonyJson;
+import org.nonos.mesh.admin.event.EventApi;
+import org.nonos.mesh.admin.event.NewOperatorEventJson;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoNode;
-import tools.jackson.databind.JsonNode;
 
 /** The web page in a real browser, while a capsule is on its way. */
 @Uses(Uses.Resource.SHARED_MESH)
@@ -68,8 +74,7 @@ class PageIT {
             drawsAMonthOfEarningsByTheDay(browser);
             fitsATelephone(browser);
 
-            assertThat(fetcher.client().get("capsules/" + id).path("held").asBoolean(false))
-                    .isTrue();
+            assertThat(fetcher.client().send(CapsuleApi.show(id)).held()).isTrue();
             assertThat(browser.complaints()).isEmpty();
             assertThat(browser.requested())
                     .isNotEmpty()
@@ -120,20 +125,8 @@ class PageIT {
     private static void showsACeremony(Browser browser, TestMesh mesh, DemoNode starter) throws IOException {
         String waitsFor = TestMesh.address(mesh.node(2));
         starter.client()
-                .post(
-                        "ceremony",
-                        starter.client()
-                                .json()
-                                .put("circuit", "receipt-20")
-                                .put("cyclesPerTurn", 30)
-                                .set(
-                                        "participants",
-                                        starter.client()
-                                                .json()
-                                                .arrayNode()
-                                                .add(waitsFor)
-                                                .add(TestMesh.address(starter)))
-                                .toString());
+                .send(CeremonyApi.start(
+                        new NewCeremonyJson("receipt-20", List.of(waitsFor, TestMesh.address(starter)), 30)));
         browser.evaluate("document.getElementById('receipt').close()");
         shows(browser, "document.querySelectorAll('#ceremonies button').length", "1");
         browser.evaluate("document.querySelector('#ceremonies button').focus()");
@@ -164,9 +157,7 @@ class PageIT {
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
         String text = "<em>maintenance</em> &amp; " + "w".repeat(120);
         NodeClient other = mesh.node(2).client();
-        other.post(
-                "operator-events",
-                other.json().put("type", "<em>a</em>").put("text", text).toString());
+        other.send(EventApi.send(new NewOperatorEventJson("<em>a</em>", text, null)));
         try (Browser browser = Browser.start(program, Files.createTempDirectory(profile, "operator"))) {
             browser.open(mesh.node(1).client().loginUrl());
             shows(browser, "document.querySelector('#operator-events p')?.textContent", text);
@@ -198,11 +189,11 @@ class PageIT {
     private static String published(TestMesh mesh, DemoNode fetcher) throws IOException {
         byte[] bytes = new byte[CAPSULE_BYTES];
         new Random(3).nextBytes(bytes);
-        JsonNode published = TestMesh.publish(mesh.node(1), bytes, "on-its-way");
-        String id = published.path("capsule").path("capsuleId").asString("");
+        PublishedJson published = TestMesh.publishCapsule(mesh.node(1), bytes, "on-its-way");
+        String id = published.capsule().capsuleId();
         await("the manifest is known")
                 .atMost(TestMesh.LIMIT)
-                .until(() -> TestMesh.ids(fetcher, "capsules", "capsuleId").contains(id));
+                .until(() -> TestMesh.capsuleIds(fetcher).contains(id));
         return id;
     }
 

@@ -1,11 +1,14 @@
 package org.nonos.mesh.tests.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.admin.node.FindingJson;
+import org.nonos.mesh.admin.node.LayerJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.run.FreePorts;
 
@@ -20,17 +23,18 @@ class QuotedRealmIT {
         try (TestMesh mesh = TestMesh.start(
                 2, number -> settings.get(number - 1), folder -> OldDataIT.unpack("/data/format-3.zip", folder))) {
             DemoNode old = mesh.node(1);
-            assertThat(old.client().get("status").path("realm").asString("")).isEqualTo("“home”");
-            // A status leaves out the findings of a layer that is still busy starting.
-            await().atMost(TestMesh.LIMIT)
-                    .untilAsserted(() -> assertThat(old.client().get("status").findValuesAsString("remedy"))
-                            .anyMatch(it -> it.contains("mesh.realm=\"“home”\"")));
-            assertThat(TestMesh.fullStatus(mesh.node(2).client()).findValuesAsString("code"))
+            assertThat(old.client().send(NodeApi.status()).realm()).isEqualTo("“home”");
+            assertThat(TestMesh.fullStatus(old.client()).layers())
+                    .flatExtracting(LayerJson::findings)
+                    .extracting(FindingJson::remedy)
+                    .anyMatch(it -> it.contains("mesh.realm=\"“home”\""));
+            assertThat(TestMesh.fullStatus(mesh.node(2).client()).layers())
+                    .flatExtracting(LayerJson::findings)
+                    .extracting(FindingJson::code)
                     .doesNotContain("GATEWAY-REALM-QUOTES");
 
-            String invitation =
-                    old.client().postRepeatable("invitations", "{}").path("uri").asString("");
-            mesh.node(2).client().postRepeatable("invitations/accept", "{\"uri\":\"" + invitation + "\"}");
+            String invitation = old.client().send(PeerApi.invite()).uri();
+            mesh.node(2).client().send(PeerApi.accept(invitation));
             mesh.awaitLinked();
         }
     }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,10 +26,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.expose.ExposeApi;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.admin.peer.PeerJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.run.RerunJson;
+import org.nonos.mesh.admin.run.RunApi;
+import org.nonos.mesh.admin.run.RunJson;
+import org.nonos.mesh.admin.run.RunOptions;
+import org.nonos.mesh.admin.run.RunningReport;
 import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.demo.DemoNode;
-import tools.jackson.databind.JsonNode;
 
 /** Capsules that run, on two real nodes and by the commands that people type. */
 class RunningIT {
@@ -54,23 +65,19 @@ class RunningIT {
     }
 
     private static String publish(byte[] bytes, String name) throws IOException {
-        return TestMesh.publish(first, bytes, name)
-                .path("capsule")
-                .path("capsuleId")
-                .asString("");
+        return TestMesh.publishCapsule(first, bytes, name).capsule().capsuleId();
     }
 
-    private static JsonNode run(String id, String query) {
-        return first.client().postBytes("capsules/" + id + "/runs?" + query, new byte[0]);
+    private static RunJson run(String id, RunOptions options) {
+        return first.client().send(RunApi.start(id, new byte[0], options));
     }
 
-    private static String failure(JsonNode run) {
-        return await().atMost(TestMesh.LIMIT)
+    private static String failure(RunJson run) {
+        RunJson ended = await().atMost(TestMesh.LIMIT)
                 .until(
-                        () -> first.client().get("runs/" + run.path("runId").asString("") + "?wait=true"),
-                        it -> !it.path("state").asString("").equals("running"))
-                .path("failure")
-                .asString("ended by itself");
+                        () -> first.client().send(RunApi.await(run.runId())),
+                        it -> !it.state().equals("running"));
+        return Objects.requireNonNullElse(ended.failure(), "ended by itself");
     }
 
     @Test
@@ -79,56 +86,47 @@ class RunningIT {
         Path input = Files.write(folder.resolve("input"), new byte[70_000]);
         Typed ran = mesh(second.folder(), "capsule", "run", program, "--input", input, "--receipt", "--", "-a, b+c");
         assertThat(ran.done()).isEqualTo("hello, -a, b+c: 70000 bytes of input");
-        assertThat(second.client().get("capsules/" + program).path("holders").toString())
+        assertThat(second.client().send(CapsuleApi.show(program)).holders().toString())
                 .doesNotContain(TestMesh.address(second));
-        String record =
-                second.client().get("receipts/" + ran.id()).path("capsuleId").asString("");
+        String record = second.client().send(ReceiptApi.show(ran.id())).capsuleId();
         nodes.awaitEverywhere(record, ran.id());
-        first.client().put("runtime/capsules/" + record, "{\"digest\":\"" + record + "\"}");
-        assertThat(first.client()
-                        .get("runtime/capsules/" + record)
-                        .path("reported")
-                        .asBoolean(false))
-                .isTrue();
+        first.client().send(RunApi.report(record, new RunningReport(record, null)));
+        assertThat(first.client().send(RunApi.running(record)).reported()).isTrue();
         for (String id : List.of(program, record)) {
             assertThatThrownBy(() -> attest(id)).hasMessageContaining("only a run record that it has run");
         }
-        first.client().delete("runtime/capsules/" + record);
+        first.client().send(RunApi.stopCapsule(record));
         assertThat(mesh(first.folder(), "capsule", "check", ran.id()).done()).startsWith("same");
         attest(record);
     }
 
     @Test
     void aRunWithASecretInItsInputOrArgumentsGetsNoReceipt() throws Exception {
-        String runs =
-                "capsules/" + publish(TestModules.compiled(Path.of("../examples/hello.c")), "told.wasm") + "/runs";
+        String program = publish(TestModules.compiled(Path.of("../examples/hello.c")), "told.wasm");
         Path token = first.folder().resolve("gateway/admin-token");
-        Map.of("", Files.readAllBytes(token), "?arg=" + Files.readString(token), new byte[1])
-                .forEach((query, input) -> {
-                    JsonNode run = first.client().postBytes(runs + query, input);
+        Map.of(List.<String>of(), Files.readAllBytes(token), List.of(Files.readString(token)), new byte[1])
+                .forEach((arguments, input) -> {
+                    RunJson run = first.client()
+                            .send(RunApi.start(program, input, new RunOptions(arguments, "", null, null)));
                     failure(run);
-                    assertThatThrownBy(() -> first.client()
-                                    .post("runs/" + run.path("runId").asString("") + "/receipt", "{}"))
+                    assertThatThrownBy(() -> first.client().send(RunApi.attest(run.runId())))
                             .hasMessageContaining("contains this node's admin token");
                 });
     }
 
     private static void attest(String id) {
-        first.client().post("receipts", "{\"kind\":\"executed\",\"capsuleId\":\"" + id + "\"}");
+        first.client().send(ReceiptApi.prove(id, "executed"));
     }
 
     @Test
     void aRecordWithOneByteChangedDiffers() throws Exception {
         byte[] module = TestModules.compiled(Path.of("../examples/hello.c"));
         String program = publish(module, "honest.wasm");
-        JsonNode run = first.client().postBytes("capsules/" + program + "/runs?arg=a", new byte[] {1});
+        RunJson run = first.client()
+                .send(RunApi.start(program, new byte[] {1}, new RunOptions(List.of("a"), "", null, null)));
         failure(run);
         byte[] honest = TestMesh.content(
-                first,
-                first.client()
-                        .post("runs/" + run.path("runId").asString("") + "/receipt", "{}")
-                        .path("capsuleId")
-                        .asString(""));
+                first, first.client().send(RunApi.attest(run.runId())).capsuleId());
         assertThat(check(publish(honest, "run/copy"))).startsWith("same");
         // By docs/spec/runs.md: the argument, the input, the output's hash, the exit code, the steps; then the program.
         for (int at :
@@ -144,12 +142,10 @@ class RunningIT {
 
     private String check(String capsule) throws IOException {
         String receipt = first.client()
-                .post("receipts/import", "{\"encoded\":\"" + Liar.executed(first, capsule, folder) + "\"}")
-                .path("receiptId")
-                .asString("");
-        JsonNode answer = first.client().postBytes("receipts/" + receipt + "/rerun", new byte[0]);
-        return answer.path("verdict").asString("") + " "
-                + answer.path("sentence").asString("");
+                .send(ReceiptApi.importReceipt(Liar.executed(first, capsule, folder)))
+                .receiptId();
+        RerunJson answer = first.client().send(RunApi.rerun(receipt));
+        return answer.verdict() + " " + answer.sentence();
     }
 
     private record Hostile(String name, String end, Supplier<String> module) {
@@ -221,16 +217,22 @@ class RunningIT {
     @MethodSource("hostile")
     void eachEndsByItsLimitAndTheNodeGoesOn(Hostile it) throws Exception {
         String id = publish(TestModules.assembled(it.module().get()), it.name());
-        String link =
-                first.client().get("peers").findValuesAsString("remoteAddress").getFirst();
+        String link = first.client()
+                .list(PeerApi.list())
+                .map(PeerJson::remoteAddress)
+                .toList()
+                .getFirst();
         String end;
         try {
-            end = failure(run(id, "steps=20000000&seconds=" + (it.end().equals("longer than") ? 2 : 60)));
+            end = failure(run(id, new RunOptions(List.of(), "", it.end().equals("longer than") ? 2 : 60, 20_000_000L)));
         } catch (CtlFailure refusal) {
             end = refusal.getMessage();
         }
         assertThat(end).containsPattern(it.end());
-        assertThat(first.client().get("peers").findValuesAsString("remoteAddress"))
+        assertThat(first.client()
+                        .list(PeerApi.list())
+                        .map(PeerJson::remoteAddress)
+                        .toList())
                 .containsExactly(link);
     }
 
@@ -243,24 +245,24 @@ class RunningIT {
                         "capsule.json",
                         "{\"ask\":[\"clock\"]}".getBytes(UTF_8))),
                 "asks.zip");
-        assertThatThrownBy(() -> run(id, "")).hasMessageContaining("--allow clock");
+        assertThatThrownBy(() -> run(id, RunOptions.DEFAULT)).hasMessageContaining("--allow clock");
         awaitRunning(0);
-        JsonNode run = run(id, "allow=clock");
+        RunJson run = run(id, new RunOptions(List.of(), "clock", null, null));
         awaitRunning(1);
-        first.client().delete("runs/" + run.path("runId").asString(""));
+        first.client().send(RunApi.stop(run.runId()));
         assertThat(failure(run)).isEqualTo("it was stopped");
-        assertThatThrownBy(() -> first.client().post("runs/" + run.path("runId").asString("") + "/receipt", "{}"))
+        assertThatThrownBy(() -> first.client().send(RunApi.attest(run.runId())))
                 .hasMessageContaining("real clock");
         awaitRunning(0);
     }
 
     private static void awaitRunning(int count) {
         await().atMost(TestMesh.LIMIT)
-                .until(() -> first.client().get("state").path("running").asInt(-1) == count);
+                .until(() -> first.client().send(NodeApi.roots()).running() == count);
     }
 
     private static String socks() {
-        return second.client().get("services").path("socks").asString("");
+        return second.client().send(ExposeApi.list()).socks();
     }
 
     private static void answers(String url, String text) {
@@ -336,7 +338,7 @@ class RunningIT {
         assertThat(mesh(first.folder(), "capsule", "ps").done())
                 .contains(next, program)
                 .doesNotContain(site);
-        List.of(next, program).forEach(id -> first.client().delete("runtime/capsules/" + id));
+        List.of(next, program).forEach(id -> first.client().send(RunApi.stopCapsule(id)));
         awaitRunning(0);
     }
 

@@ -19,8 +19,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.admin.expose.ExposeApi;
+import org.nonos.mesh.admin.expose.NewServiceJson;
+import org.nonos.mesh.admin.expose.ServiceJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.demo.DemoNode;
-import tools.jackson.databind.JsonNode;
 
 /** A web server behind one node is read from another through SOCKS5: under the node's address, and under one of its own. */
 @Uses(Uses.Resource.SHARED_MESH)
@@ -46,13 +49,13 @@ class ServicesIT {
         server.stop(0);
     }
 
-    private static JsonNode expose(DemoNode node, boolean atNode) {
-        String body = "{\"targetPort\":" + server.getAddress().getPort() + ",\"atNode\":" + atNode + "}";
-        return node.client().post("services", body);
+    private static ServiceJson expose(DemoNode node, boolean atNode) {
+        return node.client()
+                .send(ExposeApi.add(new NewServiceJson(server.getAddress().getPort(), null, atNode, null)));
     }
 
     private static String socks(DemoNode node) {
-        return node.client().get("services").path("socks").asString("");
+        return node.client().send(ExposeApi.list()).socks();
     }
 
     private static byte[] curl(DemoNode from, String url) throws IOException, InterruptedException {
@@ -78,7 +81,7 @@ class ServicesIT {
     @Test
     void curlReadsAPublicServiceOfAnotherNode(TestMesh mesh) throws Exception {
         assumeCurl();
-        String address = expose(mesh.node(2), true).path("address").asString("");
+        String address = expose(mesh.node(2), true).address();
         assertThat(address).isEqualTo(TestMesh.address(mesh.node(2)));
         assertThat(Arrays.mismatch(curl(mesh.node(1), "http://" + address + "/"), PAGE))
                 .isEqualTo(-1);
@@ -86,27 +89,21 @@ class ServicesIT {
 
     @Test
     void aHiddenServiceIsReadByCurlAndByAnyProgramThatSpeaksSocks(TestMesh mesh) throws Exception {
-        JsonNode added = expose(mesh.node(3), false);
-        String address = added.path("address").asString("");
+        ServiceJson added = expose(mesh.node(3), false);
+        String address = added.address();
         assertThat(address).endsWith("c.mesh").isNotEqualTo(TestMesh.address(mesh.node(3)));
         await("it can be reached")
                 .atMost(TestMesh.LIMIT)
-                .until(() -> mesh.node(3)
-                        .client()
-                        .get("services")
-                        .path("items")
-                        .valueStream()
-                        .anyMatch(
-                                service -> service.path("address").asString("").equals(address)
-                                        && service.path("introductionPoints").asInt(0) == 3
-                                        && service.path("keepers").asInt(0) == SharedMesh.NODES));
+                .until(() -> mesh.node(3).client().send(ExposeApi.list()).items().stream()
+                        .anyMatch(service -> service.address().equals(address)
+                                && service.introductionPoints() == 3
+                                && service.keepers() == SharedMesh.NODES));
         // Each of the five is a directory, so the host has just uploaded to itself.
         String host = TestMesh.address(mesh.node(3));
-        assertThat(mesh.node(3).client().get("circuits?limit=200").path("items"))
-                .anySatisfy(
-                        circuit -> assertThat(circuit.path("path").valueStream().map(JsonNode::asString))
-                                .hasSizeGreaterThanOrEqualTo(3)
-                                .endsWith(host));
+        assertThat(mesh.node(3).client().send(PeerApi.circuits(200)).items())
+                .anySatisfy(circuit -> assertThat(circuit.path())
+                        .hasSizeGreaterThanOrEqualTo(3)
+                        .endsWith(host));
         assertThat(Arrays.mismatch(get(mesh.node(5), address), PAGE)).isEqualTo(-1);
         assumeCurl();
         assertThat(Arrays.mismatch(curl(mesh.node(4), "http://" + address + "/"), PAGE))

@@ -13,7 +13,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.node.StatusJson;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.admin.peer.PeerJson;
+import org.nonos.mesh.admin.receipt.ReceiptApi;
+import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoNode;
@@ -104,15 +116,13 @@ public final class TestMesh implements AutoCloseable {
     }
 
     /** The status once it has all layers up. It leaves out a layer that takes 800 ms to answer, as any may on a busy machine. */
-    public static JsonNode fullStatus(NodeClient client) {
+    public static StatusJson fullStatus(NodeClient client) {
         return await("all layers up")
                 .atMost(LIMIT)
                 .until(
-                        () -> client.get("status"),
-                        status -> status.path("layers")
-                                        .valueStream()
-                                        .filter(layer ->
-                                                layer.path("state").asString("").equals("up"))
+                        () -> client.send(NodeApi.status()),
+                        status -> status.layers().stream()
+                                        .filter(layer -> layer.state().equals("up"))
                                         .count()
                                 == Layer.values().length);
     }
@@ -129,35 +139,48 @@ public final class TestMesh implements AutoCloseable {
 
     private static void tellState(DemoNode node) {
         System.out.println("--- node " + node.number() + ", linked to " + linkedPeers(node) + ", "
-                + ids(node, "capsules", "capsuleId").size() + " manifests, "
-                + ids(node, "receipts", "receiptId").size() + " receipts");
-        System.out.println(node.client().get("state"));
-        System.out.println(node.client().get("status"));
+                + capsuleIds(node).size() + " manifests, "
+                + receiptIds(node).size() + " receipts");
+        System.out.println(node.client().send(NodeApi.roots()));
+        System.out.println(node.client().send(NodeApi.status()));
     }
 
     Set<String> roots() {
         Set<String> roots = new HashSet<>();
-        nodes().forEach(node ->
-                roots.add(node.client().get("state").path("root").asString("")));
+        nodes().forEach(node -> roots.add(node.client().send(NodeApi.roots()).root()));
         return roots;
     }
 
     public static String address(DemoNode node) {
-        return node.client().get("status").path("onionAddress").asString("");
+        return node.client().send(NodeApi.status()).onionAddress();
     }
 
     static Set<String> linkedPeers(DemoNode node) {
-        Set<String> linked = new HashSet<>();
-        for (JsonNode peer : node.client().get("peers?limit=200").path("items")) {
-            if (peer.path("linked").asBoolean(false)) {
-                linked.add(peer.path("onionAddress").asString(""));
-            }
-        }
-        return linked;
+        return node.client()
+                .list(PeerApi.list())
+                .filter(PeerJson::linked)
+                .map(PeerJson::onionAddress)
+                .collect(Collectors.toSet());
+    }
+
+    public static PublishedJson publishCapsule(DemoNode node, byte[] bytes, String name) {
+        return publishCapsule(node.client(), bytes, name);
+    }
+
+    public static PublishedJson publishCapsule(NodeClient client, byte[] bytes, String name) {
+        return client.send(CapsuleApi.publish(bytes, name, "1").repeatable());
+    }
+
+    static Set<String> capsuleIds(DemoNode node) {
+        return node.client().list(CapsuleApi.list()).map(CapsuleJson::capsuleId).collect(Collectors.toSet());
+    }
+
+    static Set<String> receiptIds(DemoNode node) {
+        return node.client().list(ReceiptApi.list()).map(ReceiptJson::receiptId).collect(Collectors.toSet());
     }
 
     /** @return the node's answer to the acknowledged publication */
-    public static JsonNode publish(DemoNode node, byte[] bytes, String name) throws IOException {
+    static JsonNode publish(DemoNode node, byte[] bytes, String name) throws IOException {
         Path file = Files.createTempFile("mesh-capsule-", ".bin");
         try {
             Files.write(file, bytes);
@@ -185,8 +208,8 @@ public final class TestMesh implements AutoCloseable {
             await("manifest and receipt at node " + node.number())
                     .atMost(LIMIT)
                     .pollInterval(POLL)
-                    .until(() -> ids(node, "capsules", "capsuleId").contains(capsuleId)
-                            && ids(node, "receipts", "receiptId").contains(receiptId));
+                    .until(() -> capsuleIds(node).contains(capsuleId)
+                            && receiptIds(node).contains(receiptId));
         }
     }
 
@@ -194,22 +217,23 @@ public final class TestMesh implements AutoCloseable {
         await("the receipt everywhere")
                 .atMost(LIMIT)
                 .pollInterval(POLL)
-                .until(() -> nodes().stream()
-                        .allMatch(node -> ids(node, "receipts", "receiptId").contains(receiptId)));
+                .until(() -> nodes().stream().allMatch(node -> receiptIds(node).contains(receiptId)));
     }
 
     /** Fetches and returns the transfer as it ended. */
-    public static JsonNode fetch(DemoNode node, String capsuleId) {
-        String id = node.client()
-                .post("capsules/" + capsuleId + "/fetch", "{}")
-                .path("transferId")
-                .asString("");
+    public static TransferJson fetch(DemoNode node, String capsuleId) {
+        return fetch(node.client(), capsuleId);
+    }
+
+    public static TransferJson fetch(NodeClient client, String capsuleId) {
+        String id =
+                client.send(CapsuleApi.fetch(capsuleId, FetchOptions.DEFAULT)).transferId();
         return await("the fetch has ended")
                 .atMost(LIMIT)
                 .pollInterval(POLL)
                 .until(
-                        () -> node.client().get("transfers/" + id),
-                        transfer -> !transfer.path("state").asString("").equals("running"));
+                        () -> client.send(CapsuleApi.transfer(id)),
+                        transfer -> !transfer.state().equals("running"));
     }
 
     static byte[] content(DemoNode node, String capsuleId) throws IOException {

@@ -8,8 +8,6 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Capability;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +16,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -29,7 +26,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.expose.ExposeApi;
+import org.nonos.mesh.admin.expose.NewServiceJson;
+import org.nonos.mesh.admin.node.LayerJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.node.StatusJson;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.admin.peer.PeerJson;
+import org.nonos.mesh.admin.run.RunApi;
+import org.nonos.mesh.admin.run.RunJson;
+import org.nonos.mesh.admin.run.RunOptions;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoProgram;
 import org.nonos.mesh.tests.acceptance.TestMesh;
@@ -38,7 +47,6 @@ import org.nonos.mesh.tests.observability.Observability;
 import org.nonos.mesh.tests.observability.Observability.Query;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Network;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Two nodes, each six containers on Docker networks of its own, whose gateways meet on a third. The tests tell one
@@ -59,9 +67,6 @@ class TwoClustersIT {
     private static ClusterPrometheus prometheus;
     private static NodeClient blueClient;
     private static NodeClient greenClient;
-
-    @TempDir
-    private static Path folder;
 
     @BeforeAll
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -120,10 +125,10 @@ class TwoClustersIT {
     @Test
     @Order(2)
     void nodesJoinByInvitation() throws Exception {
-        String invitation = blueClient.post("invitations", "{}").path("uri").asString("");
+        String invitation = blueClient.send(PeerApi.invite()).uri();
         assertThat(invitation).isNotEmpty();
 
-        greenClient.post("invitations/accept", "{\"uri\": \"" + invitation + "\"}");
+        greenClient.send(PeerApi.accept(invitation));
 
         await().atMost(LIMIT).until(() -> linkedPeers(blueClient) == 1 && linkedPeers(greenClient) == 1);
     }
@@ -135,13 +140,9 @@ class TwoClustersIT {
         System.out.println("capsule seed " + seed);
         byte[] bytes = new byte[CAPSULE_BYTES];
         new Random(seed).nextBytes(bytes);
-        Path file = Files.write(folder.resolve("capsule.bin"), bytes);
-
-        String capsuleId = blueClient
-                .publish(file, "capsule.bin", "1")
-                .path("capsule")
-                .path("capsuleId")
-                .asString("");
+        String capsuleId = TestMesh.publishCapsule(blueClient, bytes, "capsule.bin")
+                .capsule()
+                .capsuleId();
         await().atMost(LIMIT).until(() -> has(greenClient, capsuleId));
         // A path needs the relays' records; right after joining they may still be on their way.
         await().atMost(LIMIT)
@@ -164,9 +165,8 @@ class TwoClustersIT {
         String expected =
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(page));
         String address = blueClient
-                .post("services", "{\"targetPort\":" + BesideGateway.port() + ",\"atNode\":true}")
-                .path("address")
-                .asString("");
+                .send(ExposeApi.add(new NewServiceJson(BesideGateway.port(), null, true, null)))
+                .address();
         try (BesideGateway _ = BesideGateway.serving(blue, "page.bin", page);
                 BesideGateway reader = BesideGateway.reading(green)) {
             assertThat(reader.sha256Of(address, "page.bin", 0)).isEqualTo(expected);
@@ -177,7 +177,7 @@ class TwoClustersIT {
     }
 
     private static long cycle(NodeClient client) {
-        return client.get("state").path("cycle").asLong(-1);
+        return client.send(NodeApi.roots()).cycle();
     }
 
     @Test
@@ -212,7 +212,7 @@ class TwoClustersIT {
 
         await().atMost(LIMIT).untilAsserted(() -> {
             long begun = System.nanoTime();
-            Map<String, String> now = layerStates(blueClient.get("status"));
+            Map<String, String> now = layerStates(blueClient.send(NodeApi.status()));
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(1));
             assertThat(now.get("gossip")).isNotEqualTo(before.get("gossip"));
             for (String service : DockerHere.SERVICES) {
@@ -221,12 +221,13 @@ class TwoClustersIT {
                 }
             }
         });
-        assertThat(blueClient.get("capsules?limit=10").path("items")).isNotEmpty();
-        assertThat(blueClient.get("state").path("root").asString("")).isNotEmpty();
+        assertThat(blueClient.list(CapsuleApi.list())).isNotEmpty();
+        assertThat(blueClient.send(NodeApi.roots()).root()).isNotEmpty();
         assertThat(linkedPeers(blueClient)).isEqualTo(1);
 
         blue.startAgain("gossip");
-        await().atMost(LIMIT).until(() -> layerStates(blueClient.get("status")).equals(before));
+        await().atMost(LIMIT)
+                .until(() -> layerStates(blueClient.send(NodeApi.status())).equals(before));
     }
 
     /** Of the two, only the second has opted in; before a ceremony its receipts are a ring's. */
@@ -248,72 +249,57 @@ class TwoClustersIT {
         assertThat(runtime.getMounts())
                 .singleElement()
                 .matches(mount -> mount.getName().contains("runtime"));
-        String runs = "capsules/"
-                + blueClient
-                        .publish(Files.write(folder.resolve("hello.wasm"), DemoProgram.module()), "hello.wasm", "1")
-                        .path("capsule")
-                        .path("capsuleId")
-                        .asString("")
-                + "/runs";
-        String run =
-                "runs/" + blueClient.postBytes(runs, new byte[0]).path("runId").asString("");
-        blueClient.get(run + "?wait=true");
-        try (InputStream output = blueClient.bytes(run + "/output")) {
+        String program = TestMesh.publishCapsule(blueClient, DemoProgram.module(), "hello.wasm")
+                .capsule()
+                .capsuleId();
+        Call<RunJson> start = RunApi.start(program, new byte[0], RunOptions.DEFAULT);
+
+        String run = blueClient.send(start).runId();
+        await().atMost(LIMIT)
+                .until(() -> !blueClient.send(RunApi.await(run)).state().equals("running"));
+
+        try (InputStream output = blueClient.send(RunApi.output(run)).stream()) {
             assertThat(output).hasContent(DemoProgram.GREETING);
         }
 
         blue.kill("runtime");
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThatThrownBy(() -> blueClient.postBytes(runs, new byte[0]))
-                        .hasMessageContaining("called runtime"));
+                .untilAsserted(
+                        () -> assertThatThrownBy(() -> blueClient.send(start)).hasMessageContaining("called runtime"));
     }
 
     private static List<String> findings(NodeClient client, String layer) {
         List<String> codes = new ArrayList<>();
-        for (JsonNode each : TestMesh.fullStatus(client).path("layers")) {
-            if (layer.equals(each.path("name").asString(""))) {
-                each.path("findings")
-                        .forEach(finding -> codes.add(finding.path("code").asString("")));
+        for (LayerJson each : TestMesh.fullStatus(client).layers()) {
+            if (layer.equals(each.name())) {
+                each.findings().forEach(finding -> codes.add(finding.code()));
             }
         }
         return codes;
     }
 
     private static long linkedPeers(NodeClient client) {
-        long linked = 0;
-        for (JsonNode peer : client.get("peers?limit=100").path("items")) {
-            linked += peer.path("linked").asBoolean(false) ? 1 : 0;
-        }
-        return linked;
+        return client.list(PeerApi.list()).filter(PeerJson::linked).count();
     }
 
     private static boolean has(NodeClient client, String capsuleId) {
-        for (JsonNode capsule : client.get("capsules?limit=100").path("items")) {
-            if (capsuleId.equals(capsule.path("capsuleId").asString(""))) {
-                return true;
-            }
-        }
-        return false;
+        return client.list(CapsuleApi.list())
+                .anyMatch(capsule -> capsule.capsuleId().equals(capsuleId));
     }
 
     /** Runs one transfer to its end and returns how it ended: "done", or why not. */
     private static String fetch(NodeClient client, String capsuleId) throws Exception {
-        String transfer = client.post("capsules/" + capsuleId + "/fetch", "{}")
-                .path("transferId")
-                .asString("");
-        Callable<JsonNode> progress = () -> client.get("transfers/" + transfer);
-        JsonNode end = await().atMost(LIMIT)
-                .until(progress, now -> now.path("state").asString("").matches("done|failed"));
-        String state = end.path("state").asString("");
+        TransferJson end = TestMesh.fetch(client, capsuleId);
+        String state = end.state();
         return "failed".equals(state)
-                ? "failed: " + end.path("failure").asString("") + "; findings " + findings(client, "routing")
+                ? "failed: " + end.failure() + "; findings " + findings(client, "routing")
                 : state;
     }
 
-    private static Map<String, String> layerStates(JsonNode status) {
+    private static Map<String, String> layerStates(StatusJson status) {
         Map<String, String> states = new HashMap<>();
-        for (JsonNode layer : status.path("layers")) {
-            states.put(layer.path("name").asString(""), layer.path("state").asString(""));
+        for (LayerJson layer : status.layers()) {
+            states.put(layer.name(), layer.state());
         }
         return states;
     }

@@ -22,7 +22,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.tests.acceptance.TestMesh;
 import org.nonos.mesh.tests.acceptance.Typed;
 import org.nonos.mesh.tests.acceptance.Uses;
 import org.nonos.mesh.tests.cluster.DockerHere;
@@ -59,12 +63,11 @@ class PodsIT {
             String identity;
             try (NodeClient first = client(podman, 0);
                     NodeClient second = client(podman, 1)) {
-                capsule = first.publish(Files.write(folder.resolve("capsule"), content), "capsule", "1")
-                        .path("capsule")
-                        .path("capsuleId")
-                        .asString("");
+                capsule = TestMesh.publishCapsule(first, content, "capsule")
+                        .capsule()
+                        .capsuleId();
                 await().atMost(LIMIT).ignoreExceptions().until(() -> fetched(second, capsule));
-                identity = second.get("status").path("onionAddress").asString("");
+                identity = second.send(NodeApi.status()).onionAddress();
             }
 
             podman.run("pod", "rm", "--force", "--time", "0", name(1)).done();
@@ -73,7 +76,7 @@ class PodsIT {
             helmTestPasses(podman);
             try (NodeClient again = client(podman, 1);
                     InputStream kept = again.content(capsule)) {
-                assertThat(again.get("status").path("onionAddress").asString(""))
+                assertThat(again.send(NodeApi.status()).onionAddress())
                         .isNotEmpty()
                         .isEqualTo(identity);
                 assertThat(kept).hasBinaryContent(content);
@@ -130,10 +133,10 @@ class PodsIT {
     }
 
     private static boolean fetched(NodeClient node, String capsule) {
-        if (node.get("capsules/" + capsule).path("held").asBoolean(false)) {
+        if (node.send(CapsuleApi.show(capsule)).held()) {
             return true;
         }
-        node.post("capsules/" + capsule + "/fetch", "{}");
+        node.send(CapsuleApi.fetch(capsule, FetchOptions.DEFAULT));
         return false;
     }
 }

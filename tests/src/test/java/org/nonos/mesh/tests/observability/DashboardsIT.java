@@ -14,12 +14,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.tests.acceptance.Figures;
 import org.nonos.mesh.tests.acceptance.TestMesh;
 import org.nonos.mesh.tests.acceptance.Uses;
 import org.nonos.mesh.tests.observability.Observability.Query;
-import tools.jackson.databind.JsonNode;
 
 /** Five nodes with real traffic, scraped by a real Prometheus that runs the repository's configuration files. */
 @Uses(Uses.Resource.SHARED_MESH)
@@ -48,10 +48,10 @@ class DashboardsIT {
     private static void traffic(TestMesh mesh) throws IOException {
         byte[] bytes = new byte[1 << 20];
         new Random(7).nextBytes(bytes);
-        JsonNode published = TestMesh.publish(mesh.node(1), bytes, "capsule.bin");
-        String id = published.path("capsule").path("capsuleId").asString("");
-        mesh.awaitEverywhere(id, published.path("receipt").path("receiptId").asString(""));
-        assertThat(TestMesh.fetch(mesh.node(4), id).path("state").asString("")).isEqualTo("done");
+        PublishedJson published = TestMesh.publishCapsule(mesh.node(1), bytes, "capsule.bin");
+        String id = published.capsule().capsuleId();
+        mesh.awaitEverywhere(id, published.receipt().receiptId());
+        assertThat(TestMesh.fetch(mesh.node(4), id).state()).isEqualTo("done");
     }
 
     @AfterAll
