@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -42,6 +44,7 @@ final class Browser implements AutoCloseable {
     // The driver hands out each log entry once.
     private final List<String> requested = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();
+    private final Set<String> busyUrls = new HashSet<>();
 
     private Browser(ChromeDriver driver) {
         this.driver = driver;
@@ -139,19 +142,29 @@ final class Browser implements AutoCloseable {
 
     /** Every address that the page asked for. */
     List<String> requested() {
+        readNetworkLog();
+        return List.copyOf(requested);
+    }
+
+    /** Script errors, refused resources and the like; but not a 503 with Retry-After, which a healthy node sends on a busy machine. */
+    List<String> complaints() {
+        driver.manage().logs().get(LogType.BROWSER).forEach(entry -> complaints.add(entry.getMessage()));
+        readNetworkLog();
+        return complaints.stream()
+                .filter(text -> !(text.contains("status of 503") && busyUrls.contains(text.split(" ")[0])))
+                .toList();
+    }
+
+    private void readNetworkLog() {
         for (LogEntry entry : driver.manage().logs().get(LogType.PERFORMANCE)) {
             JsonNode event = JSON.readTree(entry.getMessage()).required("message");
             if (event.required("method").asString().equals("Network.requestWillBeSent")) {
                 requested.add(event.requiredAt("/params/request/url").asString());
+            } else if (event.at("/params/response/headers").propertyNames().stream()
+                    .anyMatch("Retry-After"::equalsIgnoreCase)) {
+                busyUrls.add(event.requiredAt("/params/response/url").asString());
             }
         }
-        return List.copyOf(requested);
-    }
-
-    /** Script errors, refused resources and the like. */
-    List<String> complaints() {
-        driver.manage().logs().get(LogType.BROWSER).forEach(entry -> complaints.add(entry.getMessage()));
-        return List.copyOf(complaints);
     }
 
     @Override
