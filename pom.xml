@@ -812,11 +812,6 @@
     </profile>
     <profile>
       <id>sbom</id>
-      <activation>
-        <property>
-          <name>!sbom.skip</name>
-        </property>
-      </activation>
       <build>
         <plugins>
           <plugin>
