@@ -31,17 +31,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- With the optimising compiler: AES by the processor's instructions is its alone, and these tests encipher much. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>@{argLine} ${mesh.jvm.flags} -XX:+UseSerialGC -Xmx1g</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>
