@@ -38,7 +38,7 @@
     <!-- The forwarding plane alone, which needs no framework. -->
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-service</artifactId>
+      <artifactId>gateway-core</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
