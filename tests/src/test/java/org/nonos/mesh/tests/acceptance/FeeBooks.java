@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
+import org.nonos.mesh.admin.fee.AccountJson;
+import org.nonos.mesh.admin.fee.BillJson;
+import org.nonos.mesh.admin.fee.FeeApi;
+import org.nonos.mesh.admin.fee.FeesJson;
 import org.nonos.mesh.ctl.demo.DemoNode;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /** What nodes show of their accounts. */
 final class FeeBooks {
@@ -22,18 +24,16 @@ final class FeeBooks {
     /** Until the node's claims have fallen below its net earnings by its paid bills, each counted once, and by no others. */
     static void awaitPaidBillsTakenOff(DemoNode creditor) {
         soon("paid bills taken off the debt").untilAsserted(() -> {
-            JsonNode fees = fees(creditor);
-            long paid = fees.path("bills")
-                    .valueStream()
-                    .filter(bill -> bill.path("state").asString("").equals("paid"))
-                    .mapToLong(bill -> bill.path("units").asLong(0))
+            FeesJson fees = fees(creditor);
+            long paid = fees.bills().stream()
+                    .filter(bill -> bill.state().equals("paid"))
+                    .mapToLong(BillJson::units)
                     .sum();
-            long earned = total(fees, "relaying") + total(fees, "seeding") - total(fees, "spentOnCircuits");
+            long earned = fees.total().relaying()
+                    + fees.total().seeding()
+                    - fees.total().spentOnCircuits();
             long claims = balance(fees)
-                    + fees.path("accounts")
-                            .valueStream()
-                            .mapToLong(FeeBooks::uncovered)
-                            .sum();
+                    + fees.accounts().stream().mapToLong(AccountJson::uncovered).sum();
             assertThat(earned - claims).as("%s", fees).isCloseTo(paid, within(MAX_LOST_UNITS));
         });
     }
@@ -41,7 +41,7 @@ final class FeeBooks {
     /** Until every debt has its cheque, so that the balances of all nodes add up to zero. */
     static void awaitAddingUp(TestMesh mesh) {
         soon("balances that add up").untilAsserted(() -> {
-            List<JsonNode> all = mesh.nodes().stream().map(FeeBooks::fees).toList();
+            List<FeesJson> all = mesh.nodes().stream().map(FeeBooks::fees).toList();
             assertThat(all.stream().mapToLong(FeeBooks::balance).sum())
                     .as("the sum of the balances in %s", all)
                     .isZero();
@@ -49,39 +49,30 @@ final class FeeBooks {
     }
 
     /** Without proofs, for which some cheques are always under way. */
-    private static long balance(JsonNode fees) {
-        return fees.path("balance").asLong(0) + total(fees, "spentOnProofs") - total(fees, "proofs");
-    }
-
-    private static long total(JsonNode fees, String name) {
-        return fees.required("total").required(name).asLong();
+    private static long balance(FeesJson fees) {
+        return fees.balance() + fees.total().spentOnProofs() - fees.total().proofs();
     }
 
     static long spent(DemoNode node) {
-        return fees(node).path("total").path("spentOnCircuits").asLong(0);
+        return fees(node).total().spentOnCircuits();
     }
 
-    static long uncovered(JsonNode account) {
-        return account.path("uncovered").asLong(0);
-    }
-
-    static JsonNode account(DemoNode at, String peer) {
-        return find(fees(at).path("accounts"), "peer", peer);
-    }
-
-    static JsonNode bill(DemoNode at, String id) {
-        return find(fees(at).path("bills"), "billId", id);
-    }
-
-    static JsonNode fees(DemoNode node) {
-        return node.client().get("fees");
-    }
-
-    private static JsonNode find(JsonNode list, String field, String value) {
-        return list.valueStream()
-                .filter(item -> item.path(field).asString("").equals(value))
+    static AccountJson account(DemoNode at, String peer) {
+        return fees(at).accounts().stream()
+                .filter(it -> it.peer().equals(peer))
                 .findFirst()
-                .orElse(MissingNode.getInstance());
+                .orElse(new AccountJson(peer, 0, 0, 0, 0, 0, false));
+    }
+
+    static BillJson bill(DemoNode at, String id) {
+        return fees(at).bills().stream()
+                .filter(it -> it.billId().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("node " + at.number() + " has no bill " + id));
+    }
+
+    static FeesJson fees(DemoNode node) {
+        return node.client().send(FeeApi.statement());
     }
 
     static ConditionFactory soon(String what) {

@@ -5,7 +5,6 @@ import static org.nonos.mesh.tests.acceptance.FeeBooks.bill;
 import static org.nonos.mesh.tests.acceptance.FeeBooks.fees;
 import static org.nonos.mesh.tests.acceptance.FeeBooks.soon;
 import static org.nonos.mesh.tests.acceptance.FeeBooks.spent;
-import static org.nonos.mesh.tests.acceptance.FeeBooks.uncovered;
 import static org.nonos.mesh.tests.acceptance.PageIT.shows;
 import static org.nonos.mesh.tests.acceptance.TestMesh.address;
 
@@ -30,9 +29,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.admin.fee.AccountJson;
+import org.nonos.mesh.admin.fee.BillJson;
+import org.nonos.mesh.admin.fee.FeeApi;
+import org.nonos.mesh.admin.fee.FeesJson;
+import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.demo.DemoNode;
-import tools.jackson.databind.JsonNode;
 
 /**
  * What fees need real processes for: wallets, the command line, the page, kill -9. The payer fetches from each of the other two
@@ -134,7 +140,7 @@ class FeesIT {
 
         assertThat(fetched.done()).contains("verified", "circuits: ");
         assertThat(fetched.err()).contains("few others pay fare 3");
-        payer.client().delete("capsules/" + payeesCapsule);
+        payer.client().send(CapsuleApi.remove(payeesCapsule));
         soon("the cheque").until(() -> debtTo(neighbour) > FeeBooks.MAX_LOST_UNITS);
         FeeBooks.awaitAddingUp(mesh);
         assertThat(spent(payer)).isBetween(1L, 3_000L);
@@ -148,17 +154,16 @@ class FeesIT {
         neighbour.start("--mesh.trust.fees.enabled=false");
         soon("back").until(neighbour::isReady);
         mesh.awaitLinked();
-        soon("word of it").until(() -> payee.client().get("market").toString().contains("would leave you"));
-        JsonNode before = fees(neighbour);
+        soon("word of it")
+                .until(() -> payee.client().send(FeeApi.market()).toString().contains("would leave you"));
+        FeesJson before = fees(neighbour);
 
-        assertThat(fetch(neighbour, payeesCapsule, 1).path("fare").asString(""))
-                .isEqualTo("free: fees are switched off");
-        assertThat(fetch(payee, neighboursCapsule, 1).path("fare").asString(""))
-                .startsWith("free: fare 1 would leave you");
+        assertThat(fetch(neighbour, payeesCapsule, 1).fare()).isEqualTo("free: fees are switched off");
+        assertThat(fetch(payee, neighboursCapsule, 1).fare()).startsWith("free: fare 1 would leave you");
 
-        assertThat(before.path("enabled").asBoolean(true)).isFalse();
-        assertThat(fees(neighbour).path("total")).isEqualTo(before.path("total"));
-        assertThat(account(payee, neighbour).path("creditGot").asLong(0)).isZero();
+        assertThat(before.enabled()).isFalse();
+        assertThat(fees(neighbour).total()).isEqualTo(before.total());
+        assertThat(account(payee, neighbour).creditGot()).isZero();
     }
 
     @Test
@@ -191,10 +196,10 @@ class FeesIT {
         awaitBill(payee, second.id, "refused");
         assertThat(payeesWallet.answers("/check", second.id)).containsOnly("{\"paid\":\"no\"}");
         assertThat(payeesWallet.coins()).isEqualTo(second.payeesCoins);
-        long disputed = bill(payee, second.id).path("units").asLong(0);
+        long disputed = bill(payee, second.id).units();
         soon("the sum in dispute")
                 .untilAsserted(
-                        () -> assertThat(uncovered(account(payer, payee))).isEqualTo(disputed));
+                        () -> assertThat(account(payer, payee).uncovered()).isEqualTo(disputed));
         FeeBooks.awaitPaidBillsTakenOff(payee);
     }
 
@@ -209,7 +214,7 @@ class FeesIT {
             bill.pay();
             soon("asked twice")
                     .until(() -> payeesWallet.answers("/check", bill.id).size() >= 2);
-            assertThat(bill(payee, bill.id).path("state").asString("")).isEqualTo("checking");
+            assertThat(bill(payee, bill.id).state()).isEqualTo("checking");
         } finally {
             mint.kill();
             mint.start();
@@ -269,8 +274,8 @@ class FeesIT {
             browser.open(neighbour.client().loginUrl());
             press(browser, "#accounts button[aria-label='Bill " + address(payer).substring(0, 8) + "']");
             shows(browser, "document.querySelector('#bills button')?.textContent", "Mark paid…");
-            JsonNode bill = fees(neighbour).path("bills").path(0);
-            String id = bill.path("billId").asString("");
+            BillJson bill = fees(neighbour).bills().getFirst();
+            String id = bill.billId();
             shows(browser, "document.getElementById('fees-relaying').getBBox().height > 0", "true");
             shows(browser, "document.querySelector('#fares tr').cells[1].textContent", "739,101 units, 7,049 sat");
             browser.evaluate("document.getElementById('fees').scrollIntoView()");
@@ -333,20 +338,19 @@ class FeesIT {
             owe(payee, neighboursCapsule);
             payersCoins = payersWallet.coins();
             payeesCoins = payeesWallet.coins();
-            String asked = payee.client().json().put("peer", address(payer)).toString();
-            id = payee.client().post("fees/bills", asked).path("billId").asString("");
+            id = payee.client().send(FeeApi.bill(address(payer))).billId();
             awaitBill(payer, id, "open");
         }
 
         void pay() {
-            payer.client().post("fees/bills/" + id + "/payment", "{}");
+            payer.client().send(FeeApi.pay(id));
         }
 
         void awaitPaidOnce() throws Exception {
             awaitBill(payee, id, "paid");
-            JsonNode bill = awaitBill(payer, id, "paid");
-            long amount = bill.path("amount").asLong(0);
-            assertThat(amount).isEqualTo(bill.path("units").asLong(0) * 10_000 >> 20);
+            BillJson bill = awaitBill(payer, id, "paid");
+            long amount = bill.amount();
+            assertThat(amount).isEqualTo(bill.units() * 10_000 >> 20);
             assertThat(payersWallet.coins()).isEqualTo(payersCoins - amount);
             assertThat(payeesWallet.coins()).isEqualTo(payeesCoins + amount);
             assertTakenOff(payee, bill);
@@ -361,75 +365,69 @@ class FeesIT {
     private static void awaitCreditAndPaths() {
         for (DemoNode node : mesh.nodes()) {
             soon("credit")
-                    .untilAsserted(() -> assertThat(fees(node).path("accounts").valueStream())
-                            .filteredOn(account -> account.path("creditGot").asLong(0) >= FIRST_CREDIT_UNITS)
+                    .untilAsserted(() -> assertThat(fees(node).accounts().stream())
+                            .filteredOn(account -> account.creditGot() >= FIRST_CREDIT_UNITS)
                             .hasSize(2));
         }
         soon("three links")
-                .untilAsserted(() -> assertThat(
-                                payer.client().get("topology").path("edges").valueStream())
-                        .filteredOn(edge -> edge.path("bothSigned").asBoolean(false))
+                .untilAsserted(() -> assertThat(payer.client().send(PeerApi.topology()).edges().stream())
+                        .filteredOn(edge -> edge.bothSigned())
                         .hasSize(3));
     }
 
     /** The payer fetches through the creditor, which then has a cheque that is worth a bill. */
     private static void owe(DemoNode creditor, String capsule) {
         long before = debtTo(creditor);
-        assertThat(fetch(payer, capsule, 3).path("fare").asString("")).startsWith("fare 3");
+        assertThat(fetch(payer, capsule, 3).fare()).startsWith("fare 3");
         soon("the cheque").until(() -> debtTo(creditor) >= before + 2_048);
     }
 
     private static long debtTo(DemoNode creditor) {
-        return account(creditor, payer).path("balance").asLong(0);
+        return account(creditor, payer).balance();
     }
 
     private static long uncoveredOnTheirLink() {
-        return uncovered(account(payer, payee)) + uncovered(account(payee, payer));
+        return account(payer, payee).uncovered() + account(payee, payer).uncovered();
     }
 
-    private static void assertTakenOff(DemoNode creditor, JsonNode bill) {
-        assertThat(bill.path("units").asLong(0)).isGreaterThanOrEqualTo(1_024);
+    private static void assertTakenOff(DemoNode creditor, BillJson bill) {
+        assertThat(bill.units()).isGreaterThanOrEqualTo(1_024);
         FeeBooks.awaitPaidBillsTakenOff(creditor);
         assertThat(debtTo(creditor))
                 .as("no more was billed than owed")
                 .isGreaterThanOrEqualTo(-FeeBooks.MAX_LOST_UNITS);
     }
 
-    private static String published(DemoNode publisher) throws IOException {
+    private static String published(DemoNode publisher) {
         byte[] bytes = new byte[DEBT_BYTES];
         new Random(publisher.number()).nextBytes(bytes);
-        String id = TestMesh.publish(publisher, bytes, "owed-for")
-                .path("capsule")
-                .path("capsuleId")
-                .asString("");
+        String id =
+                TestMesh.publishCapsule(publisher, bytes, "owed-for").capsule().capsuleId();
         soon("the manifest")
                 .until(() -> mesh.nodes().stream()
-                        .allMatch(node ->
-                                TestMesh.ids(node, "capsules", "capsuleId").contains(id)));
+                        .allMatch(node -> TestMesh.capsuleIds(node).contains(id)));
         return id;
     }
 
     /** Keeps no copy. */
-    private static JsonNode fetch(DemoNode node, String capsule, int fare) {
+    private static TransferJson fetch(DemoNode node, String capsule, int fare) {
         String id = node.client()
-                .post("capsules/" + capsule + "/fetch?legs=1&unlisted=true&fare=" + fare, "{}")
-                .path("transferId")
-                .asString("");
-        JsonNode ended = soon("the fetch")
-                .until(() -> node.client().get("transfers/" + id), now -> now.hasNonNull("endedAtMillis"));
-        assertThat(ended.path("state").asString("")).as(ended.toString()).isEqualTo("done");
-        node.client().delete("capsules/" + capsule);
+                .send(CapsuleApi.fetch(capsule, new FetchOptions(1, "frugal", true, fare, null)))
+                .transferId();
+        TransferJson ended = soon("the fetch")
+                .until(() -> node.client().send(CapsuleApi.transfer(id)), now -> now.endedAtMillis() != null);
+        assertThat(ended.state()).as(ended.toString()).isEqualTo("done");
+        node.client().send(CapsuleApi.remove(capsule));
         return ended;
     }
 
-    private static JsonNode awaitBill(DemoNode node, String id, String state) {
+    private static BillJson awaitBill(DemoNode node, String id, String state) {
         soon("the bill at node " + node.number())
-                .untilAsserted(() ->
-                        assertThat(bill(node, id).path("state").asString("")).isEqualTo(state));
+                .untilAsserted(() -> assertThat(bill(node, id).state()).isEqualTo(state));
         return bill(node, id);
     }
 
-    private static JsonNode account(DemoNode node, DemoNode peer) {
+    private static AccountJson account(DemoNode node, DemoNode peer) {
         return FeeBooks.account(node, address(peer));
     }
 }

@@ -31,7 +31,6 @@ import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.protocol.layer.Layer;
-import tools.jackson.databind.JsonNode;
 
 /** Node processes on loopback, and what a test asks of them. Data folders go when the mesh is closed. */
 public final class TestMesh implements AutoCloseable {
@@ -177,30 +176,6 @@ public final class TestMesh implements AutoCloseable {
 
     static Set<String> receiptIds(DemoNode node) {
         return node.client().list(ReceiptApi.list()).map(ReceiptJson::receiptId).collect(Collectors.toSet());
-    }
-
-    /** @return the node's answer to the acknowledged publication */
-    static JsonNode publish(DemoNode node, byte[] bytes, String name) throws IOException {
-        Path file = Files.createTempFile("mesh-capsule-", ".bin");
-        try {
-            Files.write(file, bytes);
-            return node.client().publish(file, name, "1");
-        } finally {
-            Files.delete(file);
-        }
-    }
-
-    /** All ids of a collection, page by page. */
-    static Set<String> ids(DemoNode node, String collection, String key) {
-        Set<String> ids = new HashSet<>();
-        String cursor = "";
-        do {
-            JsonNode page =
-                    node.client().get(collection + "?limit=200" + (cursor.isEmpty() ? "" : "&cursor=" + cursor));
-            page.path("items").forEach(item -> ids.add(item.path(key).asString("")));
-            cursor = page.path("nextCursor").asString("");
-        } while (!cursor.isEmpty());
-        return ids;
     }
 
     public void awaitEverywhere(String capsuleId, String receiptId) {

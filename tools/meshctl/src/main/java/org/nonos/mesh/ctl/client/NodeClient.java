@@ -110,16 +110,8 @@ public final class NodeClient implements AutoCloseable {
         return send(Call.post(JsonNode.class, path).json(jsonBody));
     }
 
-    public JsonNode postRepeatable(String path, String jsonBody) {
-        return patience.with(() -> post(path, jsonBody));
-    }
-
     public JsonNode postBytes(String path, byte[] body) {
         return send(Call.post(JsonNode.class, path).bytes(body).repeatable());
-    }
-
-    public JsonNode put(String path, String jsonBody) {
-        return send(Call.put(JsonNode.class, path).json(jsonBody));
     }
 
     public void delete(String path) {
