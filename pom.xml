@@ -97,8 +97,8 @@
     <!-- Tests that need containers or network namespaces; the profile "containers" runs them too. -->
     <mesh.excluded-tags>containers</mesh.excluded-tags>
     <mesh.error-prone.checks>-Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EffectivelyPrivate:OFF</mesh.error-prone.checks>
-    <!-- Most modules' tests end before C2 would pay. Those with bulk cryptography set 4: only C2 uses the CPU's AES and SHA instructions. -->
-    <mesh.test.jit-tier>1</mesh.test.jit-tier>
+    <!-- Unit tests are compiled as a node is: C2 alone uses the CPU's AES and SHA instructions, and these options keep it cheap. -->
+    <mesh.test.jit>-XX:+UnlockDiagnosticVMOptions "@${maven.multiModuleProjectDirectory}/docker/compiler-options"</mesh.test.jit>
     <mesh.test-jar.phase>package</mesh.test-jar.phase>
     <!-- Looked for in the toolchain. -->
     <mesh.java>java</mesh.java>
@@ -486,7 +486,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${mesh.jvm.flags} -XX:+UseSerialGC -XX:TieredStopAtLevel=${mesh.test.jit-tier} -Xmx1g</argLine>
+          <argLine>@{argLine} ${mesh.jvm.flags} -XX:+UseSerialGC ${mesh.test.jit} -Xmx1g</argLine>
           <trimStackTrace>false</trimStackTrace>
           <!-- A test that hangs ends as a failure that names it, with a thread dump. -->
           <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>

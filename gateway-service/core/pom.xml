@@ -12,10 +12,6 @@
   <artifactId>gateway-core</artifactId>
   <name>Gateway: links, forwarding and keys</name>
 
-  <properties>
-    <mesh.test.jit-tier>4</mesh.test.jit-tier>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

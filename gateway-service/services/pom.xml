@@ -12,10 +12,6 @@
   <artifactId>gateway-services</artifactId>
   <name>Gateway: SOCKS and onion services</name>
 
-  <properties>
-    <mesh.test.jit-tier>4</mesh.test.jit-tier>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

@@ -12,10 +12,6 @@
   <artifactId>mesh-capsule</artifactId>
   <name>Mesh capsule</name>
 
-  <properties>
-    <mesh.test.jit-tier>4</mesh.test.jit-tier>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

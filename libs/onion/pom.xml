@@ -12,10 +12,6 @@
   <artifactId>mesh-onion</artifactId>
   <name>Mesh onion</name>
 
-  <properties>
-    <mesh.test.jit-tier>4</mesh.test.jit-tier>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

@@ -25,7 +25,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${mesh.jvm.flags} -XX:+UseSerialGC -Xmx64m</argLine>
+          <argLine>@{argLine} ${mesh.jvm.flags} -XX:+UseSerialGC ${mesh.test.jit} -Xmx64m</argLine>
         </configuration>
       </plugin>
     </plugins>

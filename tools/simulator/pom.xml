@@ -12,12 +12,6 @@
   <artifactId>mesh-simulator</artifactId>
   <name>Simulator</name>
 
-  <properties>
-    <!-- Long simulations repay C2, if it inlines as little as in a node. -->
-    <mesh.test.jit-tier>4</mesh.test.jit-tier>
-    <argLine>-XX:+UnlockDiagnosticVMOptions @../../docker/compiler-options</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
