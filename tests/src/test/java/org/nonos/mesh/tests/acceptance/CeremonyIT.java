@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.ceremony.CeremonyApi;
@@ -86,6 +88,7 @@ class CeremonyIT {
     /** Needs no container; the tag leaves its two CPU-minutes to CI. */
     @Test
     @Tag("containers")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void threeNodesMakeAKeyAndProveWithIt() throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("capsule.txt"), "proved with a key of three\n");
         ByteArrayOutputStream said = new ByteArrayOutputStream();

@@ -10,7 +10,7 @@ import org.nonos.mesh.state.ceremony.Plan;
  * A ceremony as a person sees it.
  *
  * @param circuit its name, empty where this node does not know it
- * @param standing empty while this node does not verify it; after a restart, one whose key is accepted is not verified again
+ * @param standing empty until this node has begun to verify it; after a restart, one whose key is accepted is not verified again
  * @param ownTurn whether it is this node's turn
  * @param next one sentence
  */
@@ -35,6 +35,6 @@ record CeremonyInfo(
                             case COMPLETE -> "complete";
                             case FAILED -> "failed";
                         })
-                        .orElse("listed");
+                        .orElse(verifies ? "running" : "listed");
     }
 }

@@ -70,7 +70,7 @@ public final class CeremonyRpc extends CeremonyGrpc.CeremonyImplBase {
                     .setState("running")
                     .setVerifies(true)
                     .setContributes(true)
-                    .setNext("The plan spreads to the participants, who join; turns begin at once.")
+                    .setNext(CeremonyService.STARTED)
                     .build());
         });
     }

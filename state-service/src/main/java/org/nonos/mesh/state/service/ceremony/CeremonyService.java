@@ -6,10 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
 import org.nonos.mesh.proof.RealmTag;
@@ -36,6 +39,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class CeremonyService implements AutoCloseable {
 
+    static final String STARTED = "The plan spreads to the participants, who join; turns begin at once.";
+
     private static final Logger LOG = LoggerFactory.getLogger(CeremonyService.class);
     private static final long STEP_MILLIS = 500;
 
@@ -52,6 +57,9 @@ public final class CeremonyService implements AutoCloseable {
             Thread.ofPlatform().name("mesh-ceremony").daemon(true).factory());
 
     private volatile List<CeremonyInfo> shown = List.of();
+
+    /** Started here, and not yet read by the background thread, which may be busy for minutes. */
+    private final Queue<CeremonyInfo> justStarted = new ConcurrentLinkedQueue<>();
 
     private CeremonyService(
             Groth16Properties properties,
@@ -116,7 +124,11 @@ public final class CeremonyService implements AutoCloseable {
     }
 
     List<CeremonyInfo> ceremonies() {
-        return shown;
+        // Read first: a ceremony leaves this queue only after it is shown.
+        List<CeremonyInfo> started = List.copyOf(justStarted);
+        Map<Bytes32, CeremonyInfo> all = new LinkedHashMap<>();
+        Stream.concat(shown.stream(), started.stream()).forEach(info -> all.put(info.id(), info));
+        return List.copyOf(all.values());
     }
 
     Optional<Work> work(Bytes32 ceremonyId) {
@@ -150,13 +162,15 @@ public final class CeremonyService implements AutoCloseable {
                 .manifest()
                 .capsuleId();
         store.join(id, true);
+        justStarted.add(new CeremonyInfo(
+                id, plan, mesh.self(), circuitName, Optional.empty(), true, true, false, Optional.empty(), STARTED));
         thread.execute(this::step);
         return id;
     }
 
     void join(Bytes32 ceremonyId, boolean contribute, byte[] ownEntropy) {
         requireEnabled();
-        if (shown.stream().noneMatch(info -> info.id().equals(ceremonyId))) {
+        if (ceremonies().stream().noneMatch(info -> info.id().equals(ceremonyId))) {
             throw Status.NOT_FOUND
                     .withDescription("This node knows no ceremony of that id.")
                     .asRuntimeException();
@@ -176,11 +190,13 @@ public final class CeremonyService implements AutoCloseable {
 
     private void step() {
         try {
+            List<CeremonyInfo> started = List.copyOf(justStarted);
             RootsInfo roots = mesh.roots();
             NodeId self = mesh.self();
             list.update(roots.roots().manifests(), roots.roots().cycle());
             // Before the first piece of work too, which may take long.
             show(self, roots.roots().cycle());
+            justStarted.removeAll(started);
             for (KnownCeremony ceremony : list.all()) {
                 advanceIfPossible(ceremony, self, roots.roots().cycle());
                 show(self, roots.roots().cycle());

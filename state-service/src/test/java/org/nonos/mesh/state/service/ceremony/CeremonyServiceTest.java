@@ -257,7 +257,7 @@ class CeremonyServiceTest {
     }
 
     private static ByteString startedBy(TwoNodes.Node node, List<TwoNodes.Node> participants, int cyclesPerTurn) {
-        return stub(node)
+        ByteString id = stub(node)
                 .startCeremony(StartCeremonyRequest.newBuilder()
                         .setCircuit("tiny")
                         .addAllParticipants(
@@ -265,6 +265,10 @@ class CeremonyServiceTest {
                         .setCyclesPerTurn(cyclesPerTurn)
                         .build())
                 .getCeremonyId();
+        assertThat(state(node, id))
+                .as("a ceremony is known once its start is answered")
+                .isIn("running", "complete", "accepted");
+        return id;
     }
 
     private static void join(TwoNodes.Node node, ByteString id, boolean contribute) {
