@@ -647,6 +647,10 @@
                 <id>default-test</id>
                 <phase>none</phase>
               </execution>
+              <execution>
+                <id>without-c2</id>
+                <phase>none</phase>
+              </execution>
             </executions>
           </plugin>
           <plugin>

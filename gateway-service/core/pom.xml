@@ -72,6 +72,28 @@
 
   <build>
     <plugins>
+      <!-- Escape analysis would hide allocations from the tests that count them. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>without-c2</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>without-c2</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>without-c2</groups>
+              <argLine>@{argLine} ${mesh.jvm.flags} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g</argLine>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Forwarding planes in virtual time, for the features' tests. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

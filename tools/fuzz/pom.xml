@@ -12,6 +12,11 @@
   <artifactId>mesh-fuzz</artifactId>
   <name>Fuzz targets</name>
 
+  <properties>
+    <!-- Escape analysis would hide what decoders allocate. -->
+    <mesh.test.jit>-XX:TieredStopAtLevel=1</mesh.test.jit>
+  </properties>
+
   <dependencies>
     <!-- Every layer: wherever a decoder is, it has a target here. -->
     <dependency>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.onion.cell.Cell;
@@ -13,6 +14,7 @@ import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** What a relay in the middle allocates for cells that pass: nothing, not even without the optimising compiler. */
+@Tag("without-c2")
 class PassingCellTest {
 
     private static final int WARM = 300;
