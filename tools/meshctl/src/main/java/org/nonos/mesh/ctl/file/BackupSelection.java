@@ -35,11 +35,13 @@ final class BackupSelection {
         for (Layer layer : Layer.values()) {
             Path file = data.resolve(layer.id()).resolve(BackupRules.FILE);
             if (Files.exists(file)) {
-                String text = SavedText.decode(Files.readAllBytes(file))
+                BackupRules rules = SavedText.decode(Files.readAllBytes(file))
                         .asOptional()
+                        .map(BackupRules::parse)
+                        .filter(read -> !read.equals(BackupRules.NONE))
                         .orElseThrow(() -> new CtlFailure(
                                 ExitCode.FAILED, file + " is damaged; the node writes it again when it starts"));
-                byFolder.merge(layer.id(), BackupRules.parse(text), BackupRules::and);
+                byFolder.merge(layer.id(), rules, BackupRules::and);
             }
         }
     }

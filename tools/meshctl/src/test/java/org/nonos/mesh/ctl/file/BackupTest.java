@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,6 +57,13 @@ class BackupTest {
         Files.writeString(data.resolve("gateway/backup-rules"), "identity names.db\n");
 
         assertThat(restored(true)).containsExactly("identity.key", "names.db", "services.json");
+    }
+
+    @Test
+    void rulesThatWereEmptiedAreNotTakenForNone() throws IOException {
+        Files.createFile(data.resolve("gateway/backup-rules"));
+
+        assertThatThrownBy(() -> restored(true)).hasMessageContaining("backup-rules is damaged");
     }
 
     /** The gateway's files after a backup and a restore. */
