@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.protocol.backup.BackupRules;
@@ -16,7 +17,7 @@ final class BackupRulesFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupRulesFile.class);
     private static final BackupRules CORE =
-            new BackupRules(Set.of("identity.key", "passphrase", "realm", BackupRules.FILE), Set.of());
+            new BackupRules(Set.of(IdentityCustody.KEY_FILE, "passphrase", "realm", BackupRules.FILE), Set.of());
 
     private BackupRulesFile() {}
 

@@ -46,12 +46,17 @@ public final class Backup {
         if (beside.startsWith(data.toRealPath())) {
             throw new CtlFailure(ExitCode.USAGE, "put the backup outside the data folder");
         }
-        Predicate<String> wanted = identityOnly ? new BackupSelection(data)::isIdentity : _ -> true;
+        BackupSelection selection = new BackupSelection(data);
+        Predicate<String> wanted = identityOnly ? selection::isIdentity : _ -> true;
+        Predicate<String> database = name -> name.endsWith(".db");
         try (ScratchFolder scratch = ScratchFolder.in(beside)) {
             Path part = Files.createTempFile(scratch.path(), "backup", "");
             try (Archive archive = new Archive(part, progress)) {
-                addDatabases(data, archive, wanted, scratch.path().resolve("copy"));
-                addFiles(data, archive, wanted.and(name -> !name.endsWith(".db")));
+                addDatabases(
+                        contents(data, selection, wanted.and(database)),
+                        archive,
+                        scratch.path().resolve("copy"));
+                addFiles(contents(data, selection, wanted.and(database.negate())), archive);
             }
             try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
                 written.force(true);
@@ -76,31 +81,28 @@ public final class Backup {
         }
     }
 
-    private static void addDatabases(Path data, Archive archive, Predicate<String> wanted, Path copy)
-            throws IOException {
-        for (Map.Entry<String, Path> each : contents(data).entrySet()) {
-            if (each.getKey().endsWith(".db") && wanted.test(each.getKey())) {
-                loadSqlite();
-                try (Connection database = DriverManager.getConnection(
-                                "jdbc:sqlite:" + each.getValue().toUri());
-                        PreparedStatement vacuum = database.prepareStatement("VACUUM INTO ?")) {
-                    vacuum.setString(1, copy.toString());
-                    vacuum.execute();
-                } catch (SQLException e) {
-                    throw new CtlFailure(ExitCode.FAILED, each.getValue() + " cannot be copied: " + e.getMessage());
-                }
-                archive.add(each.getKey(), copy);
-                Files.delete(copy);
+    private static void addDatabases(SortedMap<String, Path> databases, Archive archive, Path copy) throws IOException {
+        if (!databases.isEmpty()) {
+            loadSqlite();
+        }
+        for (Map.Entry<String, Path> each : databases.entrySet()) {
+            try (Connection database = DriverManager.getConnection(
+                            "jdbc:sqlite:" + each.getValue().toUri());
+                    PreparedStatement vacuum = database.prepareStatement("VACUUM INTO ?")) {
+                vacuum.setString(1, copy.toString());
+                vacuum.execute();
+            } catch (SQLException e) {
+                throw new CtlFailure(ExitCode.FAILED, each.getValue() + " cannot be copied: " + e.getMessage());
             }
+            archive.add(each.getKey(), copy);
+            Files.delete(copy);
         }
     }
 
-    private static void addFiles(Path data, Archive archive, Predicate<String> wanted) throws IOException {
-        for (Map.Entry<String, Path> each : contents(data).entrySet()) {
+    private static void addFiles(SortedMap<String, Path> files, Archive archive) throws IOException {
+        for (Map.Entry<String, Path> each : files.entrySet()) {
             try {
-                if (wanted.test(each.getKey())) {
-                    archive.add(each.getKey(), each.getValue());
-                }
+                archive.add(each.getKey(), each.getValue());
             } catch (NoSuchFileException e) {
                 // The node has removed it meanwhile.
             }
@@ -108,8 +110,8 @@ public final class Backup {
     }
 
     /** Follows links, by which content may lie on another disk, and passes over what goes while it looks. */
-    private static SortedMap<String, Path> contents(Path data) throws IOException {
-        BackupSelection selection = new BackupSelection(data);
+    private static SortedMap<String, Path> contents(Path data, BackupSelection selection, Predicate<String> wanted)
+            throws IOException {
         SortedMap<String, Path> all = new TreeMap<>();
         for (Deque<Path> folders = new ArrayDeque<>(List.of(data)); !folders.isEmpty(); ) {
             try (Stream<Path> paths = Files.list(folders.pop())) {
@@ -124,12 +126,13 @@ public final class Backup {
                 });
             }
         }
+        all.keySet().removeIf(wanted.negate());
         return all;
     }
 
     /** @param data there already, and empty: it may be a mount point, or in a folder that this user may not write */
     public static void restore(Path file, Path data, LongConsumer progress) throws IOException {
-        if (!contents(data).isEmpty()) {
+        if (!contents(data, new BackupSelection(data), _ -> true).isEmpty()) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
                     data + " is not empty; stop its node and move it away, or name another folder with --data");
