@@ -257,5 +257,44 @@ public final class ErrorCodes {
     /** 500: the gateway failed; its log says more. */
     public static final String INTERNAL = "internal";
 
+    /** 400: a link, name or label is mistyped or cut off. */
+    public static final String BAD_LINK = "bad-link";
+
+    /** 404: there is no such petname or label. */
+    public static final String UNKNOWN_NAME = "unknown-name";
+
+    /** 410: the link has expired. */
+    public static final String LINK_EXPIRED = "link-expired";
+
+    /** 410: the owner has withdrawn the link. */
+    public static final String LINK_WITHDRAWN = "link-withdrawn";
+
+    /** 502: no node that has the zone could be reached. */
+    public static final String LINK_UNREACHABLE = "link-unreachable";
+
+    /** 502: only a version below the one that the link asks for was found. */
+    public static final String LINK_OUTDATED = "link-outdated";
+
+    /** 404: this node does not own or store that zone. */
+    public static final String NO_SUCH_ZONE = "no-such-zone";
+
+    /** 404: the zone has no such path. */
+    public static final String NO_SUCH_FILE = "no-such-file";
+
+    /** 404: the read is over; open the link again. */
+    public static final String NO_SUCH_READ = "no-such-read";
+
+    /** 422: the zone's head or files are malformed. */
+    public static final String BAD_ZONE = "bad-zone";
+
+    /** 400: a ticket is mistyped or revoked. */
+    public static final String BAD_TICKET = "bad-ticket";
+
+    /** 403: the zone or capsule is on this node's deny list. */
+    public static final String DENIED = "denied";
+
+    /** 416: the range lies beyond the end. */
+    public static final String BAD_RANGE = "bad-range";
+
     private ErrorCodes() {}
 }

@@ -55,7 +55,7 @@ final class ServicePaths {
         }
         // Nobody else picks this point, and it sees few of the client's circuits: the extra hop would only slow the
         // data.
-        if (purpose == CircuitPurpose.CLIENT_RENDEZVOUS) {
+        if (purpose == CircuitPurpose.CLIENT_RENDEZVOUS || purpose == CircuitPurpose.MIRROR) {
             return general.apply(point, constraints).or(() -> endingIn(List.of(point), constraints));
         }
         return endingIn(List.of(point), constraints)

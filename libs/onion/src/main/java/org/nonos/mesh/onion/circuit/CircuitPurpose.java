@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What a circuit is for, as its user tells routing. All but {@link #GENERAL} serve hidden services: such a circuit is built for
+ * What a circuit is for, as its user tells routing. All but {@link #GENERAL} serve hidden services and zones: such a circuit is built for
  * one user, never ahead, and may end at its own origin.
  */
 public enum CircuitPurpose {
@@ -18,7 +18,9 @@ public enum CircuitPurpose {
     /** From a service to an introduction point that it has drawn. */
     SERVICE_INTRODUCTION("service-introduction"),
     /** From either to a descriptor directory. */
-    DIRECTORY("directory");
+    DIRECTORY("directory"),
+    /** To a mirror of a zone. */
+    MIRROR("mirror");
 
     private final String code;
 

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.protocol.wire.SharedValues;
 
 /**
@@ -79,6 +80,11 @@ public final class Manifest {
         return Signatures.verify(description.publisher(), SignatureDomain.MANIFEST, signedPart, signature)
                 ? Decoded.ok(new Manifest(description, description.capsuleId(), join(signedPart, signature)))
                 : Decoded.refused("bad-signature", "the manifest is not signed by its publisher");
+    }
+
+    /** What stands for a capsule in a deny list. Nothing can be fetched with it. */
+    public static Bytes32 denyHash(Bytes32 capsuleId) {
+        return Hashes.domain("capsule-deny", capsuleId.toArray());
     }
 
     public CapsuleDescription description() {

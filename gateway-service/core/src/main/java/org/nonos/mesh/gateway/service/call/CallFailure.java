@@ -26,6 +26,8 @@ public final class CallFailure extends RuntimeException {
         FORBIDDEN,
         NOT_FOUND,
         CONFLICT,
+        GONE,
+        OUT_OF_RANGE,
         TOO_LARGE,
         UNPROCESSABLE,
         NO_ROOM,

@@ -19,6 +19,8 @@ public record Problem(HttpStatus status, String code, String detail, int retryAf
             case UPSTREAM_FAILED -> HttpStatus.BAD_GATEWAY;
             case INVALID -> HttpStatus.BAD_REQUEST;
             case CONFLICT -> HttpStatus.CONFLICT;
+            case GONE -> HttpStatus.GONE;
+            case OUT_OF_RANGE -> HttpStatus.REQUESTED_RANGE_NOT_SATISFIABLE;
             case TOO_LARGE -> HttpStatus.CONTENT_TOO_LARGE;
             case FORBIDDEN -> HttpStatus.FORBIDDEN;
             case NO_ROOM -> HttpStatus.INSUFFICIENT_STORAGE;

@@ -1,0 +1,65 @@
+package org.nonos.mesh.admin.zone;
+
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.Content;
+import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.PagedList;
+
+/** The reader's calls. All need the admin token. */
+public final class ReadApi {
+    private ReadApi() {}
+
+    /**
+     * Looks a link or name up.
+     *
+     * @param stale accept a version that has expired
+     * @param whole first fetch all of the zone into the cache, so that no mirror sees which part is read
+     */
+    public static Call<ReadJson> open(String target, boolean stale, boolean whole) {
+        return Call.post(ReadJson.class, "reads")
+                .query("stale", stale, false)
+                .query("whole", whole, false)
+                .json(new TargetJson(target))
+                .timeout(Call.LONG_TIMEOUT)
+                .repeatable();
+    }
+
+    /** Progress, and why a download broke off. */
+    public static Call<ReadJson> show(String readId) {
+        return Call.get(ReadJson.class, "reads/{id}", readId);
+    }
+
+    /**
+     * A tar archive of the folder's content, or of the one file under its last name.
+     *
+     * @param from how many entries to leave out
+     * @param offset how many bytes of the next entry to leave out; its header gives the size of the rest
+     */
+    public static Call<Content> archive(String readId, int from, long offset) {
+        return Call.get(Content.class, "reads/{id}/archive", readId)
+                .query("from", from, 0)
+                .query("offset", offset, 0L);
+    }
+
+    /** The bytes of a file; takes the header {@code Range}. */
+    public static Call<Content> content(String readId) {
+        return Call.get(Content.class, "reads/{id}/content", readId);
+    }
+
+    /** The petnames. */
+    public static PagedList<NameJson> names() {
+        return new PagedList<>(NameJson.class, "names");
+    }
+
+    /** @param replace otherwise a name that means another zone is a {@code conflict} */
+    public static Call<NameJson> addName(String name, String target, boolean replace) {
+        return Call.put(NameJson.class, "names/{name}", name)
+                .query("replace", replace, false)
+                .json(new TargetJson(target));
+    }
+
+    /** Removes a petname. */
+    public static Call<NoContent> removeName(String name) {
+        return Call.delete("names/{name}", name);
+    }
+}

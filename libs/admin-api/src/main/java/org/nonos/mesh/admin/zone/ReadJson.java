@@ -1,0 +1,37 @@
+package org.nonos.mesh.admin.zone;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a link or name means at one moment. A read of files stays with that version.
+ *
+ * @param kind {@code folder}, {@code file}, {@code labels} (a zone without files), {@code capsule}, {@code service} or {@code node}
+ * @param target the id or address of a capsule, service or node
+ * @param path within the zone or capsule, chosen by a stranger; for a zone of one file, its name
+ * @param confirmed false if no other node confirmed the version that this node remembers
+ * @param contentId equal for two reads if they give the same archive
+ * @param entries files and folders in the archive
+ * @param fetchedBytes from other nodes so far
+ * @param failure why the last download broke off
+ */
+public record ReadJson(
+        String readId,
+        String kind,
+        @Nullable String target,
+        String path,
+        @Nullable String zoneId,
+        @Nullable String version,
+        long expiresAtMillis,
+        boolean confirmed,
+        String contentId,
+        int entries,
+        long bytes,
+        long fetchedBytes,
+        Map<String, String> labels,
+        @Nullable String failure) {
+    @Override
+    public String toString() {
+        return "ReadJson[" + kind + "]";
+    }
+}

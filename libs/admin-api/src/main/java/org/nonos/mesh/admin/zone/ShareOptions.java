@@ -1,0 +1,23 @@
+package org.nonos.mesh.admin.zone;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How files are shared.
+ *
+ * @param name of the zone to make or update; null for a new plain share
+ * @param seconds how long the head lasts; null: as before, else 7 days, or 90 with a name
+ * @param copies on mirrors; null: as before, else 5
+ * @param single the archive holds one file, which is shared as a file
+ * @param fresh neither compress nor reuse stored content
+ * @param background answer as soon as the version is on this node's disk, in the state {@code placing}
+ */
+public record ShareOptions(
+        @Nullable String name,
+        @Nullable Long seconds,
+        @Nullable Integer copies,
+        boolean single,
+        boolean fresh,
+        boolean background) {
+    public static final ShareOptions DEFAULT = new ShareOptions(null, null, null, false, false, false);
+}

@@ -1,0 +1,91 @@
+package org.nonos.mesh.admin.zone;
+
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.PagedList;
+
+/** The owner's calls. The parameter {@code zone} is a zone's name or its {@link ZoneJson#zoneId}. All need the admin token. */
+public final class ZoneApi {
+    private static final Duration UPLOAD_TIMEOUT = Duration.ofDays(1);
+
+    private ZoneApi() {}
+
+    /** Shares a tar archive of files and folders in the order of {@code tar --sort=name}. */
+    public static Call<ZoneJson> share(HttpRequest.BodyPublisher tar, ShareOptions options) {
+        return Call.post(ZoneJson.class, "zones")
+                .query("name", options.name())
+                .query("seconds", options.seconds())
+                .query("copies", options.copies())
+                .query("single", options.single(), false)
+                .query("fresh", options.fresh(), false)
+                .query("background", options.background(), false)
+                .bytes(tar)
+                .timeout(UPLOAD_TIMEOUT);
+    }
+
+    /** The zones that the node owns. */
+    public static PagedList<ZoneJson> list() {
+        return new PagedList<>(ZoneJson.class, "zones");
+    }
+
+    /** One of them. */
+    public static Call<ZoneJson> show(String zone) {
+        return Call.get(ZoneJson.class, "zones/{zone}", zone);
+    }
+
+    /** Like {@link #show}, but also takes a link or a petname. */
+    public static Call<ZoneJson> find(String target) {
+        return Call.post(ZoneJson.class, "zones/find")
+                .json(new TargetJson(target))
+                .repeatable();
+    }
+
+    /** Ends the link, and has mirrors delete the files. */
+    public static Call<ZoneJson> withdraw(String zone) {
+        return Call.post(ZoneJson.class, "zones/{zone}/withdraw", zone).timeout(Call.LONG_TIMEOUT);
+    }
+
+    /** Lets the present version last so long from now; null: as long as before. */
+    public static Call<ZoneJson> renew(String zone, @Nullable Long seconds) {
+        return Call.post(ZoneJson.class, "zones/{zone}/renew", zone)
+                .query("seconds", seconds)
+                .timeout(Call.LONG_TIMEOUT);
+    }
+
+    /** Points a label to a zone, capsule, service or node. A zone of that name is made if there is none. */
+    public static Call<ZoneJson> setLabel(String zone, String label, String target) {
+        return Call.put(ZoneJson.class, "zones/{zone}/labels/{label}", zone, label)
+                .json(new TargetJson(target))
+                .timeout(Call.LONG_TIMEOUT);
+    }
+
+    /** Removes a label. */
+    public static Call<NoContent> removeLabel(String zone, String label) {
+        return Call.delete("zones/{zone}/labels/{label}", zone, label).timeout(Call.LONG_TIMEOUT);
+    }
+
+    /** The root key, to be kept offline. */
+    public static Call<RootKeyJson> exportRoot(String zone) {
+        return Call.post(RootKeyJson.class, "zones/{zone}/root", zone);
+    }
+
+    /** Deletes the node's copy of the root key. */
+    public static Call<NoContent> forgetRoot(String zone) {
+        return Call.delete("zones/{zone}/root", zone);
+    }
+
+    /**
+     * Replaces the working key. With a new name, this node takes the zone over.
+     *
+     * @param adopt publish the newest content that the mesh has, which may be a thief's, and not what this node wrote last
+     */
+    public static Call<ZoneJson> rotate(String zone, @Nullable String rootKey, boolean adopt) {
+        return Call.post(ZoneJson.class, "zones/{zone}/rotate", zone)
+                .query("adopt", adopt, false)
+                .json(new RootKeyJson(rootKey))
+                .timeout(Call.LONG_TIMEOUT);
+    }
+}

@@ -1,0 +1,46 @@
+package org.nonos.mesh.admin.zone;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A zone that this node owns.
+ *
+ * @param zoneId {@code zone:} and a hash, which gives no access
+ * @param name null for a plain share, which is not renewed
+ * @param version {@code EPOCH.REVISION}
+ * @param state {@code placing}, {@code mirrored}, {@code local} (readable only while this node runs), {@code labels} (no files),
+ *     {@code expired} or {@code withdrawn}
+ * @param entries files and folders
+ * @param addedBytes what the last version added to the stored packs
+ * @param retainedBytes deleted content that readers can still decrypt
+ * @param mirrors the nodes that had this version at the last check
+ * @param directories how many nodes took the head
+ * @param sentBytes of {@code totalBytes}, to the mirror that is being uploaded to
+ * @param warnings sentences, such as why a mirror refused
+ */
+public record ZoneJson(
+        String zoneId,
+        @Nullable String name,
+        String link,
+        String version,
+        String state,
+        long expiresAtMillis,
+        int entries,
+        long bytes,
+        long addedBytes,
+        long retainedBytes,
+        int wantedCopies,
+        List<String> mirrors,
+        int directories,
+        long sentBytes,
+        long totalBytes,
+        boolean hasRootKey,
+        Map<String, String> labels,
+        List<String> warnings) {
+    @Override
+    public String toString() {
+        return "ZoneJson[" + state + "]";
+    }
+}
