@@ -118,6 +118,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
             case DiscoveryInput.RateMeasured it -> self.capacity().carried(it.bytesPerSecond(), now.steadyMillis());
             case DiscoveryInput.Scored it -> self.scored(it.score());
             case DiscoveryInput.Priced it -> self.priced(it.lowestFare());
+            case DiscoveryInput.OpenMirror it -> self.openMirror(it.open());
             case DiscoveryInput.AskStatus it -> out.add(new DiscoveryEffect.StatusAnswer(it.ask(), status(now)));
             case DiscoveryInput.RecordSigned it -> ownRecord.signed(it.record(), out);
             case DiscoveryInput.RecordUnsigned it -> ownRecord.unsigned(now);

@@ -80,6 +80,9 @@ public sealed interface DiscoveryInput {
     /** The fare from which this node gives precedence; 0: it takes none. */
     record Priced(int lowestFare) implements DiscoveryInput {}
 
+    /** Whether this node mirrors the zones of strangers. */
+    record OpenMirror(boolean open) implements DiscoveryInput {}
+
     /** Asks for an invitation's text. A refusal's detail is a sentence for the operator, here and below. */
     record Invite(Ask<Decoded<String>> ask) implements OfChannel {}
 

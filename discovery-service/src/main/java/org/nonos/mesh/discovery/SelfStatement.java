@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.fee.Fares;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -63,6 +64,7 @@ final class SelfStatement {
     private boolean lagging;
 
     private int lowestFare;
+    private boolean openMirror;
     private boolean inTheWorks;
     private long lastSequence;
     private long reservedTo;
@@ -134,6 +136,11 @@ final class SelfStatement {
         lowestFare = fare;
     }
 
+    void openMirror(boolean open) {
+        stale |= open != openMirror;
+        openMirror = open;
+    }
+
     Capacity capacity() {
         return capacity;
     }
@@ -170,6 +177,7 @@ final class SelfStatement {
                 realmTag,
                 settings.capabilities()
                         | Capability.bits(Set.of(Capability.DIALS, Capability.UNDATED_HANDSHAKES))
+                        | new ZoneRoles(Capability.STORE.in(settings.capabilities()), openMirror).capabilityBits()
                         | Fares.capabilityBits(lowestFare),
                 endpoints,
                 capacity.storageClass(),

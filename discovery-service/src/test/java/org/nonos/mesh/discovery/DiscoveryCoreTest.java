@@ -19,6 +19,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.identity.Signer.SigningUnavailableException;
+import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.simulation.SimulatedDisk;
@@ -84,6 +85,21 @@ class DiscoveryCoreTest {
             }
         }
         return -1;
+    }
+
+    @Test
+    void theRecordIsSignedAgainWhenTheMirrorOpensOrCloses() {
+        SignedCore core = core(DiscoveryMemory.none());
+        List<DiscoveryEffect> effects = new ArrayList<>(core.step(attached(), NOW));
+        for (boolean open : List.of(false, true, true, false)) {
+            effects.addAll(core.step(new DiscoveryInput.OpenMirror(open), NOW));
+        }
+
+        assertThat(effects)
+                .filteredOn(DiscoveryEffect.OwnRecord.class::isInstance)
+                .map(own -> ZoneRoles.in(
+                        ((DiscoveryEffect.OwnRecord) own).record().facts().capabilities()))
+                .containsExactly(new ZoneRoles(true, false), new ZoneRoles(true, true), new ZoneRoles(true, false));
     }
 
     @Test

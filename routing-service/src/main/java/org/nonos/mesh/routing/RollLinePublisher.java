@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.routing.topology.Roll;
 
 /**
@@ -37,6 +38,7 @@ final class RollLinePublisher {
     private RollLine.@Nullable OnionKeysHash onionKeys;
     private boolean relays = true;
     private int lowestFare;
+    private ZoneRoles zoneRoles = ZoneRoles.NONE;
     private long beganAtMillis = Long.MIN_VALUE;
     private long signingSinceMillis = Long.MIN_VALUE;
 
@@ -75,6 +77,10 @@ final class RollLinePublisher {
         lowestFare = fare;
     }
 
+    void zoneRoles(ZoneRoles roles) {
+        zoneRoles = roles;
+    }
+
     void tick(Clocks clocks, Effects<RoutingEffect> out) {
         long steadyMillis = clocks.steadyMillis();
         beganAtMillis = beganAtMillis == Long.MIN_VALUE ? steadyMillis : beganAtMillis;
@@ -93,7 +99,7 @@ final class RollLinePublisher {
         RollLine.Claim claim = new RollLine.Claim(minute, holds, relays, 0, keys, endpoint);
         if (isDue(claim)) {
             signingSinceMillis = steadyMillis;
-            out.add(new RoutingEffect.SignRollLine(claim, lowestFare));
+            out.add(new RoutingEffect.SignRollLine(claim, lowestFare, zoneRoles));
         }
     }
 
@@ -107,7 +113,8 @@ final class RollLinePublisher {
         boolean same = line.endpoint().equals(claim.endpoint())
                 && line.onionKeys().equals(claim.onionKeys())
                 && line.relays() == claim.relays()
-                && line.lowestFare() == lowestFare;
+                && line.lowestFare() == lowestFare
+                && line.zoneRoles().equals(zoneRoles);
         return age >= APART_MINUTES && (!same || 4 * age >= 3L * line.holdsMinutes());
     }
 

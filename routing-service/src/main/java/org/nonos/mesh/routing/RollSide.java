@@ -9,10 +9,12 @@ import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.topology.Nodes;
@@ -71,6 +73,15 @@ final class RollSide {
 
     void lowestFare(int fare) {
         publisher.lowestFare(fare);
+    }
+
+    void ownRecord(byte[] encoded) {
+        records.own(encoded);
+        NodeRecord.peek(encoded).asOptional().ifPresent(own -> {
+            long capabilities = own.claim().facts().capabilities();
+            nodes.ownCapabilities(capabilities);
+            publisher.zoneRoles(ZoneRoles.in(capabilities));
+        });
     }
 
     /** @return whether that is news */

@@ -37,6 +37,7 @@ import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.routing.topology.TopologyTable;
+import org.nonos.mesh.routing.topology.ZoneNodes;
 
 /**
  * The routing layer: keeps the map of the mesh, draws paths, builds circuits over the gateway's forwarding plane, and
@@ -181,6 +182,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.DialFailed _,
                     RoutingInput.RollLineIn _,
                     RoutingInput.AskMarket _,
+                    RoutingInput.AskZoneNodes _,
                     RoutingInput.Describe _ -> false;
             case RoutingInput.LinkStateIn _ -> isSmall();
             default -> true;
@@ -222,7 +224,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             }
             case RoutingInput.LinkWanted(NodeId peer) -> dialler.wanted(peer, clocks.steadyMillis(), out);
             case RoutingInput.RecordWanted(NodeId peer) -> records.wanted(peer, clocks.steadyMillis(), out);
-            case RoutingInput.OwnRecord(byte[] record) -> records.own(record);
+            case RoutingInput.OwnRecord(byte[] record) -> rollSide.ownRecord(record);
             case RoutingInput.OriginDialled dialled -> circuits.dialled(dialled, clocks, out);
             case RoutingInput.Hidden(boolean hidden) -> nodes.hidden(hidden);
             case RoutingInput.DialFailed(NodeId peer) -> dialler.failed(peer, clocks.steadyMillis(), out);
@@ -264,6 +266,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 rollSide.lowestFare(stance.lowestFare());
             }
             case RoutingInput.AskMarket(var ask) -> out.add(new RoutingEffect.Market(ask, market.offers(nowMillis)));
+            case RoutingInput.AskZoneNodes(var ask) ->
+                out.add(new RoutingEffect.ZoneNodesListed(ask, ZoneNodes.list(nodes, seen, isSmall(), nowMillis)));
             case RoutingInput.Acquire acquire ->
                 circuits.acquire(
                         PathRequest.single(acquire.destination(), acquire.avoid()),

@@ -15,9 +15,11 @@ import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.topology.Storers;
+import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.FareOffer;
 import org.nonos.mesh.routing.path.Path;
+import org.nonos.mesh.routing.topology.ZoneNode;
 
 /** What routing wants done. */
 public sealed interface RoutingEffect {
@@ -72,6 +74,9 @@ public sealed interface RoutingEffect {
 
     record Described(Ask<RoutingView> to, RoutingView answer) implements RoutingEffect, Answered<RoutingView> {}
 
+    record ZoneNodesListed(Ask<List<ZoneNode>> to, List<ZoneNode> answer)
+            implements RoutingEffect, Answered<List<ZoneNode>> {}
+
     record Market(Ask<List<FareOffer>> to, List<FareOffer> answer)
             implements RoutingEffect, Answered<List<FareOffer>> {}
 
@@ -93,10 +98,11 @@ public sealed interface RoutingEffect {
     record PublishLinkState(byte[] encoded) implements RoutingEffect {}
 
     /** This node's line on the roll. */
-    record SignRollLine(RollLine.Claim claim, int lowestFare) implements RoutingEffect, Signing<RoutingInput> {
+    record SignRollLine(RollLine.Claim claim, int lowestFare, ZoneRoles zoneRoles)
+            implements RoutingEffect, Signing<RoutingInput> {
         @Override
         public RoutingInput signedBy(Signer signer) {
-            return new RoutingInput.RollLineSigned(Optional.of(RollLine.signed(signer, claim, lowestFare)));
+            return new RoutingInput.RollLineSigned(Optional.of(RollLine.signed(signer, claim, lowestFare, zoneRoles)));
         }
 
         @Override

@@ -22,6 +22,7 @@ import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.FareOffer;
+import org.nonos.mesh.routing.topology.ZoneNode;
 
 /** What routing hears. */
 public sealed interface RoutingInput {
@@ -157,6 +158,8 @@ public sealed interface RoutingInput {
 
     /** From trust. */
     record Stance(FeeStance stance) implements RoutingInput {}
+
+    record AskZoneNodes(Ask<List<ZoneNode>> ask) implements RoutingInput, Question {}
 
     record AskMarket(Ask<List<FareOffer>> ask) implements RoutingInput, Question {}
 

@@ -29,17 +29,17 @@ class ServiceCircuitsTest {
     private MiniMesh mesh = new MiniMesh(NODES, SEED);
     private long requests;
 
-    private void ask(int point, CircuitPurpose purpose) {
+    private void ask(int point, CircuitPurpose purpose, NodeId... avoid) {
         mesh.forgetSeen();
         mesh.give(
                 0,
                 new RoutingInput.AcquireSet(
-                        MiniMesh.asker(++requests), List.of(id(point)), 1, Set.of(), FareOrder.USUAL, purpose));
+                        MiniMesh.asker(++requests), List.of(id(point)), 1, Set.of(avoid), FareOrder.USUAL, purpose));
         mesh.pass(500);
     }
 
-    private LentCircuit use(int point, CircuitPurpose purpose) {
-        ask(point, purpose);
+    private LentCircuit use(int point, CircuitPurpose purpose, NodeId... avoid) {
+        ask(point, purpose, avoid);
         assertThat(mesh.refusals(0)).isEmpty();
         LentCircuit circuit = mesh.lentSets(0).getLast().legs().getFirst();
         mesh.assertKeysAgree(circuit.handle());
@@ -76,7 +76,7 @@ class ServiceCircuitsTest {
         for (int point = 0; point < NODES; point++) {
             Path path = use(point, purpose).path();
             assertThat(path.hops())
-                    .hasSize(purpose == CircuitPurpose.CLIENT_RENDEZVOUS ? 3 : 4)
+                    .hasSize(purpose == CircuitPurpose.CLIENT_RENDEZVOUS || purpose == CircuitPurpose.MIRROR ? 3 : 4)
                     .endsWith(id(point));
             assertThat(path.reduced()).isFalse();
         }
@@ -145,6 +145,31 @@ class ServiceCircuitsTest {
                 .isNotEmpty()
                 .allSatisfy(
                         circuit -> assertThat(circuit.path().hops()).hasSize(3).endsWith(id(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1, true", "3, 2, true", "6, 3, false"})
+    void aFurtherLegToAMirrorTakesOtherRelaysWhereThereAreAny(int size, int hops, boolean samePath) {
+        mesh = new MiniMesh(size, SEED);
+        int mirror = size - 1;
+        LentCircuit first = use(mirror, CircuitPurpose.MIRROR);
+        LentCircuit second =
+                use(mirror, CircuitPurpose.MIRROR, first.path().relays().toArray(NodeId[]::new));
+
+        assertThat(second.handle()).isNotEqualTo(first.handle());
+        assertThat(second.path().hops()).hasSize(hops).endsWith(id(mirror));
+        if (samePath) {
+            assertThat(second.path()).isEqualTo(first.path());
+        } else {
+            assertThat(second.path().relays())
+                    .doesNotContainAnyElementsOf(first.path().relays());
+        }
+    }
+
+    @Test
+    void aDistrustedMirrorIsReached() {
+        mesh.give(0, new RoutingInput.TrustChanged(id(4), TrustLevel.DISTRUSTED, 0));
+        assertThat(use(4, CircuitPurpose.MIRROR).path().hops()).hasSize(3).endsWith(id(4));
     }
 
     @Test

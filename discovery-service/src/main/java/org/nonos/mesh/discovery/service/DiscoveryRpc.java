@@ -52,7 +52,9 @@ final class DiscoveryRpc extends DiscoveryGrpc.DiscoveryImplBase {
                     || runtime.advertise(new DiscoveryInput.Scored(VouchedScore.of(request.getVouchedScore())));
             boolean measured = !request.hasRoomBytes()
                     || runtime.advertise(new DiscoveryInput.RoomMeasured(request.getRoomBytes()));
-            if (!scored || !measured || !runtime.advertise(facts)) {
+            boolean mirrorTold = !request.hasOpenMirror()
+                    || runtime.advertise(new DiscoveryInput.OpenMirror(request.getOpenMirror()));
+            if (!scored || !measured || !mirrorTold || !runtime.advertise(facts)) {
                 throw Status.UNAVAILABLE
                         .withDescription("discovery is overloaded; try again")
                         .asRuntimeException();

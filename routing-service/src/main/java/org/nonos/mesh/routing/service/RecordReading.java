@@ -49,8 +49,9 @@ final class RecordReading {
                     .flatMap(text -> Endpoint.parse(text).asOptional().stream())
                     .toList();
             boolean relays = Capability.RELAY.in(own.claim().facts().capabilities());
-            inputs.add(new RoutingInput.Reached(reachedAt, relays));
+            // The record first: a line that is signed without its zone roles stands for ten minutes.
             inputs.add(new RoutingInput.OwnRecord(own.claim().encode()));
+            inputs.add(new RoutingInput.Reached(reachedAt, relays));
         });
         return inputs;
     }

@@ -86,6 +86,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
             }
             case RoutingEffect.Described described -> described.deliver();
             case RoutingEffect.Market market -> market.deliver();
+            case RoutingEffect.ZoneNodesListed listed -> listed.deliver();
             case RoutingEffect.SignLinkState sign -> loop.get().sign(sign);
             case RoutingEffect.PublishLinkState publish ->
                 gossip.publish(

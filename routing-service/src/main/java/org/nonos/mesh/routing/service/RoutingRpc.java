@@ -24,6 +24,8 @@ import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.routing.TopologyResponse;
+import org.nonos.mesh.local.routing.ZoneNodeView;
+import org.nonos.mesh.local.routing.ZoneNodesView;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
@@ -39,6 +41,7 @@ import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.path.FareOffer;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.topology.TopologyTable;
+import org.nonos.mesh.routing.topology.ZoneNode;
 
 /** The routing layer's local API. Failures carry "code: sentence" as their description. */
 final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
@@ -98,6 +101,28 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
     @Override
     public void watchStorers(Empty request, StreamObserver<StorersView> observer) {
         runtime.storers().add((ServerCallStreamObserver<StorersView>) observer);
+    }
+
+    @Override
+    public void zoneNodes(Empty request, StreamObserver<ZoneNodesView> observer) {
+        runtime.zoneNodes()
+                .thenAccept(answer -> reply(
+                        observer,
+                        answer,
+                        nodes -> ZoneNodesView.newBuilder()
+                                .addAllNodes(
+                                        nodes.stream().map(RoutingRpc::view).toList())
+                                .build()));
+    }
+
+    private static ZoneNodeView view(ZoneNode node) {
+        return ZoneNodeView.newBuilder()
+                .setNodeId(PlaneClient.bytes(node.id()))
+                .setNetwork(node.network())
+                .setDirectory(node.roles().directory())
+                .setOpenMirror(node.roles().openMirror())
+                .setFirstSeenMillis(node.firstSeenMillis())
+                .build();
     }
 
     private static AcquireSetResponse response(LentSet set) {

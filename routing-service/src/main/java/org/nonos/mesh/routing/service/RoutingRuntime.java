@@ -53,6 +53,7 @@ import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.RoutingView;
 import org.nonos.mesh.routing.path.FareOffer;
+import org.nonos.mesh.routing.topology.ZoneNode;
 
 /**
  * Runs the routing core. It begins once the gateway has said who this node is; until then calls are answered as with
@@ -163,6 +164,10 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
 
     CompletableFuture<Decoded<RoutingView>> describe() {
         return ask(ask -> new RoutingInput.Describe(view -> ask.answer(Decoded.ok(view))), DESCRIBE_WAIT_MILLIS);
+    }
+
+    CompletableFuture<Decoded<List<ZoneNode>>> zoneNodes() {
+        return ask(ask -> new RoutingInput.AskZoneNodes(nodes -> ask.answer(Decoded.ok(nodes))), DESCRIBE_WAIT_MILLIS);
     }
 
     CompletableFuture<Decoded<List<FareOffer>>> market() {

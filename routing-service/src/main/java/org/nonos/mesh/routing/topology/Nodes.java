@@ -106,6 +106,11 @@ public final class Nodes {
         own.anchor = anchor;
     }
 
+    /** @param bits of {@link Capability}, from its record */
+    public void ownCapabilities(long bits) {
+        own.capabilities = bits;
+    }
+
     public void ownRelaying(boolean relays) {
         own.relays = relays;
     }
@@ -212,6 +217,7 @@ public final class Nodes {
             version += node.relays == Capability.RELAY.in(bits) ? 0 : 1;
             node.relays = Capability.RELAY.in(bits);
             node.lowestFare = Fares.lowestIn(bits);
+            node.capabilities = bits;
             node.undated = Capability.UNDATED_HANDSHAKES.in(bits);
         });
     }

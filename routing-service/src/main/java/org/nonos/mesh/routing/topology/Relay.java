@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /** All that routing knows of one node. Belongs to {@link Nodes}, which alone changes it. */
@@ -39,6 +40,7 @@ public final class Relay {
     boolean relays = true;
     boolean undated;
     int lowestFare;
+    long capabilities;
     boolean linkIsLocal;
     boolean recordIsLocal;
 
@@ -104,6 +106,14 @@ public final class Relay {
     public int lowestFare() {
         // A record tells sooner that fees were switched off.
         return line == null || (hasOnionKey() && lowestFare == 0) ? lowestFare : line.lowestFare();
+    }
+
+    /** By its record, which tells of a change sooner; without one, by its line. */
+    public ZoneRoles zoneRoles() {
+        if (hasOnionKey()) {
+            return ZoneRoles.in(capabilities);
+        }
+        return line == null ? ZoneRoles.NONE : line.zoneRoles();
     }
 
     /** Whether it answers handshakes that do not say when they were made. */

@@ -41,6 +41,6 @@ public enum CircuitPurpose {
 
     /** Whether others choose the destination, and would recognise the origin by the nodes that it refuses. */
     public boolean acceptsDistrusted() {
-        return this == SERVICE_RENDEZVOUS || this == CLIENT_INTRODUCTION || this == DIRECTORY;
+        return this == SERVICE_RENDEZVOUS || this == CLIENT_INTRODUCTION || this == DIRECTORY || this == MIRROR;
     }
 }

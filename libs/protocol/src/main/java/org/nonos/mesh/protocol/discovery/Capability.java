@@ -15,7 +15,11 @@ public enum Capability {
     /** It keeps records by place; no node does yet. */
     KEEPS_BY_PLACE(5, false),
     /** It answers handshakes that do not say when they were made. */
-    UNDATED_HANDSHAKES(6, false);
+    UNDATED_HANDSHAKES(6, false),
+    /** It keeps heads of zones. Set together with {@link #STORE}. */
+    ZONE_DIRECTORY(9, false),
+    /** It mirrors the zones of strangers. */
+    OPEN_MIRROR(10, false);
 
     private final int bit;
     private final boolean offer;
@@ -25,7 +29,7 @@ public enum Capability {
         this.offer = offer;
     }
 
-    /** Whether the operator decides on it; the others say what the program understands. */
+    /** Whether the operator lists it among the capabilities; the node sets the others itself. */
     public boolean isOffer() {
         return offer;
     }

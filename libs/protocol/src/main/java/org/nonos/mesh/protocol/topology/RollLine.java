@@ -50,6 +50,8 @@ public record RollLine(
     private static final int RELAYS = 1;
     private static final int KEEPS = 2;
     private static final int FARE_SHIFT = 2;
+    private static final int ZONE_DIRECTORY = 1 << 4;
+    private static final int OPEN_MIRROR = 1 << 5;
     private static final int FLAGS_AT = 1 + 32 + 4 + 2;
     private static final int HASH_BYTES = 16;
     private static final int IPV4_BYTES = 7;
@@ -123,13 +125,21 @@ public record RollLine(
 
     /** @param lowestFare see {@link #lowestFare} */
     public static RollLine signed(Signer signer, Claim claim, int lowestFare) {
+        return signed(signer, claim, lowestFare, ZoneRoles.NONE);
+    }
+
+    /** Of a node that may serve zones. */
+    public static RollLine signed(Signer signer, Claim claim, int lowestFare, ZoneRoles roles) {
         byte[] endpoint = claim.endpoint.encode();
         byte[] body = new ByteWriter(HEAD_BYTES + endpoint.length)
                 .u8(VERSION)
                 .bytes32(signer.nodeId().key())
                 .u32(claim.issuedMinute)
                 .u16(claim.holdsMinutes)
-                .u8((claim.relays ? RELAYS : 0) | Fares.checked(lowestFare) << FARE_SHIFT)
+                .u8((claim.relays ? RELAYS : 0)
+                        | Fares.checked(lowestFare) << FARE_SHIFT
+                        | (roles.directory() ? ZONE_DIRECTORY : 0)
+                        | (roles.openMirror() ? OPEN_MIRROR : 0))
                 .u8(claim.speedClass)
                 .bytes(claim.onionKeys.bytes)
                 .bytes(endpoint)
@@ -214,6 +224,11 @@ public record RollLine(
     /** From which it gives precedence, 1 to 3; 0: it takes none. Two bits of the flags. */
     public int lowestFare() {
         return encoded[FLAGS_AT] >> FARE_SHIFT & Fares.HIGHEST;
+    }
+
+    /** Bits 4 and 5 of the flags. */
+    public ZoneRoles zoneRoles() {
+        return new ZoneRoles((encoded[FLAGS_AT] & ZONE_DIRECTORY) != 0, (encoded[FLAGS_AT] & OPEN_MIRROR) != 0);
     }
 
     public long endsAtMillis() {

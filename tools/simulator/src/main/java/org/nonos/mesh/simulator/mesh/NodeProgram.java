@@ -391,8 +391,8 @@ final class NodeProgram {
                 if (anchor != null) {
                     routing.tell(new RoutingInput.OwnAnchor(anchor));
                 }
-                routing.tell(new RoutingInput.Reached(it.reachedAt(), true));
                 routing.tell(new RoutingInput.OwnRecord(it.record().encode()));
+                routing.tell(new RoutingInput.Reached(it.reachedAt(), true));
                 trust.tell(new TrustInput.KeyTold(node.id(), prover.proofKey()));
             }
             case DiscoveryEffect.Removed(NodeId gone) -> {
