@@ -33,6 +33,7 @@ import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.catalogue.Tables.ClosedCycle;
 import org.nonos.mesh.state.catalogue.WriteBuffer;
 import org.nonos.mesh.state.fetch.Lookups;
+import org.nonos.mesh.state.fetch.RangeReads;
 import org.nonos.mesh.state.fetch.Transfer;
 import org.nonos.mesh.state.fetch.TransferSlots;
 import org.nonos.mesh.state.fetch.Transfers;
@@ -85,6 +86,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final Handovers handovers;
     private final FoundContent foundContent;
     private final Transfers transfers;
+    private final RangeReads ranges;
     private final Responder responder;
     private final StateQuestions questions;
     private final Publications publications;
@@ -123,22 +125,22 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.neighbourhood = new Neighbourhood(self, catalogue, exchange);
         this.lookups = new Lookups(self, catalogue, intake, sessions, cycles, random);
         this.foundContent = new FoundContent(catalogue, intake, time, limits);
-        this.transfers = new Transfers(
-                new Transfer.Parts(
-                        self,
-                        catalogue,
-                        intake,
-                        sessions,
-                        cycles,
-                        limits,
-                        timing,
-                        time,
-                        neighbourhood,
-                        lookups,
-                        ranking,
-                        new TransferSlots(limits.maxTransfers()),
-                        random),
-                foundContent);
+        Transfer.Parts parts = new Transfer.Parts(
+                self,
+                catalogue,
+                intake,
+                sessions,
+                cycles,
+                limits,
+                timing,
+                time,
+                neighbourhood,
+                lookups,
+                ranking,
+                new TransferSlots(limits.maxTransfers()),
+                random);
+        this.transfers = new Transfers(parts, foundContent);
+        this.ranges = new RangeReads(parts);
         this.responder = new Responder(catalogue, new OfferIntake(intake));
         this.questions = new StateQuestions(catalogue, cycles, transfers, exchange);
         this.publications = new Publications(catalogue, cycles, intake, time, questions);
@@ -208,9 +210,10 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             }
             case StateInput.ExpectImport expected -> imports.expect(expected, out);
             case StateInput.Import imported -> imports.take(imported, nowMillis, out);
-            case StateInput.Fetch fetch
-            when lookups.mayFind(fetch.capsuleId()) -> lookups.findManifest(fetch, nowMillis, out);
-            case StateInput.Fetch fetch -> fetch(fetch, nowMillis, out);
+            case StateInput.NeedsManifest<?> request
+            when lookups.mayFind(request.capsuleId()) -> lookups.findManifest(request, nowMillis, out);
+            case StateInput.NeedsManifest<?> request -> afterLookup(request, nowMillis, out);
+            case StateInput.OfRange it -> ranges.take(it, nowMillis, out);
             case StateInput.CancelFetch(Bytes32 id, var ask) ->
                 out.add(new Answer<>(ask, transfers.cancel(id, nowMillis, out)));
             case StateInput.OfRetention it -> retention.take(it, nowMillis, out);
@@ -234,7 +237,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.ContentFound(var files) -> foundContent.found(files, out);
             case StateInput.ContentListed(boolean recordsLost) -> foundContent.listed(recordsLost, out);
             case StateInput.ContentChecked(Bytes32 capsuleId, var generations) -> {
-                if (foundContent.checked(capsuleId, generations, out)) {
+                if (foundContent.checked(capsuleId, generations, transfers.isFetching(capsuleId), out)) {
                     transfers.repair(capsuleId, nowMillis, out);
                 }
             }
@@ -252,6 +255,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 responder.request(stream, message, nowMillis, out);
         }
         transfers.settle(out);
+        ranges.deliver(nowMillis, out);
         intake.privately().publishServed(out);
     }
 
@@ -262,6 +266,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 && foundContent.isIdle()
                 && lookups.isIdle()
                 && transfers.isIdle()
+                && ranges.isIdle()
                 && damaged.isIdle()
                 && offers.isIdle()
                 && ownReceipts.isIdle();
@@ -316,7 +321,8 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private void tick(long nowMillis, Effects<StateEffect> out) {
         sessions.tick(nowMillis, out);
         foundContent.tick(out);
-        lookups.tick(nowMillis, out).forEach(fetch -> fetch(fetch, nowMillis, out));
+        lookups.tick(nowMillis, out).forEach(request -> afterLookup(request, nowMillis, out));
+        ranges.tick(nowMillis, out);
         handovers.tick(nowMillis, out);
         transfers.tick(nowMillis, out);
         damaged.tick(out);
@@ -324,6 +330,14 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         exchange.tick(nowMillis, out);
         offers.tick(nowMillis, out);
         ownReceipts.tick(nowMillis, out);
+    }
+
+    private void afterLookup(StateInput.NeedsManifest<?> request, long nowMillis, Effects<StateEffect> out) {
+        switch (request) {
+            case StateInput.Fetch fetch -> fetch(fetch, nowMillis, out);
+            case StateInput.FindCapsule(Bytes32 id, var ask) ->
+                out.add(questions.answer(new StateInput.AskCapsule(id, ask)));
+        }
     }
 
     private void fetch(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Holder;
@@ -495,6 +497,30 @@ public final class SimulatedMesh {
             }
             step(publication(manifest, hashes));
             return manifest.capsuleId();
+        }
+
+        /** Of any size: all generations are the same 256 KiB in memory. */
+        public Bytes32 publishZeros(int generations) {
+            ShardLayout layout = new ShardLayout(4L * ShardLayout.CHUNK_BYTES * generations, Coding.FOUR_PLUS_TWO);
+            List<byte[]> chunks = Collections.nCopies(4, new byte[ShardLayout.CHUNK_BYTES]);
+            List<List<Bytes32>> hashes = Collections.nCopies(generations, ShardLayout.hashes(layout.shards(0, chunks)));
+            Manifest manifest = manifest("zeros", layout.length(), hashes);
+            IntStream.range(0, generations).forEach(i -> disk.put(new Place(manifest.capsuleId(), i), chunks));
+            step(publication(manifest, hashes));
+            return manifest.capsuleId();
+        }
+
+        /** The answer to a reader's request for its next generation. */
+        public Reply<List<byte[]>> readRange(long read) {
+            for (int tick = 0; tick < 3_000; tick++) {
+                List<Reply<List<byte[]>>> heard = new ArrayList<>();
+                step(new StateInput.ReadRange(read, heard::add));
+                run(200);
+                if (!heard.getFirst().equals(Reply.given(List.of()))) {
+                    return heard.getFirst();
+                }
+            }
+            throw new AssertionError("the read neither goes on nor fails");
         }
 
         /** The content of a capsule as it lies on the disk. */

@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -99,6 +100,35 @@ public class StateServiceTest {
                 == 2);
         await(() -> !first.advertised.isEmpty());
         assertThat(first.advertised.getFirst().getProofCommitment().size()).isEqualTo(48);
+    }
+
+    @Test
+    void aRangeIsExactFromTheDiskAndFromAHolder() throws Exception {
+        byte[] content = new byte[3_000_000];
+        new Random(2).nextBytes(content);
+        ByteString id = publish(first, "ranged", "", content).getCapsule().getCapsuleId();
+        await(() -> second.state().capsules(PageRequest.getDefaultInstance()).getCapsulesCount() == 1);
+        int[] bounds = {0, 1, 65_536, 262_143, 262_145, 2_999_999, 3_000_000};
+
+        for (TwoNodes.Node node : mesh.nodes) {
+            for (int from = 0; from < bounds.length; from++) {
+                for (int to = from + 1; to < bounds.length; to++) {
+                    List<ByteString> parts = new ArrayList<>();
+                    node.state()
+                            .content(ContentRequest.newBuilder()
+                                    .setCapsuleId(id)
+                                    .setOffset(bounds[from])
+                                    .setMaxBytes(bounds[to] - bounds[from])
+                                    .setFetch(true)
+                                    .build())
+                            .forEachRemaining(part -> parts.add(part.getData()));
+                    assertThat(ByteString.copyFrom(parts))
+                            .isEqualTo(ByteString.copyFrom(content).substring(bounds[from], bounds[to]));
+                }
+            }
+        }
+        assertThat(second.state().storage(Empty.getDefaultInstance()).getUsedBytes())
+                .isZero();
     }
 
     @Test

@@ -25,6 +25,11 @@ public final class CapsuleApi {
         return Call.get(CapsuleJson.class, "capsules/{id}", capsuleId);
     }
 
+    /** As {@link #show}; the node looks up a manifest that it lacks, and fetches no content. */
+    public static Call<CapsuleJson> find(String capsuleId) {
+        return show(capsuleId).query("fetch", true);
+    }
+
     /** Publishes bytes as a capsule, which is public and cannot be recalled. */
     public static Call<PublishedJson> publish(byte[] content, String name, String version) {
         return publish(HttpRequest.BodyPublishers.ofByteArray(content), name, version, DEFAULT_DATA_SHARDS);
@@ -68,6 +73,20 @@ public final class CapsuleApi {
     /** The verified beginning of a capsule that is still being fetched. */
     public static Call<Content> partialContent(String capsuleId) {
         return content(capsuleId).query("partial", true);
+    }
+
+    /**
+     * Some bytes of a capsule, fewer at its end. What the node lacks is fetched in whole generations (256 or 384 KiB), anew for each
+     * call, and nobody is told. {@link #find} gives the capsule's length.
+     *
+     * @throws IllegalArgumentException unless the offset is at least 0 and the length at least 1
+     */
+    public static Call<Content> range(String capsuleId, long offset, long length) {
+        if (offset < 0 || length < 1) {
+            throw new IllegalArgumentException("no range: " + length + " bytes from " + offset);
+        }
+        long last = offset + Math.min(length - 1, Long.MAX_VALUE - offset);
+        return content(capsuleId).query("fetch", true).header("Range", "bytes=" + offset + "-" + last);
     }
 
     /** Deletes the node's copy. */

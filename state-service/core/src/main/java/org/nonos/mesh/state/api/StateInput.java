@@ -72,9 +72,32 @@ public sealed interface StateInput {
     record Import(Manifest manifest, List<List<Bytes32>> generations, Ask<Reply<CapsuleInfo>> ask)
             implements StateInput {}
 
+    /** A request that waits while an unknown manifest is looked up. */
+    sealed interface NeedsManifest<A> extends StateInput {
+        Bytes32 capsuleId();
+
+        Ask<Reply<A>> ask();
+    }
+
+    /** As {@link AskCapsule}, after a lookup if need be. */
+    record FindCapsule(Bytes32 capsuleId, Ask<Reply<CapsuleInfo>> ask) implements NeedsManifest<CapsuleInfo> {}
+
+    /** About generations that go from holders to one local reader, who numbers the read. */
+    sealed interface OfRange extends StateInput {
+        long read();
+    }
+
+    /** Begins to fetch the generations {@code first} to {@code last}. */
+    record OpenRange(long read, Bytes32 capsuleId, int first, int last, Ask<Reply<Bytes32>> ask) implements OfRange {}
+
+    /** Answered with the chunks of the next generation when they are there, or with none at the next tick. */
+    record ReadRange(long read, Ask<Reply<List<byte[]>>> ask) implements OfRange {}
+
+    record CloseRange(long read) implements OfRange {}
+
     /** Answered as soon as the transfer has begun; asked for again, it is the same one. An unknown capsule is looked up first. */
     record Fetch(Bytes32 capsuleId, FetchOptions options, boolean unlisted, Ask<Reply<TransferInfo>> ask)
-            implements StateInput {
+            implements NeedsManifest<TransferInfo> {
 
         /** Of a copy that is offered to others. */
         public Fetch(Bytes32 capsuleId, FetchOptions options, Ask<Reply<TransferInfo>> ask) {

@@ -17,7 +17,6 @@ import org.nonos.mesh.state.api.StateEffect.Counted;
 import org.nonos.mesh.state.api.StateEffect.Happening;
 import org.nonos.mesh.state.api.StateEffect.Observe;
 import org.nonos.mesh.state.api.StateEffect.Refused;
-import org.nonos.mesh.state.api.StateEffect.StoreGeneration;
 import org.nonos.mesh.state.api.TransferProgress;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.fetch.GenerationWindow.Complete;
@@ -25,10 +24,10 @@ import org.nonos.mesh.state.fetch.GenerationWindow.Place;
 import org.nonos.mesh.state.fetch.GenerationWindow.Taken;
 import org.nonos.mesh.state.message.StreamMessage;
 
-/** The shards of one fetch as they come: each is verified, and each generation that is complete goes to the disk. */
+/** The shards of one fetch as they come: each is verified, and each generation that is complete goes to the sink. */
 final class ArrivingContent {
 
-    private final String transferId;
+    private final Sink sink;
     private final Manifest manifest;
     private final ShardLayout layout;
     private final GenerationWindow window;
@@ -37,8 +36,13 @@ final class ArrivingContent {
     private int rebuiltChunks;
     private int refusedShards;
 
-    ArrivingContent(String transferId, Manifest manifest, GenerationWindow window) {
-        this.transferId = transferId;
+    /** The disk, or a reader. */
+    interface Sink {
+        void accept(Complete generation, Effects<StateEffect> out);
+    }
+
+    ArrivingContent(Sink sink, Manifest manifest, GenerationWindow window) {
+        this.sink = sink;
         this.manifest = manifest;
         this.layout = manifest.description().layout();
         this.window = window;
@@ -69,8 +73,7 @@ final class ArrivingContent {
         verifiedChunks += complete.chunks().size();
         rebuiltChunks += complete.rebuilt();
         out.add(new Counted(Happening.CHUNK_REBUILT, complete.rebuilt()));
-        out.add(new StoreGeneration(
-                transferId, manifest.capsuleId(), layout, complete.generation(), complete.chunks()));
+        sink.accept(complete, out);
     }
 
     /** These generations are durable; the records that say so. */

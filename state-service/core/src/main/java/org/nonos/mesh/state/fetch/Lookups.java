@@ -39,7 +39,7 @@ public final class Lookups {
     private final AnchorChain cycles;
     private final RandomGenerator random;
     private final Map<Bytes32, Lookup> running = new LinkedHashMap<>();
-    private final List<StateInput.Fetch> waiting = new ArrayList<>();
+    private final List<StateInput.NeedsManifest<?>> waiting = new ArrayList<>();
 
     public Lookups(
             NodeId self,
@@ -63,7 +63,7 @@ public final class Lookups {
     }
 
     /** The fetch comes back out of {@link #tick}, unless it is refused here. */
-    public void findManifest(StateInput.Fetch fetch, long nowMillis, Effects<StateEffect> out) {
+    public <A> void findManifest(StateInput.NeedsManifest<A> fetch, long nowMillis, Effects<StateEffect> out) {
         if (waiting.size() < MOST_WAITING
                 && start(fetch.capsuleId(), storersOf(fetch.capsuleId(), Set.of(self)), nowMillis)) {
             waiting.add(fetch);
@@ -120,7 +120,7 @@ public final class Lookups {
     }
 
     /** @return the fetches whose manifest has come, or will not come */
-    public List<StateInput.Fetch> tick(long nowMillis, Effects<StateEffect> out) {
+    public List<StateInput.NeedsManifest<?>> tick(long nowMillis, Effects<StateEffect> out) {
         if (isIdle()) {
             return List.of();
         }
@@ -130,7 +130,7 @@ public final class Lookups {
                 catalogue.release(capsuleId);
             }
         });
-        List<StateInput.Fetch> decided = waiting.stream()
+        List<StateInput.NeedsManifest<?>> decided = waiting.stream()
                 .filter(fetch ->
                         !running.containsKey(fetch.capsuleId()) || catalogue.manifest(fetch.capsuleId()) != null)
                 .toList();

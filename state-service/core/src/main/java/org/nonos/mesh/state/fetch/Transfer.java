@@ -59,6 +59,7 @@ public final class Transfer implements Leg.User {
     private final FetchOptions options;
     private final long startedAtMillis;
     private final Parts parts;
+    private final boolean whole;
     private final GenerationWindow window;
     private final ArrivingContent content;
     private final ProofRequests proofs;
@@ -90,8 +91,26 @@ public final class Transfer implements Leg.User {
             TransferSlots slots,
             RandomGenerator random) {}
 
+    /**
+     * Some generations for a reader. They take no room on the disk and none of the node's slots, and are not padded.
+     *
+     * @param window how many may be under way or unread
+     */
+    record Range(BitSet generations, int window, ArrivingContent.Sink reader) {}
+
     /** @param startedAtMillis by the steady clock, as all times here */
     Transfer(String id, Manifest manifest, FetchOptions wanted, Parts parts, long startedAtMillis) {
+        this(id, manifest, wanted, parts, startedAtMillis, Optional.empty());
+    }
+
+    Transfer(
+            String id,
+            Manifest manifest,
+            FetchOptions wanted,
+            Parts parts,
+            long startedAtMillis,
+            Optional<Range> range) {
+        this.whole = range.isEmpty();
         this.id = id;
         this.manifest = manifest;
         this.capsuleId = manifest.capsuleId();
@@ -100,8 +119,9 @@ public final class Transfer implements Leg.User {
         this.startedAtMillis = startedAtMillis;
         this.parts = parts;
         boolean ahead = options.profile() == Profile.FAST;
-        this.window = new GenerationWindow(layout, parts.limits().maxGenerations(), ahead, parts.random());
-        this.content = new ArrivingContent(id, manifest, window);
+        this.window = new GenerationWindow(
+                layout, range.map(Range::window).orElse(parts.limits().maxGenerations()), ahead, parts.random());
+        this.content = new ArrivingContent(range.map(Range::reader).orElse(this::store), manifest, window);
         this.proofs =
                 new ProofRequests(manifest, parts.catalogue(), parts.intake().privately());
         this.legs = new TransferLegs(
@@ -113,9 +133,22 @@ public final class Transfer implements Leg.User {
                 parts,
                 this);
         this.patience = new LegPatience(legs, parts.timing(), this);
-        this.turn = new TransferTurn(id, manifest, parts.slots());
+        this.turn = new TransferTurn(id, manifest, whole ? parts.slots() : new TransferSlots(1), whole);
         this.load = new LegLoad(parts.limits().legWindow(), parts.random());
-        this.paddingLeft = TransferShape.of(layout, options.profile()).padding();
+        this.paddingLeft = whole ? TransferShape.of(layout, options.profile()).padding() : 0;
+        range.map(Range::generations).ifPresent(this::restrictTo);
+    }
+
+    private void restrictTo(BitSet generations) {
+        BitSet others = (BitSet) generations.clone();
+        others.flip(0, layout.generations());
+        window.restore(others);
+        searching = true;
+        searched = true;
+    }
+
+    private void store(GenerationWindow.Complete complete, Effects<StateEffect> out) {
+        out.add(new StateEffect.StoreGeneration(id, capsuleId, layout, complete.generation(), complete.chunks()));
     }
 
     /** Several times a second. */
@@ -154,7 +187,7 @@ public final class Transfer implements Leg.User {
     private void keepConnected(long nowMillis, Effects<StateEffect> out) {
         // Until the disk is searched, it may turn out that no holder is needed.
         if (turn.mayOpenLegs() && !legs.maintain(nowMillis, out) && searched) {
-            fail(legs.failure(), nowMillis, out);
+            fail(legs.failure(whole ? "What came is kept; fetch again to go on." : "Try again later."), nowMillis, out);
             return;
         }
         turn.follow(legs.live(), nowMillis, out);
@@ -360,6 +393,10 @@ public final class Transfer implements Leg.User {
     /** What it had stored is gone. */
     void evicted() {
         window.clear();
+    }
+
+    String failure() {
+        return failure;
     }
 
     TransferState state() {

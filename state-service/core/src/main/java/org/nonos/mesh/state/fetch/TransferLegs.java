@@ -296,12 +296,11 @@ final class TransferLegs {
     }
 
     /** Why {@link #maintain} has given up, and what to do. */
-    String failure() {
+    String failure(String remedy) {
         return "The capsule could not be fetched: "
                 + (isHeldByNobody()
                         ? "no known holder has it. Ask somebody who has the content to publish it again."
-                        : (trouble.isEmpty() ? "no holder answered" : trouble)
-                                + ". What came is kept; fetch again to go on.");
+                        : (trouble.isEmpty() ? "no holder answered" : trouble) + ". " + remedy);
     }
 
     /** What the circuits hide, and what reduces it: fewer legs than wanted, relays in common, few nodes. */

@@ -30,13 +30,15 @@ final class TransferTurn {
     private final String id;
     private final Manifest manifest;
     private final TransferSlots slots;
+    private final boolean needsRoom;
     private TransferPhase phase = TransferPhase.WAITING_FOR_SLOT;
     private Room room = Room.NONE;
     private long connectMillis = CONNECT_MILLIS;
     private long progressAtMillis;
     private long askRoomAtMillis;
 
-    TransferTurn(String id, Manifest manifest, TransferSlots slots) {
+    TransferTurn(String id, Manifest manifest, TransferSlots slots, boolean needsRoom) {
+        this.needsRoom = needsRoom;
         this.id = id;
         this.manifest = manifest;
         this.slots = slots;
@@ -88,7 +90,7 @@ final class TransferTurn {
     }
 
     private void askForRoom(Effects<StateEffect> out) {
-        if (room == Room.NONE) {
+        if (needsRoom && room == Room.NONE) {
             room = Room.ASKED;
             out.add(new StateEffect.ReserveRoom(
                     id, manifest.capsuleId(), manifest.description().length()));
@@ -135,7 +137,7 @@ final class TransferTurn {
     }
 
     boolean mayAsk() {
-        return phase == TransferPhase.ACTIVE && room == Room.RESERVED;
+        return phase == TransferPhase.ACTIVE && (!needsRoom || room == Room.RESERVED);
     }
 
     /** Whether it waits for room and nothing is under way for it. */

@@ -136,9 +136,11 @@ public final class FoundContent {
     /**
      * What the content of a capsule hashes to.
      *
+     * @param fetching whether a fetch waits for it, which has said whether it is listed
      * @return whether it was held once and is not whole any more
      */
-    public boolean checked(Bytes32 capsuleId, List<List<Bytes32>> generations, Effects<StateEffect> out) {
+    public boolean checked(
+            Bytes32 capsuleId, List<List<Bytes32>> generations, boolean fetching, Effects<StateEffect> out) {
         Bytes32 asked = checking;
         if (asked == null || !asked.equals(capsuleId)) {
             return false;
@@ -150,10 +152,7 @@ public final class FoundContent {
         boolean damaged = wasHeld;
         if (stored != null && stored.manifest().describes(generations)) {
             damaged = false;
-            if (!wasHeld
-                    && !catalogue.holds(capsuleId)
-                    && !catalogue.isInUse(capsuleId)
-                    && !catalogue.isOwn(stored.manifest())) {
+            if (!wasHeld && !catalogue.holds(capsuleId) && !fetching && !catalogue.isOwn(stored.manifest())) {
                 // Unlisted copies have no manifest beside them, and their marks were lost with the records.
                 out.add(new Persist(catalogue.marks().unlist(capsuleId, true)));
             }

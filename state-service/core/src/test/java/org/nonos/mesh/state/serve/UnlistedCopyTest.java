@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.topology.Storers;
@@ -19,6 +22,7 @@ import org.nonos.mesh.state.SimulatedMesh.Node;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.RecordPage;
+import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.catalogue.Catalogue;
@@ -106,6 +110,68 @@ class UnlistedCopyTest {
         reader.loseRecords();
         gossip(GossipKind.MANIFEST, manifest.encode());
         mesh.run(5_000);
+
+        assertThat(reader.holds(capsule)).isTrue();
+        assertAlike();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aReaderSaysNothingEvenOfAHolderThatLies(boolean range, boolean lies) {
+        storers(publisher);
+        publisher.liar = message -> {
+            if (lies && message.length > ShardLayout.CHUNK_BYTES) {
+                message[20_000] ^= 1;
+            }
+            return message;
+        };
+
+        if (range) {
+            reader.step(new StateInput.FindCapsule(capsule, _ -> true));
+            mesh.run(1_000);
+            reader.step(new StateInput.OpenRange(1, capsule, 0, 0, _ -> true));
+            assertThat(reader.readRange(1)).isInstanceOf(lies ? Reply.Refused.class : Reply.Given.class);
+        } else {
+            reader.step(new StateInput.Fetch(capsule, FetchOptions.DEFAULT, true, _ -> true));
+        }
+        mesh.run(180_000);
+
+        assertThat(reader.observed("shard-mismatch")).isEqualTo(lies ? 1 : 0);
+        assertThat(statements(reader)).isEqualTo(statements(bystander));
+        assertAlike();
+        assertAlikeWhenOffered();
+
+        // The comparison does find an announcement.
+        publisher.liar = message -> message;
+        read(false);
+        assertThat(statements(reader)).isNotEqualTo(statements(bystander));
+    }
+
+    /** All that a node says under its own name. */
+    private static List<StateEffect> statements(Node node) {
+        return node.seen.stream()
+                .filter(effect -> switch (effect) {
+                    case StateEffect.Gossip _,
+                            StateEffect.Accuse _,
+                            StateEffect.Penalise _,
+                            StateEffect.DoubleSignalled _,
+                            StateEffect.IssueSeeded _,
+                            StateEffect.IssuePublished _,
+                            StateEffect.Advertise _ -> true;
+                    default -> false;
+                })
+                .toList();
+    }
+
+    @Test
+    void aLookupDoesNotListACopyWhoseRecordsWereLost() {
+        storers(publisher);
+        read(true);
+        reader.loseRecords();
+        silentStorer.silent = true;
+        storers(publisher, silentStorer);
+        reader.step(new StateInput.FindCapsule(capsule, _ -> true));
+        mesh.run(15_000);
 
         assertThat(reader.holds(capsule)).isTrue();
         assertAlike();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.local.state.ContentPart;
+import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
@@ -15,22 +16,25 @@ import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.service.runtime.StateEngine;
 import org.slf4j.LoggerFactory;
 
-/** Streams a capsule, or what there is of it, to a local caller, chunk by chunk, each checked; waits while the caller is slow. */
+/** Streams a capsule, or a part of it, to a local caller, chunk by chunk, each checked; waits while the caller is slow. */
 final class ContentCall implements Runnable {
 
     private static final long SLOWEST_MILLIS = 60_000;
 
     private final StateEngine engine;
     private final Bytes32 capsuleId;
-    private final long maxBytes;
+    private final ContentRequest request;
     private final ServerCallStreamObserver<ContentPart> answer;
     private final Object readiness = new Object();
 
-    /** @param maxBytes 0: all of a held capsule; otherwise whole chunks of what is readable, from its beginning */
-    ContentCall(StateEngine engine, Bytes32 capsuleId, long maxBytes, ServerCallStreamObserver<ContentPart> answer) {
+    ContentCall(
+            StateEngine engine,
+            Bytes32 capsuleId,
+            ContentRequest request,
+            ServerCallStreamObserver<ContentPart> answer) {
         this.engine = engine;
         this.capsuleId = capsuleId;
-        this.maxBytes = maxBytes;
+        this.request = request;
         this.answer = answer;
     }
 
@@ -51,47 +55,56 @@ final class ContentCall implements Runnable {
     private void read() {
         try (ContentLease lease = ContentLease.open(engine, capsuleId)) {
             CapsuleInfo capsule = engine.core().request(ask -> new StateInput.AskCapsule(capsuleId, ask));
-            boolean all = maxBytes == 0;
-            long bytes = all ? capsule.readableBytes() : Math.min(capsule.readableBytes(), maxBytes);
-            if (bytes == 0 || all && !capsule.held()) {
+            ShardLayout layout = capsule.manifest().description().layout();
+            boolean fetches = request.getFetch() && !capsule.held();
+            boolean all = request.getMaxBytes() == 0;
+            long available = (fetches ? layout.length() : capsule.readableBytes()) - request.getOffset();
+            long bytes = all ? available : Math.min(available, request.getMaxBytes());
+            if (request.getOffset() < 0 || bytes <= 0 || all && !capsule.held() && !fetches) {
                 throw Status.FAILED_PRECONDITION
                         .withDescription("This node does not hold the capsule; fetch it first.")
                         .asRuntimeException();
             }
-            stream(capsule.manifest().description().layout(), bytes, lease);
+            stream(layout, request.getOffset() + bytes, fetches, lease);
         } catch (StatusRuntimeException e) {
             answer.onError(e);
         }
     }
 
-    private void stream(ShardLayout layout, long bytes, ContentLease lease) {
-        try {
-
-            for (int index = 0; (long) index * ShardLayout.CHUNK_BYTES < bytes; index++) {
+    private void stream(ShardLayout layout, long end, boolean fetches, ContentLease lease) {
+        long offset = request.getOffset();
+        int last = (int) ((end - 1) / ShardLayout.CHUNK_BYTES);
+        try (FetchedChunks fetched = new FetchedChunks(engine, capsuleId, layout, last)) {
+            for (int index = (int) (offset / ShardLayout.CHUNK_BYTES); index <= last; index++) {
                 if (!waitUntilReady()) {
                     answer.onError(Status.DEADLINE_EXCEEDED
                             .withDescription("The content was not read for a minute.")
                             .asRuntimeException());
                     return;
                 }
-                Optional<byte[]> chunk = engine.served().chunk(capsuleId, layout, index);
+                Optional<byte[]> chunk = fetches
+                        ? Optional.of(fetched.read(index, answer::isCancelled))
+                        : engine.served().chunk(capsuleId, layout, index);
                 if (chunk.isEmpty()) {
                     answer.onError(Status.DATA_LOSS
                             .withDescription("A stored chunk is damaged; it is being fetched again.")
                             .asRuntimeException());
                     return;
                 }
+                long start = (long) index * ShardLayout.CHUNK_BYTES;
+                int from = (int) Math.max(0, offset - start);
+                int to = (int) Math.min(chunk.get().length, end - start);
                 answer.onNext(ContentPart.newBuilder()
-                        .setData(UnsafeByteOperations.unsafeWrap(chunk.get()))
+                        .setData(UnsafeByteOperations.unsafeWrap(chunk.get(), from, to - from))
                         .build());
             }
             answer.onCompleted();
-            if (bytes == layout.length()) {
+            if (end - offset == layout.length()) {
                 lease.delivered();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IllegalStateException | StatusRuntimeException e) {
+        } catch (IllegalStateException e) {
             // The caller has gone.
             LoggerFactory.getLogger(ContentCall.class).debug("content not read to its end", e);
         } catch (StoreException e) {

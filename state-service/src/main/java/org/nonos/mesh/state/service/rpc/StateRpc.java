@@ -116,7 +116,11 @@ public final class StateRpc extends StateGrpc.StateImplBase {
 
     @Override
     public void capsule(CapsuleRequest request, StreamObserver<CapsuleView> answer) {
-        reply(answer, () -> StateViews.capsule(capsule(id(request.getCapsuleId()))));
+        reply(answer, () -> {
+            Bytes32 id = id(request.getCapsuleId());
+            return StateViews.capsule(
+                    request.getLookUp() ? core().request(ask -> new StateInput.FindCapsule(id, ask)) : capsule(id));
+        });
     }
 
     private CapsuleInfo capsule(Bytes32 id) {
@@ -126,11 +130,9 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     @Override
     public void content(ContentRequest request, StreamObserver<ContentPart> answer) {
         try {
-            new ContentCall(
-                            runtime.engine(),
-                            id(request.getCapsuleId()),
-                            request.getMaxBytes(),
-                            (ServerCallStreamObserver<ContentPart>) answer)
+            new ContentCall(runtime.engine(), id(request.getCapsuleId()), request, (ServerCallStreamObserver<
+                                    ContentPart>)
+                            answer)
                     .run();
         } catch (StatusRuntimeException e) {
             answer.onError(e);

@@ -55,6 +55,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
     private final FarStreams farStreams;
     private final ServedStreams servedStreams;
     private final ContentWorker content;
+    private final ShardSource shards;
     private final ContentRecovery keeper;
     private final Publisher publisher;
     private final ReceiptHandler receiptHandler;
@@ -116,7 +117,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
                 (bytes, files) -> evict(bytes, storage.evicts(), files));
         sources = new SourceSubscription(parts.channels(), this::tell);
         farStreams = new FarStreams(parts.channels(), this::tell, loop::tellSurely, timing.openMillis());
-        ShardSource shards = new ShardSource(parts.storage());
+        shards = new ShardSource(parts.storage());
         content = new ContentWorker(
                 parts.storage(),
                 shards,
@@ -211,6 +212,10 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
 
     public ReceiptHandler receipts() {
         return receiptHandler;
+    }
+
+    public ShardSource shards() {
+        return shards;
     }
 
     public ServedStreams served() {

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -102,7 +103,7 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (!token.mayRead(shown)) {
             return unauthorised();
         }
-        if (!token.matches(shown) && !SAFE.contains(request.getMethod())) {
+        if (!token.matches(shown) && !onlyLooks(request)) {
             return new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
                     ErrorCodes.READ_ONLY_TOKEN,
@@ -123,11 +124,16 @@ public final class AdminGuard implements WebFilter, Ordered {
                 "Show the token of the file admin-token in the node's data folder: Authorization: Bearer TOKEN.");
     }
 
+    /** A read with {@code fetch} builds circuits and may pay fares. */
+    private static boolean onlyLooks(ServerHttpRequest request) {
+        return SAFE.contains(request.getMethod())
+                && request.getQueryParams().getOrDefault("fetch", List.of()).stream()
+                        .allMatch("false"::equals);
+    }
+
     private static boolean isForeign(ServerHttpRequest request) {
         String origin = request.getHeaders().getOrigin();
-        if (origin == null
-                || request.getHeaders().containsHeader(OWN_PAGE_HEADER)
-                || SAFE.contains(request.getMethod())) {
+        if (origin == null || request.getHeaders().containsHeader(OWN_PAGE_HEADER) || onlyLooks(request)) {
             return false;
         }
         try {

@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
-import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -18,17 +17,10 @@ final class CapsuleDownload {
 
     private CapsuleDownload() {}
 
-    /** @param maxBytes 0: all of a held capsule; otherwise as much of what is readable, from the beginning */
-    static Flux<DataBuffer> content(Channel state, ByteString capsuleId, long maxBytes, DataBufferFactory buffers) {
+    static Flux<DataBuffer> content(Channel state, ContentRequest request, DataBufferFactory buffers) {
         return Flux.<ContentPart>create(sink -> {
                     Parts parts = new Parts(sink);
-                    StateGrpc.newStub(state)
-                            .content(
-                                    ContentRequest.newBuilder()
-                                            .setCapsuleId(capsuleId)
-                                            .setMaxBytes(maxBytes)
-                                            .build(),
-                                    parts);
+                    StateGrpc.newStub(state).content(request, parts);
                     sink.onRequest(ignored -> parts.ask());
                 })
                 .map(part -> buffers.wrap(part.getData().toByteArray()));

@@ -1,12 +1,17 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.ByteRange;
+import org.nonos.mesh.local.state.CapsuleRequest;
+import org.nonos.mesh.local.state.ContentRequest;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.ContentDisposition;
@@ -15,6 +20,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -22,7 +28,9 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary = "its bytes; 409 `capsule-not-held` where chunks are missing. With `partial=true`, also the beginning"
                 + " of a capsule that is still being fetched: the `readableBytes` that are verified and on the"
-                + " disk without a gap; 409 while there are none")
+                + " disk without a gap; 409 while there are none. Takes the header `Range` (206; 416 `bad-range`)."
+                + " With `fetch=true` (admin token), missing bytes are streamed from holders,"
+                + " and neither stored nor announced; 409 if none delivers")
 final class ReadContent {
 
     private final LayerCalls layers;
@@ -36,23 +44,47 @@ final class ReadContent {
     Mono<Void> content(
             @PathVariable String id,
             @RequestParam(defaultValue = "false") boolean partial,
+            @RequestParam(defaultValue = "false") boolean fetch,
+            @RequestHeader(name = HttpHeaders.RANGE, required = false) @Nullable String range,
             ServerHttpResponse response) {
         ByteString capsuleId = Params.id(id, "capsule");
-        return ShowCapsule.find(layers, capsuleId).flatMap(capsule -> {
-            long readable = capsule.getReadableBytes();
-            if (!capsule.getHeld() && (!partial || readable == 0)) {
+        CapsuleRequest about = CapsuleRequest.newBuilder()
+                .setCapsuleId(capsuleId)
+                .setLookUp(fetch)
+                .build();
+        return ShowCapsule.find(layers, about).flatMap(capsule -> {
+            long readable = fetch ? capsule.getLength() : capsule.getReadableBytes();
+            if (!fetch && !capsule.getHeld() && (!partial || readable == 0)) {
                 return Mono.error(CallFailure.conflict(
                         ErrorCodes.CAPSULE_NOT_HELD, "This node has not all of the capsule; fetch it first."));
             }
+            ByteRange part = ByteRange.apply(range, readable, response);
             HttpHeaders headers = response.getHeaders();
             headers.setContentType(MediaType.APPLICATION_OCTET_STREAM);
-            headers.setContentLength(readable);
+
             headers.setContentDisposition(ContentDisposition.attachment()
                     .filename(capsule.getName(), StandardCharsets.UTF_8)
                     .build());
-            Flux<DataBuffer> bytes = CapsuleDownload.content(
-                    layers.channel(Layer.STATE), capsuleId, capsule.getHeld() ? 0 : readable, response.bufferFactory());
-            return response.writeWith(bytes);
+            ContentRequest request = ContentRequest.newBuilder()
+                    .setCapsuleId(capsuleId)
+                    .setOffset(part.offset())
+                    .setMaxBytes(capsule.getHeld() && part.length() == readable ? 0 : part.length())
+                    .setFetch(fetch)
+                    .build();
+            Flux<DataBuffer> bytes =
+                    CapsuleDownload.content(layers.channel(Layer.STATE), request, response.bufferFactory());
+            return response.writeWith(fetch ? bytes.onErrorMap(ReadContent::fetchFailure) : bytes);
         });
+    }
+
+    private static Throwable fetchFailure(Throwable failure) {
+        Status status = Status.fromThrowable(failure);
+        String sentence = String.valueOf(status.getDescription());
+        return switch (status.getCode()) {
+            case FAILED_PRECONDITION ->
+                CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, FetchFailure.sentence(sentence));
+            case RESOURCE_EXHAUSTED -> CallFailure.busy(sentence);
+            default -> failure;
+        };
     }
 }
