@@ -3,16 +3,21 @@ package org.nonos.mesh.protocol.layer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
  * A mesh among meshes: nodes of different realms ignore each other. On the wire a realm is the first eight bytes of
- * the hash of its name, as a number.
+ * the hash of its name, as a number. The name {@code tag:HEX} stands for the realm with that tag, which is all that an
+ * invitation tells.
  */
 public record Realm(String name) {
 
     public static final int TAG_BYTES = 8;
     public static final int MAX_NAME_CHARS = 64;
+
+    private static final String TAG_PREFIX = "tag:";
+    private static final Pattern BY_TAG = Pattern.compile(TAG_PREFIX + "[0-9a-f]{16}");
 
     public Realm {
         if (name.isBlank() || name.length() > MAX_NAME_CHARS) {
@@ -21,6 +26,9 @@ public record Realm(String name) {
     }
 
     public byte[] tag() {
+        if (name.startsWith(TAG_PREFIX) && BY_TAG.matcher(name).matches()) {
+            return HexFormat.of().parseHex(name, TAG_PREFIX.length(), name.length());
+        }
         byte[] hash =
                 Hashes.domain("realm", name.getBytes(StandardCharsets.UTF_8)).toArray();
         return Arrays.copyOf(hash, TAG_BYTES);
