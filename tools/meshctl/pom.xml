@@ -26,6 +26,10 @@
       <artifactId>mesh-proof</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-zone</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -1,5 +1,7 @@
 package org.nonos.mesh.node;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import org.nonos.mesh.kit.boot.MeshApplication;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -12,10 +14,23 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 public class NodeApplication {
 
     public static void main(String[] args) {
+        if (Boolean.getBoolean("node.exit-with-input")) {
+            Thread.ofPlatform().daemon().name("mesh-parent-watch").start(NodeApplication::exitWithInput);
+        }
         if (List.of(args).contains(SettingsCheck.ARGUMENT)) {
             SettingsCheck.run(args);
         } else {
             MeshApplication.run(NodeApplication.class, List.of(Layer.values()), args);
         }
+    }
+
+    /** A temporary node has nothing to save, and must not outlive the command that holds its standard input. */
+    private static void exitWithInput() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // A broken pipe means the same.
+        }
+        Runtime.getRuntime().halt(0);
     }
 }

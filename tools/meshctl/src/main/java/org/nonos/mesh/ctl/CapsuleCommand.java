@@ -127,7 +127,10 @@ final class CapsuleCommand {
                         .run(
                                 new FetchOptions(legs, profile, false, fare.fare, fare.atMost),
                                 waitSeconds,
-                                new ProgressBar(System.err, terminal, "fetching "));
+                                new ProgressBar(System.err, terminal, "fetching "),
+                                () -> System.err.println(
+                                        "note: capsule fetch announces this node's copy to the mesh; mesh get does not"));
+
                 if (target != null) {
                     save(client, id, target, terminal);
                 }

@@ -39,8 +39,17 @@ final class CapsuleFetch {
      * @return the transfer when it is done
      */
     Answer<TransferJson> run(FetchOptions options, int waitSeconds, ProgressBar bar) {
+        return run(options, waitSeconds, bar, () -> {});
+    }
+
+    /** @param onTransfer runs once it is known that there is something to fetch */
+    Answer<TransferJson> run(FetchOptions options, int waitSeconds, ProgressBar bar, Runnable onTransfer) {
         Answer<TransferJson> started = start(options, waitSeconds);
-        return isHeld(started) ? started : TransferProgress.follow(client, started.value(), bar);
+        if (isHeld(started)) {
+            return started;
+        }
+        onTransfer.run();
+        return TransferProgress.follow(client, started.value(), bar);
     }
 
     /** For a capsule that is to be run: the copy is offered to nobody. Answers its id. */

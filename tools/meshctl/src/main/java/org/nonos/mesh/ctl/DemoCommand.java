@@ -24,10 +24,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description = "Starts five nodes on this machine: they find each other, one publishes a file as a capsule, "
-                + "another fetches it over onion circuits, one is killed and comes back, all agree, "
-                + "and one pays for priority on a congested link. "
-                + "With --ceremony: three nodes make a Groth16 key and use it.")
+        description =
+                "Starts five nodes on this machine: one shares a folder and is killed, and a friend gets it by name. "
+                        + "Then one publishes a file as a capsule, "
+                        + "another fetches it over onion circuits, one is killed and comes back, all agree, "
+                        + "and one pays for priority on a congested link. "
+                        + "With --ceremony: three nodes make a Groth16 key and use it.")
 final class DemoCommand implements Callable<Integer> {
 
     private static final int NODES = 5;

@@ -19,6 +19,8 @@ public final class ExitCode {
 
     /** A check came to no verdict. */
     public static final int CANNOT_TELL = 75;
+    /** No node that has the link's files can be reached now. */
+    public static final int TRY_LATER = 75;
     /** A program did not end by itself. */
     public static final int STOPPED = 125;
 

@@ -20,12 +20,22 @@ import picocli.CommandLine.Command;
         footer = {
             "",
             "Exit status: 0 done, 1 the node could not do it, 64 wrong command line, 66 not found,",
-            "69 no node answers, 77 token refused, 78 a data folder or setting is wrong."
+            "69 no node answers, 75 link unreachable, 77 token refused,",
+            "78 a data folder or setting is wrong."
         })
 public final class MeshCtl {
 
     /** In the order of the help. */
     public static final List<Class<?>> COMMANDS = List.of(
+            ShareCommand.class,
+            GetCommand.class,
+            FollowCommand.class,
+            WithdrawCommand.class,
+            NameCommand.class,
+            ZoneCommand.class,
+            MirrorCommand.class,
+            SeedCommand.class,
+            DenyCommand.class,
             DemoCommand.class,
             UpCommand.class,
             InitCommand.class,

@@ -17,9 +17,11 @@ import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.get.OwnNode;
 import org.nonos.mesh.ctl.publish.NodeSecrets;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.text.TypedText;
@@ -72,6 +74,14 @@ public final class NodeOptions {
         return tokenFile == null
                 ? NodeClient.ofDataFolder(data, url)
                 : new NodeClient(url.isEmpty() ? NodeClient.DEFAULT_URL : url, token(tokenFile));
+    }
+
+    OwnNode own() {
+        return new OwnNode(data, !url.isEmpty() || tokenFile != null, this::connect);
+    }
+
+    boolean showsBars() {
+        return Terminal.isInteractive() && !json;
     }
 
     private String token(Path file) {

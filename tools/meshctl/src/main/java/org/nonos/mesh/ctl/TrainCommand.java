@@ -1,16 +1,21 @@
 package org.nonos.mesh.ctl;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoProgram;
+import org.nonos.mesh.ctl.file.ScratchFolder;
 import org.nonos.mesh.ctl.run.NodeTraining;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import picocli.CommandLine.Command;
@@ -26,6 +31,7 @@ final class TrainCommand implements Callable<Integer> {
     /** The same for a REST call and the call between layers that it leads to. */
     private static final int LOOKS = 800;
 
+    private static final int SHARED_BYTES = 16 << 20;
     private static final int WAIT_SECONDS = 60;
 
     @Parameters(paramLabel = "JAR", description = "the node's packaged jar; the unpacked one is in app beside it")
@@ -49,7 +55,29 @@ final class TrainCommand implements Callable<Integer> {
                 one.send(CapsuleApi.transfer(transfer));
             }
         }
+        share(node, peer);
+        share(peer, node);
         ask(node);
+    }
+
+    /** A failure costs only speed, so it does not fail the build. */
+    private static void share(Path from, Path to) {
+        try (ScratchFolder scratch = ScratchFolder.temporary();
+                NodeClient owner = NodeClient.ofDataFolder(from, "")) {
+            byte[] content = new byte[SHARED_BYTES];
+            new SplittableRandom(0).nextBytes(content);
+            Path folder = Files.createDirectory(scratch.path().resolve("shared"));
+            Files.write(folder.resolve("file"), content);
+            if (MeshCtl.run("share", folder.toString(), "--as=training", "--data=" + from) == ExitCode.OK) {
+                MeshCtl.run(
+                        "get",
+                        owner.send(ZoneApi.show("training")).link(),
+                        "--output=" + folder + "-copy",
+                        "--data=" + to);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Answers the transfer's id. */

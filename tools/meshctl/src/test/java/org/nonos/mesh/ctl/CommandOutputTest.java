@@ -170,7 +170,8 @@ class CommandOutputTest extends WithFakeNode {
         assertThat(ran.status()).isZero();
         assertThat(ran.out()).isEqualTo("verified 4 chunks, rebuilt 1 of them from parities, refused 2 shards\n");
         assertThat(ran.err())
-                .startsWith("  fetching  [" + "#".repeat(30) + "] 21 B of 21 B")
+                .startsWith("note: capsule fetch announces this node's copy to the mesh; mesh get does not\n"
+                        + "  fetching  [" + "#".repeat(30) + "] 21 B of 21 B")
                 .endsWith(", 1 leg\n");
         assertThat(target).hasBinaryContent(content);
     }

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -17,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Speaks the admin REST contract with fixed answers, and remembers what it was asked. */
 final class FakeNode implements AutoCloseable {
@@ -44,6 +46,7 @@ final class FakeNode implements AutoCloseable {
     private final Map<String, Queue<Answer>> first = new ConcurrentHashMap<>();
     private final List<Call> calls = new CopyOnWriteArrayList<>();
 
+    private final AtomicLong rangeBytes = new AtomicLong();
     private volatile Callable<?> beforeUpload = () -> null;
 
     static {
@@ -109,7 +112,7 @@ final class FakeNode implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().toString().substring("/api/v1/".length());
-            if (path.startsWith("capsules?name=")) {
+            if (path.startsWith("capsules?name=") || path.startsWith("zones?")) {
                 assertThatCode(beforeUpload::call).doesNotThrowAnyException();
             }
             byte[] body = exchange.getRequestBody().readAllBytes();
@@ -120,12 +123,28 @@ final class FakeNode implements AutoCloseable {
             Answer answer = known
                     ? answer(exchange.getRequestMethod() + " " + path)
                     : problem(401, "{\"status\":401,\"detail\":\"the admin token is missing or wrong\"}");
+            answer = inRange(answer, exchange.getRequestHeaders().getFirst("Range"));
             exchange.getResponseHeaders().set("Content-Type", answer.contentType());
             exchange.getResponseHeaders().set("Retry-After", "0");
             exchange.sendResponseHeaders(answer.status(), answer.length() == 0 ? -1 : answer.length());
             exchange.getResponseBody().write(answer.body());
             exchange.getResponseBody().flush();
         }
+    }
+
+    /** How many bytes were asked for with a Range header. */
+    long rangeBytes() {
+        return rangeBytes.get();
+    }
+
+    private Answer inRange(Answer whole, String range) {
+        if (range == null || whole.status() != 200) {
+            return whole;
+        }
+        String[] parts = range.split("[=-]", -1);
+        byte[] part = Arrays.copyOfRange(whole.body(), Integer.parseInt(parts[1]), Integer.parseInt(parts[2]) + 1);
+        rangeBytes.addAndGet(part.length);
+        return new Answer(206, whole.contentType(), part);
     }
 
     private Answer answer(String target) {

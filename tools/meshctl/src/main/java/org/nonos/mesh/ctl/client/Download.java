@@ -43,10 +43,14 @@ public final class Download implements AutoCloseable {
      * @throws CtlFailure when the node stops before it
      */
     public int read(byte[] buffer) {
+        return read(buffer, 0, buffer.length);
+    }
+
+    private int read(byte[] buffer, int offset, int wanted) {
         waitingSinceNanos = System.nanoTime();
         waiting = true;
         try {
-            int got = in.read(buffer);
+            int got = in.read(buffer, offset, wanted);
             if (got < 0 && done < length) {
                 throw brokeOff();
             }
@@ -57,6 +61,22 @@ public final class Download implements AutoCloseable {
         } finally {
             waiting = false;
         }
+    }
+
+    /** The same bytes and failures as a stream. */
+    public InputStream stream() {
+        return new InputStream() {
+            @Override
+            public int read(byte[] buffer, int offset, int wanted) {
+                return Download.this.read(buffer, offset, wanted);
+            }
+
+            @Override
+            public int read() {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+            }
+        };
     }
 
     private CtlFailure brokeOff() {

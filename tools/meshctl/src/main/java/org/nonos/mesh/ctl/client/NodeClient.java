@@ -199,14 +199,7 @@ public final class NodeClient implements AutoCloseable {
                     "the node of " + data + " does not run, and another node or program answers at " + url()
                             + " where it did; " + startHint());
         }
-        int exit = switch (status) {
-            case 401, 403 -> ExitCode.DENIED;
-            case 404 -> ExitCode.NOT_FOUND;
-            default -> ExitCode.FAILED;
-        };
-        return status == 503
-                ? new LayerUnavailable(refused)
-                : new CtlFailure(exit, String.valueOf(refused.getMessage()));
+        return status == 503 ? new LayerUnavailable(refused) : new NodeRefusal(refused);
     }
 
     private String startHint() {

@@ -62,6 +62,8 @@ public final class Demo {
         try {
             start();
             discover();
+            new ShareSteps(mesh, out, waiting).run();
+            awaitLinks();
             PublishedJson published = publish(mesh.node(1), file);
             String capsuleId = published.capsule().capsuleId();
             gossip(capsuleId, published.receipt().receiptId());
@@ -101,8 +103,17 @@ public final class Demo {
     }
 
     private void discover() throws InterruptedException {
-        int size = mesh.nodes().size();
         title("Discovery: signed beacons by multicast on loopback; no node knows an address of another");
+        awaitLinks();
+        PeerJson peer =
+                mesh.node(1).client().send(PeerApi.list().page(1, "")).items().getFirst();
+        out.println("  each link: mutually authenticated TLS 1.3"
+                + (Boolean.TRUE.equals(peer.postQuantum()) ? " with X25519MLKEM768" : "")
+                + ", bound to both identity keys");
+    }
+
+    private void awaitLinks() throws InterruptedException {
+        int size = mesh.nodes().size();
         await(
                 "links",
                 size * (size - 1),
@@ -110,11 +121,6 @@ public final class Demo {
                 ignored -> mesh.nodes().stream()
                         .mapToInt(node -> linkedPeers(node).size())
                         .sum());
-        PeerJson peer =
-                mesh.node(1).client().send(PeerApi.list().page(1, "")).items().getFirst();
-        out.println("  each link: mutually authenticated TLS 1.3"
-                + (Boolean.TRUE.equals(peer.postQuantum()) ? " with X25519MLKEM768" : "")
-                + ", bound to both identity keys");
     }
 
     private PublishedJson publish(DemoNode node, Path file) throws IOException {
@@ -360,7 +366,7 @@ public final class Demo {
         return true;
     }
 
-    private static void require(boolean held, String otherwise) {
+    static void require(boolean held, String otherwise) {
         if (!held) {
             throw new CtlFailure(1, otherwise);
         }

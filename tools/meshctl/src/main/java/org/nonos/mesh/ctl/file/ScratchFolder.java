@@ -52,12 +52,18 @@ public final class ScratchFolder implements AutoCloseable {
         return made;
     }
 
+    /** In TMPDIR, which Java does not read by itself, or else the system's temporary folder. */
+    public static ScratchFolder temporary() throws IOException {
+        String chosen = System.getenv().getOrDefault("TMPDIR", "");
+        return in(Path.of(chosen.isEmpty() ? System.getProperty("java.io.tmpdir") : chosen));
+    }
+
     public Path path() {
         return path;
     }
 
     /** A place for one file, which Ctrl-C removes at once, with the folder. */
-    Path file(String name) {
+    public Path file(String name) {
         Stream.of(path, path.resolve(LOCK), path.resolve(name))
                 .forEach(it -> it.toFile().deleteOnExit());
         return path.resolve(name);

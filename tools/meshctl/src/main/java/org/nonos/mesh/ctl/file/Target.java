@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.file;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.channels.Channels;
@@ -59,6 +60,11 @@ public final class Target {
         return path.equals(STANDARD_OUTPUT) || path.equals(Path.of("/dev/stdout"));
     }
 
+    /** Whether the path is standard output, a pipe or a device. */
+    public static boolean isStream(Path path) {
+        return !Files.isDirectory(path) && new Target(path).isStream();
+    }
+
     /** An open file of this process counts as one: its name leads to whatever the shell has opened. */
     private boolean isStream() {
         return isStandardOutput()
@@ -70,6 +76,10 @@ public final class Target {
 
     /** @param progress is told how many bytes have been written */
     public void save(Download download, LongConsumer progress) {
+        save(download.stream(), progress);
+    }
+
+    public void save(InputStream download, LongConsumer progress) {
         try {
             if (isStandardOutput()) {
                 copy(download, new CheckedOutput(System.out), progress);
@@ -96,7 +106,7 @@ public final class Target {
         }
         try (ScratchFolder scratch = ScratchFolder.in(folderOf(path))) {
             Path packed = scratch.file("packed");
-            write(download, packed, progress);
+            write(download.stream(), packed, progress);
             Archive.unpack(packed, path, false, progress);
         } catch (IOException e) {
             throw failure(e);
@@ -128,7 +138,7 @@ public final class Target {
                         e.getMessage() + "; " + path + (Files.exists(path) ? " is as it was" : " was not written"));
     }
 
-    private void replace(Download download, LongConsumer progress) throws IOException {
+    private void replace(InputStream download, LongConsumer progress) throws IOException {
         Path whole = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath();
         try (ScratchFolder scratch = ScratchFolder.in(folderOf(whole))) {
             Path part = scratch.file("part");
@@ -140,7 +150,7 @@ public final class Target {
         }
     }
 
-    private static void write(Download download, Path part, LongConsumer progress) throws IOException {
+    private static void write(InputStream download, Path part, LongConsumer progress) throws IOException {
         try (FileChannel file = FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             copy(download, Channels.newOutputStream(file), progress);
             file.force(true);
@@ -154,7 +164,7 @@ public final class Target {
         }
     }
 
-    private static void copy(Download download, OutputStream out, LongConsumer progress) throws IOException {
+    private static void copy(InputStream download, OutputStream out, LongConsumer progress) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         long done = 0;
         for (int got = download.read(buffer); got >= 0; got = download.read(buffer)) {

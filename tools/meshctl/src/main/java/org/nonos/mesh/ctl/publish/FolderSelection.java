@@ -116,7 +116,7 @@ public final class FolderSelection {
         }
     }
 
-    private static void refuseOdd(String name, Path path, BasicFileAttributes attributes) {
+    static void refuseOdd(String name, Path path, BasicFileAttributes attributes) {
         if (!attributes.isRegularFile() && !attributes.isDirectory()) {
             throw new CtlFailure(
                     ExitCode.FAILED,

@@ -19,9 +19,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record Preview(String name, long length, SortedMap<String, Long> files, SortedMap<String, Omission> omitted) {
 
-    public void print(PrintStream out) {
+    public void printFiles(PrintStream out) {
         files.forEach((file, bytes) -> out.println("%9s  %s".formatted(Sizes.bytes(bytes), PeerText.plain(file))));
         omitted.forEach((file, why) -> out.println(" left out  " + describe(file, why)));
+    }
+
+    public void print(PrintStream out) {
+        printFiles(out);
         out.println("would publish " + Sizes.count(files.size()) + (files.size() == 1 ? " file" : " files") + " as \""
                 + name + "\", " + Sizes.bytes(length) + "; nothing was published");
     }

@@ -25,11 +25,15 @@ public final class ScannedStream extends BlockInputStream {
 
     public static ScannedStream open(Path path, KnownSecrets known) throws IOException {
         boolean standardInput = path.equals(Source.STANDARD_INPUT);
-        // A shell may have opened a file for it. The kernel's own files have no meaningful attributes.
+        // A shell may have opened a file for it.
         Path file = standardInput ? Path.of("/dev/stdin") : path;
-        boolean stored = Files.isRegularFile(file) && !file.startsWith("/proc") && !file.startsWith("/sys");
-        Optional<FileVersion> version = stored ? Optional.of(FileVersion.of(file)) : Optional.empty();
+        Optional<FileVersion> version = isStored(file) ? Optional.of(FileVersion.of(file)) : Optional.empty();
         return new ScannedStream(standardInput ? System.in : Files.newInputStream(path), path, known, version);
+    }
+
+    /** The kernel's own files have no meaningful attributes. */
+    static boolean isStored(Path file) {
+        return Files.isRegularFile(file) && !file.startsWith("/proc") && !file.startsWith("/sys");
     }
 
     @Override

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.ctl.ExitCode;
@@ -55,7 +57,7 @@ public final class Source implements AutoCloseable {
         public static final Checks FORMATS_ONLY = new Checks(KnownSecrets.NONE, _ -> {}, _ -> {});
     }
 
-    private Source(Path path, InputStream in, long length, @Nullable ScannedFolder folder) {
+    Source(Path path, InputStream in, long length, @Nullable ScannedFolder folder) {
         this.path = path;
         this.in = in;
         this.length = length;
@@ -144,13 +146,14 @@ public final class Source implements AutoCloseable {
     /** @param progress is told how many bytes have been sent */
     public Answer<PublishedJson> publish(
             NodeClient client, String name, String version, int dataShards, LongConsumer progress) {
+        return upload(client, body -> CapsuleApi.publish(body, name, version, dataShards), progress);
+    }
+
+    <T> Answer<T> upload(NodeClient client, Function<HttpRequest.BodyPublisher, Call<T>> call, LongConsumer progress) {
         try {
             HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofInputStream(() -> body(progress));
-            return client.exchange(CapsuleApi.publish(
-                    length < 0 ? body : HttpRequest.BodyPublishers.fromPublisher(body, length),
-                    name,
-                    version,
-                    dataShards));
+            return client.exchange(
+                    call.apply(length < 0 ? body : HttpRequest.BodyPublishers.fromPublisher(body, length)));
         } catch (CtlFailure e) {
             throw Objects.requireNonNullElse(failure, e); // the client only knows that the connection broke off
         }

@@ -41,6 +41,12 @@ public final class NodeProcess {
         return start(program(), heapMib, JvmOptions.of(System.getenv()), data, arguments, output);
     }
 
+    /** Starts a node that exits when its standard input closes, and so when this process ends in any way. */
+    static NodeProcess startAttached(Path data, List<String> arguments) throws IOException {
+        JvmOptions options = JvmOptions.of(System.getenv()).and("-Dnode.exit-with-input=true");
+        return start(program(), NodeMemory.heapMib(NodeMemory.totalMib()), options, data, arguments, Output.FILE);
+    }
+
     /** The command line of that node, up to its own arguments. */
     public static List<String> command() throws IOException {
         return program().command(java(), NodeMemory.heapMib(NodeMemory.totalMib()), JvmOptions.of(System.getenv()));

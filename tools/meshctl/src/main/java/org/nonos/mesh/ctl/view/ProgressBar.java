@@ -6,11 +6,14 @@ import java.io.PrintStream;
 public final class ProgressBar {
 
     private static final int WIDTH = 30;
+    private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
 
     private final PrintStream out;
     private final boolean terminal;
     private final String label;
     private long lastDraw;
+    private boolean logs;
+    private long lastLogNanos = System.nanoTime();
 
     public ProgressBar(PrintStream out, boolean terminal, String label) {
         this.out = out;
@@ -18,10 +21,25 @@ public final class ProgressBar {
         this.label = label;
     }
 
-    public void update(long done, long total, String detail) {
+    /** On standard error. Without a terminal it prints a line every ten seconds. */
+    public static ProgressBar logging(boolean terminal, String label) {
+        ProgressBar bar = new ProgressBar(System.err, terminal, label);
+        bar.logs = !terminal;
+        return bar;
+    }
+
+    /** Whether {@link #update} would print now. */
+    boolean isDue() {
         long now = System.nanoTime();
-        if (terminal && now - lastDraw > 50_000_000) {
-            lastDraw = now;
+        return terminal ? now - lastDraw > 50_000_000 : logs && now - lastLogNanos > LOG_INTERVAL_NANOS;
+    }
+
+    public void update(long done, long total, String detail) {
+        if (logs && isDue()) {
+            lastLogNanos = System.nanoTime();
+            end(done, total, detail);
+        } else if (terminal && isDue()) {
+            lastDraw = System.nanoTime();
             out.print("\r\033[K" + line(done, total, detail));
             out.flush();
         }

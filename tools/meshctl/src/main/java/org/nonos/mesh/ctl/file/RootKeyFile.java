@@ -1,0 +1,77 @@
+package org.nonos.mesh.ctl.file;
+
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.protocol.text.SavedText;
+import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.RootKey;
+
+/** A zone's root key outside the node. Keys are passed in Base64, as the REST API has them. */
+public final class RootKeyFile {
+
+    private static final int MAX_BYTES = 16_384;
+
+    private RootKeyFile() {}
+    /** Returns once the key is on disk. A file that holds this very key is accepted, so an export can be repeated. */
+    public static void write(Path file, String key) {
+        byte[] bytes = Base64.getDecoder().decode(key);
+        boolean written = Files.isRegularFile(file)
+                && file.toFile().length() == bytes.length
+                && Arrays.equals(TextInput.bytes(file, MAX_BYTES), bytes);
+        try (FileChannel out = FileChannel.open(
+                        file,
+                        written ? Set.of(StandardOpenOption.READ) : Set.of(CREATE_NEW, WRITE),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                FileChannel folder = FileChannel.open(file.toAbsolutePath().resolveSibling("."))) {
+            if (!written) {
+                Channels.newOutputStream(out).write(bytes);
+            }
+            out.force(true);
+            folder.force(true);
+        } catch (IOException e) {
+            throw FileTrouble.writing(file, e);
+        }
+    }
+
+    /** Also reads Base64 and hexadecimal text, as kept on paper or in a password manager. */
+    public static String read(Path file) {
+        byte[] saved = TextInput.bytes(file, MAX_BYTES);
+        byte[] key = SavedText.decode(saved)
+                .asOptional()
+                .flatMap(RootKeyFile::decode)
+                .orElse(saved);
+        if (RootKey.decode(key) instanceof Decoded.Refused<RootKey> refused) {
+            throw new CtlFailure(ExitCode.USAGE, TextInput.name(file) + ": " + refused.detail());
+        }
+        return Base64.getEncoder().encodeToString(key);
+    }
+
+    private static Optional<byte[]> decode(String text) {
+        String digits = TypedText.word(text.replaceAll("#.*", "")).replaceAll("^0[xX]|:", "");
+        try {
+            return Optional.of(
+                    digits.matches("\\p{XDigit}+")
+                            ? HexFormat.of().parseHex(digits)
+                            : Base64.getDecoder()
+                                    .decode(digits.replace('-', '+').replace('_', '/')));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package org.nonos.mesh.ctl.get;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.view.PeerText;
+
+/** Where {@code get} puts a file or folder. Even with {@code force} it replaces files and links only, and never deletes a folder. */
+public final class Destination {
+
+    private static final String VERB = "get";
+    private static final int MAX_NAME_BYTES = 255;
+
+    private final Path path;
+    private final boolean folder;
+    private final boolean force;
+
+    private Destination(Path path, boolean folder, boolean force) {
+        this.path = path;
+        this.folder = folder;
+        this.force = force;
+    }
+
+    /** Refuses what is wrong whatever the link holds, so that no node is started in vain. */
+    public static void precheck(Path output, boolean force) throws IOException {
+        if (!Files.isDirectory(output)) {
+            new Destination(absolute(output), false, force).requireFree();
+        }
+    }
+
+    /**
+     * @param output what the user named; a file goes into it if it is a folder
+     * @param suggested a stranger's name or path for the content
+     * @throws CtlFailure if something is in the way
+     */
+    public static Destination of(@Nullable Path output, String suggested, boolean folder, boolean force)
+            throws IOException {
+        Path named = absolute(output == null ? Path.of(".") : output);
+        boolean inside = output == null || (!folder && Files.isDirectory(named));
+        // A stranger must not choose what is overwritten.
+        Destination destination =
+                new Destination(inside ? named.resolve(safeName(suggested)) : named, folder, force && output != null);
+        destination.requireFree();
+        return destination;
+    }
+
+    /** A link that the user names is followed if it leads to a folder. */
+    static Path absolute(Path output) throws IOException {
+        if (output.toString().isEmpty()) {
+            throw new CtlFailure(ExitCode.USAGE, "-o is empty; name a file or folder, or . for this folder");
+        }
+        if (Files.isDirectory(output)) {
+            return output.toRealPath();
+        }
+        Path parent = Objects.requireNonNull(output.toAbsolutePath().getParent());
+        if (!Files.isDirectory(parent)) {
+            throw new CtlFailure(ExitCode.FAILED, "cannot write " + output + ": there is no folder " + parent);
+        }
+        return parent.toRealPath().resolve(output.getFileName());
+    }
+
+    /** Not hidden, not an option, and without characters that steer a terminal or a shell. */
+    static String safeName(String suggested) {
+        String name = PeerText.plain(suggested.substring(suggested.lastIndexOf('/') + 1))
+                .replaceAll("[?*\\\\$`|;<>\"]", "_");
+        while (name.getBytes(UTF_8).length >= MAX_NAME_BYTES) {
+            name = name.substring(name.offsetByCodePoints(0, 1));
+        }
+        return name.isEmpty() || ".-~".indexOf(name.charAt(0)) >= 0 ? "_" + name : name;
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    public Staging stage() throws IOException {
+        return Staging.open(path, VERB);
+    }
+
+    /** Downloads a zone's file or folder, and moves it into place once it is complete. */
+    public void save(ReadSession session, ReadJson read, boolean terminal) throws IOException, InterruptedException {
+        try (Staging staging = stage()) {
+            new ZoneDownload(session, staging, terminal).run(read);
+            commit(
+                    staging,
+                    folder ? staging.content() : children(staging.content()).getFirst());
+        }
+    }
+
+    /** Moves a complete file or folder into place. */
+    public void commit(Staging staging, Path complete) throws IOException {
+        requireFree();
+        requireMergeable(staging, complete, path);
+        if (!folder) {
+            try (FileChannel file = FileChannel.open(complete)) {
+                file.force(true);
+            }
+        }
+        staging.endDownload();
+        merge(complete, path);
+    }
+
+    private void requireFree() throws IOException {
+        boolean isFolder = Files.isDirectory(path, NOFOLLOW_LINKS);
+        if (isFolder && !folder) {
+            throw inTheWay(path);
+        }
+        if (force
+                || !Files.exists(path, NOFOLLOW_LINKS)
+                || (isFolder && List.of(Staging.locate(path, VERB)).containsAll(children(path)))) {
+            return;
+        }
+        throw new CtlFailure(
+                ExitCode.FAILED,
+                path + " exists already; choose another place with -o, or give -o and --force to replace "
+                        + (isFolder ? "files of the same names in it" : "it"));
+    }
+
+    private static void requireMergeable(Staging staging, Path from, Path to) throws IOException {
+        if (Files.isDirectory(to, NOFOLLOW_LINKS)) {
+            if (!Files.isDirectory(from) || staging.isAt(to)) {
+                throw inTheWay(to);
+            }
+            for (Path child : children(from)) {
+                requireMergeable(staging, child, to.resolve(child.getFileName()));
+            }
+        }
+    }
+
+    private static CtlFailure inTheWay(Path folder) {
+        return new CtlFailure(
+                ExitCode.FAILED,
+                "the folder " + PeerText.plain(folder.toString())
+                        + " is in the way; move it, or choose another place with -o");
+    }
+
+    private void merge(Path from, Path to) throws IOException {
+        if (Files.isDirectory(to, NOFOLLOW_LINKS)) {
+            for (Path child : children(from)) {
+                merge(child, to.resolve(child.getFileName()));
+            }
+        } else if (force) {
+            Files.move(from, to, Files.isDirectory(from) ? StandardCopyOption.REPLACE_EXISTING : ATOMIC_MOVE);
+        } else {
+            Files.move(from, to);
+        }
+    }
+
+    private static List<Path> children(Path folder) throws IOException {
+        try (Stream<Path> paths = Files.list(folder)) {
+            return paths.toList();
+        }
+    }
+}

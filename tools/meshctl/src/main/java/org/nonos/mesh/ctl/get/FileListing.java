@@ -1,0 +1,88 @@
+package org.nonos.mesh.ctl.get;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.zone.ZoneEntry;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * One version of a followed folder.
+ *
+ * @param entries each path with its {@link #fingerprint}, or with {@link #FOREIGN}
+ */
+record FileListing(String zoneId, String version, String contentId, Map<String, String> entries) {
+
+    static final FileListing EMPTY = new FileListing("", "", "", Map.of());
+
+    static final String FOLDER = "folder";
+
+    /** The version has this path, but what is there is the user's. */
+    static final String FOREIGN = "foreign";
+
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    /** Size and two checksums. They are to notice the user's edits, not forgeries. */
+    static String fingerprint(Path path) throws IOException {
+        if (!Files.isRegularFile(path, NOFOLLOW_LINKS) || !Files.isReadable(path)) {
+            return Files.isDirectory(path, NOFOLLOW_LINKS) ? FOLDER : "";
+        }
+        CRC32 first = new CRC32();
+        CRC32C second = new CRC32C();
+        long size = Files.size(path);
+        byte[] buffer = new byte[Math.clamp(size, 1, BUFFER_BYTES)];
+        try (InputStream in = Files.newInputStream(path, NOFOLLOW_LINKS)) {
+            for (int got = in.read(buffer); got >= 0; got = in.read(buffer)) {
+                first.update(buffer, 0, got);
+                second.update(buffer, 0, got);
+            }
+        }
+        return size + ":" + Long.toHexString((first.getValue() << 32) | second.getValue());
+    }
+
+    static FileListing read(Path file) {
+        try {
+            return Files.exists(file) ? JsonMapper.shared().readValue(file, FileListing.class) : EMPTY;
+        } catch (JacksonException e) {
+            throw new CtlFailure(ExitCode.CONFIG, file + " is damaged; follow into a new folder");
+        }
+    }
+
+    void write(Path file) throws IOException {
+        Path part = file.resolveSibling("listing.part");
+        Files.write(part, JsonMapper.shared().writeValueAsBytes(this));
+        try (FileChannel written = FileChannel.open(part)) {
+            written.force(true);
+        }
+        Files.move(part, file, ATOMIC_MOVE);
+    }
+
+    /** Each folder before what it contains. */
+    List<String> paths() {
+        return entries.keySet().stream().sorted(ZoneEntry.PATH_ORDER).toList();
+    }
+
+    /** A temporary node does not remember versions, so the folder does. */
+    boolean supersedes(ReadJson read) {
+        return zoneId.equals(read.zoneId())
+                && Arrays.compare(numbers(version), numbers(String.valueOf(read.version()))) > 0;
+    }
+
+    private static long[] numbers(String version) {
+        return Arrays.stream(version.split("\\.")).mapToLong(Long::parseLong).toArray();
+    }
+}

@@ -1,0 +1,148 @@
+package org.nonos.mesh.ctl.get;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import org.apache.commons.io.file.PathUtils;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.protocol.wire.Hashes;
+
+/** The private folder in which a download grows, on the target's file system. It outlives its process, and one process at a time has it. */
+public final class Staging implements AutoCloseable {
+
+    private static final String CONTENT_ID = "content-id";
+    private static final String LOCK = "lock";
+
+    private final Path folder;
+    private final FileChannel lock;
+    private boolean kept;
+
+    private Staging(Path folder, FileChannel lock) {
+        this.folder = folder;
+        this.lock = lock;
+    }
+
+    /** Beside the target; inside it if it is a mount point, or if its parent is read-only. */
+    static Path locate(Path target, String verb) throws IOException {
+        Path parent = Objects.requireNonNullElse(target.getParent(), target);
+        boolean inside = Files.isDirectory(target, NOFOLLOW_LINKS)
+                && !(Files.isWritable(parent) && Files.getFileStore(parent).equals(Files.getFileStore(target)));
+        String hash = Hashes.domain(
+                        "staging", String.valueOf(target.getFileName()).getBytes(UTF_8))
+                .hex();
+        return (inside ? target : parent).resolve(".mesh-" + verb + "-" + hash.substring(0, 16));
+    }
+
+    /** @param target an absolute path */
+    static Staging open(Path target, String verb) throws IOException {
+        Path folder = locate(target, verb);
+        try {
+            Files.createDirectory(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(folder, NOFOLLOW_LINKS) || !isOwn(folder)) {
+                throw new CtlFailure(
+                        ExitCode.FAILED,
+                        folder + " is not a folder of this user; remove it, or choose another place with -o");
+            }
+        } catch (IOException e) {
+            throw FileTrouble.writing(target, e);
+        }
+        FileChannel lock = FileChannel.open(folder.resolve(LOCK), CREATE, WRITE, NOFOLLOW_LINKS);
+        if (lock.tryLock() == null) {
+            lock.close();
+            throw new CtlFailure(
+                    ExitCode.FAILED, "another mesh " + verb + " is writing " + target + "; wait for it, or end it");
+        }
+        return new Staging(folder, lock);
+    }
+
+    private static boolean isOwn(Path folder) throws IOException {
+        Path probe = Files.createTempFile(folder, "owner", "");
+        try {
+            return Files.getOwner(probe).equals(Files.getOwner(folder));
+        } finally {
+            Files.delete(probe);
+        }
+    }
+
+    /** Where the download goes. */
+    public Path content() {
+        return folder.resolve("content");
+    }
+
+    Path resolve(String name) {
+        return folder.resolve(name);
+    }
+
+    /** Whether the path is this folder under any spelling. Shared files must never be moved into it. */
+    boolean isAt(Path path) throws IOException {
+        return Files.isDirectory(path, NOFOLLOW_LINKS) && Files.isSameFile(path, folder);
+    }
+
+    /** Keeps what an earlier download of the same content has left, and discards anything else. */
+    void prepare(String contentId) throws IOException {
+        Path id = folder.resolve(CONTENT_ID);
+        if (!Files.exists(id)
+                || !Files.exists(content())
+                || !Files.readString(id, ISO_8859_1).equals(contentId)) {
+            discard();
+            Files.createDirectory(content());
+            Files.writeString(id, contentId);
+        }
+    }
+
+    public void requireSpace(long bytes) {
+        long free = folder.toFile().getUsableSpace();
+        // Some network file systems report no size at all.
+        if (bytes > free && folder.toFile().getTotalSpace() > 0) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    Sizes.bytes(bytes) + " are needed, and " + folder.getParent() + " has " + Sizes.bytes(free)
+                            + " free; make room, or choose another place with -o");
+        }
+    }
+
+    /** Before files are moved out: what then remains is not the beginning of a download. */
+    void endDownload() throws IOException {
+        Files.deleteIfExists(folder.resolve(CONTENT_ID));
+    }
+
+    public void discard() throws IOException {
+        endDownload();
+        if (Files.exists(content(), NOFOLLOW_LINKS)) {
+            PathUtils.delete(content());
+        }
+    }
+
+    /** Makes {@link #close} leave everything. */
+    void keep() {
+        kept = true;
+    }
+
+    /** Removes the folder unless it holds a download to resume. */
+    @Override
+    public void close() throws IOException {
+        try (lock) {
+            boolean resumable = Files.exists(folder.resolve(CONTENT_ID))
+                    && Files.isDirectory(content())
+                    && !PathUtils.isEmptyDirectory(content());
+            if (!kept && !resumable && Files.exists(folder)) {
+                PathUtils.deleteDirectory(folder);
+            }
+        }
+    }
+}

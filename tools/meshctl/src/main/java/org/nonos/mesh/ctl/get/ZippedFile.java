@@ -1,0 +1,79 @@
+package org.nonos.mesh.ctl.get;
+
+import java.io.IOException;
+import java.util.function.LongConsumer;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.ZipEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.io.input.BoundedInputStream;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.Target;
+import org.nonos.mesh.ctl.view.PeerText;
+
+/** One file of a ZIP capsule, found through the directory at the capsule's end. */
+public final class ZippedFile implements AutoCloseable {
+
+    /** An estimate; a longer header costs another request. */
+    private static final int LOCAL_HEADER_BYTES = 1_024;
+
+    private final ZipFile zip;
+    private final ZipArchiveEntry entry;
+
+    public ZippedFile(NodeClient client, CapsuleJson capsule, String path) throws IOException {
+        CapsuleChannel channel = new CapsuleChannel(client, capsule.capsuleId(), capsule.length());
+        try {
+            zip = ZipFile.builder()
+                    .setSeekableByteChannel(channel)
+                    .setIgnoreLocalFileHeader(true)
+                    .get();
+        } catch (IOException e) {
+            throw new CtlFailure(ExitCode.FAILED, "the capsule is no ZIP archive, so it has no paths; get it whole");
+        }
+        entry = zip.getEntry(path);
+        if (entry == null || entry.isDirectory() || entry.isUnixSymlink()) {
+            zip.close();
+            throw new CtlFailure(
+                    ExitCode.NOT_FOUND,
+                    "the capsule has no file " + PeerText.plain(path) + "; name one file in it, or get it whole");
+        }
+        if (!zip.canReadEntryData(entry)
+                || (entry.getMethod() != ZipEntry.STORED && entry.getMethod() != ZipEntry.DEFLATED)) {
+            zip.close();
+            throw new CtlFailure(
+                    ExitCode.FAILED, "that file is encrypted, or not compressed with DEFLATE; get the whole capsule");
+        }
+        channel.readAheadTo(entry.getLocalHeaderOffset() + LOCAL_HEADER_BYTES + entry.getCompressedSize());
+    }
+
+    public long bytes() {
+        return entry.getSize();
+    }
+
+    public boolean isExecutable() {
+        return (entry.getUnixMode() & 0100) != 0;
+    }
+
+    /** Writes no more than {@link #bytes}, whatever the entry inflates to. */
+    public void save(Target target, LongConsumer progress) throws IOException {
+        try (BoundedInputStream bounded = BoundedInputStream.builder()
+                .setInputStream(zip.getInputStream(entry))
+                .setMaxCount(Math.max(0, bytes()))
+                .get()) {
+            CheckedInputStream in = new CheckedInputStream(bounded, new CRC32());
+            target.save(in, progress);
+            if (bounded.getCount() != bytes() || in.getChecksum().getValue() != entry.getCrc()) {
+                throw new CtlFailure(ExitCode.FAILED, "that file is damaged in the capsule; tell its publisher");
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        zip.close();
+    }
+}

@@ -1,0 +1,105 @@
+package org.nonos.mesh.ctl.get;
+
+import java.io.IOException;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.TransferBar;
+
+/** Brings all files of a read into a {@link Staging} folder, and resumes for as long as attempts make progress. */
+final class ZoneDownload {
+
+    private static final int MAX_IDLE_ATTEMPTS = 2;
+
+    /** What an entry takes on disk beyond its content: half a block on average. */
+    private static final long ENTRY_OVERHEAD_BYTES = 2_048;
+
+    private final ReadSession session;
+    private final Staging staging;
+    private final boolean terminal;
+    private boolean startedOver;
+    private int idleAttempts;
+
+    ZoneDownload(ReadSession session, Staging staging, boolean terminal) {
+        this.session = session;
+        this.staging = staging;
+        this.terminal = terminal;
+    }
+
+    void run(ReadJson opened) throws IOException, InterruptedException {
+        ReadJson read = opened;
+        while (true) {
+            staging.prepare(read.contentId());
+            Extraction extraction = new Extraction(staging.content(), read);
+            long before = extraction.entries() + extraction.bytes();
+            try {
+                attempt(read, extraction);
+                return;
+            } catch (Extraction.BadArchive e) {
+                // Files of an earlier attempt may have been deleted, or cut short by a power failure.
+                staging.discard();
+                if (before == 0 || startedOver) {
+                    throw e;
+                }
+                startedOver = true;
+            } catch (CtlFailure e) {
+                idleAttempts = extraction.entries() + extraction.bytes() > before ? 0 : idleAttempts + 1;
+                read = recover(read, session.explain(read, e), extraction.bytes());
+            }
+        }
+    }
+
+    private void attempt(ReadJson read, Extraction extraction) throws IOException {
+        long kept = extraction.bytes();
+        staging.requireSpace(read.bytes() - kept + (read.entries() - extraction.entries()) * ENTRY_OVERHEAD_BYTES);
+        if (kept > 0 && idleAttempts == 0) {
+            System.err.println("resuming after " + Sizes.bytes(kept) + " of " + Sizes.bytes(read.bytes()));
+        }
+        try (TransferBar bar = TransferBar.logging(terminal, "getting")) {
+            bar.expect(read.bytes() - kept);
+            extraction.run(session.client(), done -> bar.accept(done - kept));
+        } catch (IOException e) {
+            throw new CtlFailure(ExitCode.FAILED, "cannot write the files: " + PeerText.plain(FileTrouble.sentence(e)));
+        }
+    }
+
+    /** Returns the read to go on with. */
+    private ReadJson recover(ReadJson read, CtlFailure failure, long keptBytes)
+            throws IOException, InterruptedException {
+        try {
+            if (idleAttempts >= MAX_IDLE_ATTEMPTS) {
+                throw failure;
+            }
+            if (failure.exitCode() == ExitCode.UNREACHABLE) {
+                return sameContent(read, session.reopenAfterRestart(failure).value());
+            }
+            if (NodeRefusal.hasCode(failure, ErrorCodes.NO_SUCH_READ)) {
+                return sameContent(read, session.open().value());
+            }
+            if (ReadSession.mayPass(failure)) {
+                return read;
+            }
+            throw failure;
+        } catch (CtlFailure e) {
+            if (keptBytes > 0) {
+                System.err.println(Sizes.bytes(keptBytes) + " are kept in "
+                        + staging.content().getParent() + "; the same command resumes");
+            }
+            throw e;
+        }
+    }
+
+    private static ReadJson sameContent(ReadJson before, ReadJson now) {
+        if (!now.contentId().equals(before.contentId())) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the owner has shared a new version meanwhile; run the command again to get that");
+        }
+        return now;
+    }
+}

@@ -1,0 +1,64 @@
+package org.nonos.mesh.ctl.view;
+
+import java.io.PrintStream;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.nonos.mesh.admin.zone.ZoneJson;
+
+/** Zones as people read about them. */
+public final class ZoneText {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private ZoneText() {}
+
+    public static String time(long millis) {
+        return TIME.format(Instant.ofEpochMilli(millis));
+    }
+
+    public static String size(int entries, long bytes) {
+        return Sizes.bytes(bytes) + (entries == 1 ? "" : " in " + Sizes.count(entries) + " files and folders");
+    }
+
+    /** Who keeps the zone, and for how long. */
+    public static String availability(ZoneJson zone) {
+        String until = "until " + time(zone.expiresAtMillis())
+                + (zone.name() == null ? "" : " (renewed while this node runs)");
+        int copies = zone.mirrors().size();
+        return switch (zone.state()) {
+            case "mirrored" ->
+                (copies == 1 ? "1 copy on a mirror" : copies + " copies on mirrors") + " " + until
+                        + "; this node may go offline";
+            case "local" -> "no mirror has a copy, so the link works only while this node runs, and " + until;
+            case "labels" -> "no files; the labels last " + until;
+            case "placing" -> "being copied to mirrors; lasts " + until;
+            case "expired" -> "expired on " + time(zone.expiresAtMillis());
+            default -> zone.state();
+        };
+    }
+
+    public static void printWarnings(ZoneJson zone, PrintStream out) {
+        zone.warnings().forEach(warning -> out.println("warning: " + PeerText.plain(warning)));
+    }
+
+    public static void print(ZoneJson zone, PrintStream out) {
+        Table rows = new Table("link", zone.link())
+                .row("name", Objects.requireNonNullElse(zone.name(), "-"))
+                .row("id", zone.zoneId())
+                .row("version", zone.version())
+                .row("state", availability(zone))
+                .row("size", size(zone.entries(), zone.bytes()))
+                .row("retained", Sizes.bytes(zone.retainedBytes()) + " of deleted content")
+                .row("copies", zone.mirrors().size() + " of " + zone.wantedCopies() + " at the last check")
+                .row("directories", String.valueOf(zone.directories()))
+                .row("root key", zone.hasRootKey() ? "on this node" : "offline");
+        zone.mirrors().forEach(mirror -> rows.row("mirror", mirror));
+        new TreeMap<>(zone.labels()).forEach((label, target) -> rows.row("label", label + " " + target));
+        rows.print(out, "");
+    }
+}

@@ -1,0 +1,104 @@
+package org.nonos.mesh.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+import org.nonos.mesh.ctl.get.OwnNode;
+import org.nonos.mesh.ctl.get.ReadSession;
+import org.nonos.mesh.ctl.get.ReadTarget;
+
+class FollowCommandTest extends WithFakeZone {
+
+    private Ran follow() {
+        return mesh("follow", LINK, "-o", out().toString(), "--once");
+    }
+
+    private Ran follow(int revision, String... entries) throws IOException {
+        serveFolder(revision, entries);
+        return done(follow());
+    }
+
+    @Test
+    void itsOwnFilesAreReplacedDeletedAndRestored() throws IOException {
+        follow(1, "a=1", "b/", "b/x=1", "c=1", "gone=1", "mode=1");
+        String[] second = {"a=2", "b=2", "c/", "c/x=2", "*mode=1"};
+        follow(2, second);
+        assertThat(tree(out())).containsExactly(second);
+        assertThat(follow().out()).contains("already at version 1.2");
+
+        Files.delete(out().resolve("c/x"));
+        done(follow());
+        assertThat(tree(out())).containsExactly(second);
+    }
+
+    @Test
+    void theUsersFilesEditsAndLinksStay() throws IOException {
+        follow(1, "d/", "d/x=1", "edited=1", "linked/", "linked/x=1");
+        for (String name : List.of("d/mine", "edited", "equal", "taken")) {
+            Files.writeString(out().resolve(name), "u");
+        }
+        Path elsewhere = Files.move(out().resolve("linked"), work.resolve("elsewhere"));
+        Files.createSymbolicLink(out().resolve("linked"), elsewhere);
+
+        assertThat(follow(2, "edited=2", "equal=u", "linked/", "linked/x=2", "linked/y=2", "taken=2")
+                        .err())
+                .contains("keeping edited", "keeping taken");
+        follow(3);
+
+        assertThat(tree(out())).containsExactly("d/", "d/mine=u", "edited=u", "equal=u", "@linked", "taken=u");
+        assertThat(tree(elsewhere)).containsExactly("x=1");
+    }
+
+    @Test
+    void neitherAnIncompleteNorAnOlderVersionChangesTheFolder() throws IOException {
+        follow(10, "a=1", "b=1");
+        serveFolder(11, "a=2", "b=2");
+        node.onBytes(ARCHIVE, tar("a=2"));
+        assertFails(follow(), 1, "fewer");
+        serveFolder(9, "a=0");
+        assertFails(follow(), 75, "stays at 1.10");
+
+        assertThat(tree(out())).containsExactly("a=1", "b=1");
+    }
+
+    @Test
+    void anInterruptedSwitchIsFinishedWithoutTheMesh() throws IOException {
+        follow(1, "a=1", "m=1", "z=1");
+        Files.writeString(out().resolve("m"), "u");
+        serveFolder(2, "a=2", "m=2", "z=2");
+        OwnNode own = new OwnNode(data, true, () -> NodeClient.ofDataFolder(data, ""));
+        try (ReadSession session = new ReadSession(own, ReadTarget.parse(LINK), false, false);
+                FollowedFolder folder = new FollowedFolder(out(), _ -> {
+                    throw new IllegalStateException("crash");
+                })) {
+            folder.recover();
+            assertThatThrownBy(() -> folder.update(session, session.open().value(), false))
+                    .hasMessage("crash");
+        }
+        assertThat(tree(out())).containsExactly("a=2", "m=u", "z=1");
+
+        node.on("POST reads", 502, problem("link-unreachable"));
+        assertFails(follow(), 75, "link-unreachable");
+        assertThat(tree(out())).containsExactly("a=2", "m=u", "z=2");
+        follow(3);
+        assertThat(tree(out())).containsExactly("m=u");
+    }
+
+    @Test
+    void itOutlastsAnUnreachableRoundAndEndsOnWithdrawal() {
+        node.once("POST reads", 502, problem("link-unreachable")).on("POST reads", 410, problem("link-withdrawn"));
+
+        assertFails(
+                mesh("follow", LINK, "-o", out().toString(), "--every", "1s"),
+                66,
+                "trying again",
+                "Following has ended");
+    }
+}
