@@ -19,6 +19,10 @@ enum SecretFormat {
             "CREATE TABLE t_[a-z_]{1,31} \\(k BLOB PRIMARY KEY, v BLOB NOT NULL\\) WITHOUT ROWID"),
     /** Of obfs4proxy's state file. */
     BRIDGE_KEY("the key of an obfs4 bridge", "drbg", "drbg-seed\": ?\"[0-9a-f]{48}\""),
+    /** Magic and the body's length: 32 bytes of a root key, a good 7 KiB of a working key. */
+    ZONE_KEY("a zone's key", "NMZ", "(?s)NMZ(R1\\x00\\x20|W1\\x1c.).{64}"),
+    /** A root key in Base64, as it is exported. */
+    EXPORTED_ZONE_KEY("a zone's root key", "Tk1", "Tk1aUjEAI[A-Za-z0-9+/]{55}"),
     TOKEN("a node's token or passphrase", SecretText.PREFIX, SecretText.FORM.pattern());
 
     static final List<SecretFormat> ALL = List.of(values());

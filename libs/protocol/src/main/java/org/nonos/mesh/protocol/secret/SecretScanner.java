@@ -22,6 +22,7 @@ public final class SecretScanner {
     /** Inflated bytes for each byte of input: twice what one level of deflate can reach. */
     private static final int MAX_EXPANSION = 2 * 1_032;
 
+    private static final int WINDOW_BYTES = 24 * 1024;
     private static final int LOOKAHEAD_BYTES = KnownSecrets.MAX_FILE_BYTES + 1_024;
     /** Indexed by two bytes: whether they are among the first three of a magic. */
     private static final boolean[] MAGIC_PAIRS = magicPairs();
@@ -31,7 +32,9 @@ public final class SecretScanner {
     private final int depth;
     private final AtomicLong inflateBudgetBytes;
     private final List<DeflatedEntry> open = new ArrayList<>();
-    private final byte[] window = new byte[24 * 1024];
+    /** Grows to {@link #WINDOW_BYTES}: a folder may have very many small files, each with a scanner. */
+    private byte[] window = new byte[0];
+
     private int scanned;
     private int filled;
     private String storedEntry = "";
@@ -79,7 +82,10 @@ public final class SecretScanner {
 
     private void append(byte[] bytes, int offset, int length) {
         for (int done = 0; done < length && found.isEmpty(); ) {
-            int part = Math.min(length - done, window.length - filled);
+            int part = Math.min(length - done, WINDOW_BYTES - filled);
+            if (filled + part > window.length) {
+                window = Arrays.copyOf(window, filled == 0 ? part : WINDOW_BYTES);
+            }
             System.arraycopy(bytes, offset + done, window, filled, part);
             for (DeflatedEntry entry : open) {
                 entry.update(window, filled, part).ifPresent(this::report);
@@ -87,7 +93,7 @@ public final class SecretScanner {
             open.removeIf(DeflatedEntry::hasEnded);
             filled += part;
             done += part;
-            if (filled == window.length) {
+            if (filled == WINDOW_BYTES) {
                 scanUpTo(filled - LOOKAHEAD_BYTES);
                 slide(scanned - EntryHeader.TAR_MAGIC_AT);
             }

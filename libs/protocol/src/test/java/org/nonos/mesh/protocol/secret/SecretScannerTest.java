@@ -93,7 +93,12 @@ class SecretScannerTest {
     @Test
     void whatOnlyResemblesASecretPasses() {
         for (String text : List.of(
-                "", "\n", "NMIK is the magic. ".repeat(9), SecretText.PREFIX, OLD_TOKEN.substring(0, 63) + "0")) {
+                "",
+                "\n",
+                "NMIK is the magic. ".repeat(9),
+                "NMZR1 or NMZW1 begins a key. ".repeat(9),
+                SecretText.PREFIX,
+                OLD_TOKEN.substring(0, 63) + "0")) {
             assertThat(scan(bytes(text))).as(text).isEmpty();
         }
     }
