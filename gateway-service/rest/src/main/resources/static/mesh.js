@@ -65,7 +65,7 @@ function capsuleRow(capsule) {
     cell.append(bar, WAITING[transfer.waitingFor] ?? '');
   } else {
     const button = made('button', 'Fetch');
-    button.addEventListener('click', () => api(`capsules/${capsule.capsuleId}/fetch`, { method: 'POST' })
+    button.addEventListener('click', () => api(`capsules/${capsule.capsuleId}/fetch?unlisted=true`, { method: 'POST' })
       .then(refresh, error => tell(error.message)));
     cell.append(button);
     if (transfer?.state === 'failed') cell.append(' ', made('small', transfer.failure));

@@ -59,6 +59,12 @@ class PageIT {
                             + ".find(row => row.textContent.includes('on-its-way')).textContent.includes('open')",
                     "true");
             browser.screenshot(Path.of("target", "page-after.png"));
+            assertThat(fetcher.client()
+                            .list(CapsuleApi.list())
+                            .filter(capsule -> capsule.name().contains("on-its-way")))
+                    .singleElement()
+                    .satisfies(capsule ->
+                            assertThat(capsule.holders().toString()).doesNotContain(TestMesh.address(fetcher)));
 
             shows(browser, "document.querySelectorAll('#receipts button').length > 0", "true");
             browser.evaluate("document.querySelector('#receipts button').click()");
