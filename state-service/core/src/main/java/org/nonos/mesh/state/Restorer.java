@@ -2,6 +2,7 @@ package org.nonos.mesh.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Write;
@@ -106,6 +107,10 @@ final class Restorer {
                 catalogue.marks().restore(Bytes32.of(key), value[0]);
                 yield "";
             }
+            case Tables.DENIED ->
+                key.length == Bytes32.LENGTH && catalogue.denied().add(Set.of(Bytes32.of(key)), writes)
+                        ? ""
+                        : "bad-denial";
             default -> "unknown-table";
         };
     }

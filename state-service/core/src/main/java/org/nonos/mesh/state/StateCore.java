@@ -38,6 +38,7 @@ import org.nonos.mesh.state.fetch.Transfer;
 import org.nonos.mesh.state.fetch.TransferSlots;
 import org.nonos.mesh.state.fetch.Transfers;
 import org.nonos.mesh.state.holding.DamagedCapsules;
+import org.nonos.mesh.state.holding.Denials;
 import org.nonos.mesh.state.holding.Imports;
 import org.nonos.mesh.state.holding.Publications;
 import org.nonos.mesh.state.holding.Retention;
@@ -95,6 +96,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final RunningReports running;
     private final DamagedCapsules damaged;
     private final Retention retention;
+    private final Denials denials;
     private final Restorer restorer;
     private boolean hasBegun;
 
@@ -149,6 +151,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.running = new RunningReports(catalogue.running());
         this.damaged = new DamagedCapsules(catalogue, transfers);
         this.retention = new Retention(self, catalogue, transfers, cycles, random);
+        this.denials = new Denials(catalogue, transfers, ranges, retention);
         this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent);
     }
 
@@ -187,6 +190,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         time.turnTo(clocks);
         begin(out);
         turnCycle(out);
+        if (denials.intercepts(input, out)) {
+            return;
+        }
         long nowMillis = clocks.steadyMillis();
         switch (input) {
             case StateInput.Tick() -> tick(nowMillis, out);
@@ -216,6 +222,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.OfRange it -> ranges.take(it, nowMillis, out);
             case StateInput.CancelFetch(Bytes32 id, var ask) ->
                 out.add(new Answer<>(ask, transfers.cancel(id, nowMillis, out)));
+            case StateInput.Deny change -> denials.change(change, nowMillis, out);
             case StateInput.OfRetention it -> retention.take(it, nowMillis, out);
             case StateInput.ReportRunning report -> running.report(report, out);
             case StateInput.RemoveRunning remove -> running.remove(remove, out);
@@ -321,7 +328,11 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private void tick(long nowMillis, Effects<StateEffect> out) {
         sessions.tick(nowMillis, out);
         foundContent.tick(out);
-        lookups.tick(nowMillis, out).forEach(request -> afterLookup(request, nowMillis, out));
+        lookups.tick(nowMillis, out).forEach(request -> {
+            if (!denials.intercepts(request, out)) {
+                afterLookup(request, nowMillis, out);
+            }
+        });
         ranges.tick(nowMillis, out);
         handovers.tick(nowMillis, out);
         transfers.tick(nowMillis, out);

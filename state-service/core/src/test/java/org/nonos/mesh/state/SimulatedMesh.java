@@ -181,6 +181,7 @@ public final class SimulatedMesh {
         }
 
         public void restart() {
+            reservations.clear();
             streams.values().removeIf(stream -> stream.from() == this || stream.to() == this);
             start();
             store.rows(Tables.RESTORED).forEach(row -> core.restore(row.table(), row.key(), row.value()));

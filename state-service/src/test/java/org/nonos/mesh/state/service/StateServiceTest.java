@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,12 +24,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.local.Calls;
+import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.CarriedRecords;
 import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.local.state.ContentRequest;
+import org.nonos.mesh.local.state.DeniedResponse;
+import org.nonos.mesh.local.state.DenyRequest;
 import org.nonos.mesh.local.state.FetchRequest;
 import org.nonos.mesh.local.state.ImportPart;
 import org.nonos.mesh.local.state.MadeReceipt;
@@ -41,7 +45,9 @@ import org.nonos.mesh.local.state.ReceiptBytes;
 import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.StateGrpc;
 import org.nonos.mesh.local.state.TransferView;
+import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.catalogue.DenyList;
 import org.nonos.mesh.state.service.storage.ContentRecovery;
 
 public class StateServiceTest {
@@ -129,6 +135,31 @@ public class StateServiceTest {
         }
         assertThat(second.state().storage(Empty.getDefaultInstance()).getUsedBytes())
                 .isZero();
+    }
+
+    @Test
+    void aFullDenyListOutlivesARestartAndTakesNoMore() throws Exception {
+        ByteString id =
+                publish(first, "denied", "", new byte[] {1}).getCapsule().getCapsuleId();
+        DenyRequest.Builder full = DenyRequest.newBuilder()
+                .setDenied(true)
+                .addHashes(ByteString.copyFrom(
+                        Manifest.denyHash(Bytes32.of(id.toByteArray())).toArray()));
+        for (int i = 1; i < DenyList.MAX_ENTRIES; i++) {
+            full.addHashes(ByteString.copyFrom(ByteBuffer.allocate(32).putInt(i).array()));
+        }
+        first.state().deny(full.build());
+        assertThat(contentOfFirst(id)).doesNotExist();
+        first.stop();
+        first.start();
+        await(() -> first.runtime.isUp());
+
+        first.state().deny(full.build());
+        assertThatThrownBy(() -> first.state().deny(full.addHashes(id).build())).hasMessageContaining("at most 100000");
+        DeniedResponse listed = first.state().denied(Empty.getDefaultInstance());
+        assertThat(listed.getHashesCount()).isEqualTo(DenyList.MAX_ENTRIES);
+        assertThat(listed.getSerializedSize()).isLessThan(LocalTransport.MAX_MESSAGE_BYTES);
+        assertThatThrownBy(() -> content(first, id)).hasMessageStartingWith("PERMISSION_DENIED");
     }
 
     @Test

@@ -16,7 +16,8 @@ public sealed interface Reply<A> {
     enum Why {
         NOT_FOUND,
         BAD_REQUEST,
-        TOO_MANY
+        TOO_MANY,
+        DENIED
     }
 
     static <A> Reply<A> given(A answer) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.state.api;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Ask;
@@ -107,6 +108,14 @@ public sealed interface StateInput {
 
     record CancelFetch(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements StateInput {}
 
+    /**
+     * Adds to the deny list or removes from it; answered with the number of entries that changed.
+     *
+     * @param onDisk the capsules that have a file, whole or not
+     */
+    record Deny(Set<Bytes32> hashes, boolean denied, Set<Bytes32> onDisk, Ask<Reply<Integer>> ask)
+            implements StateInput {}
+
     /** About what stays on the disk, and for whom. */
     sealed interface OfRetention extends StateInput {}
 
@@ -145,6 +154,11 @@ public sealed interface StateInput {
             implements Asked {}
 
     record AskCapsule(Bytes32 capsuleId, Ask<Reply<CapsuleInfo>> ask) implements Asked {}
+
+    record AskDenied(Ask<List<Bytes32>> ask) implements Asked {}
+
+    /** Refused if the capsule is denied. */
+    record AskAllowed(Bytes32 capsuleId, Ask<Reply<Bytes32>> ask) implements Asked {}
 
     record AskReceipts(Optional<Bytes32> after, int limit, Ask<RecordPage<ReceiptFacts>> ask) implements Asked {}
 

@@ -49,6 +49,7 @@ public final class Catalogue {
     private final PrivateRecords privateRecords;
     private final TreeMap<Bytes32, Long> held = new TreeMap<>();
     private final CapsuleMarks marks = new CapsuleMarks();
+    private final DenyList denied = new DenyList();
     private final OfferReviews reviews = new OfferReviews();
     private final ContentLeases leases = new ContentLeases();
     private final long maxCapsuleBytes;
@@ -307,6 +308,15 @@ public final class Catalogue {
         StoredManifest known = manifest(capsuleId);
         boolean own = known != null && isOwn(known.manifest());
         return holds(capsuleId) && !marks.isUnlisted(capsuleId) && (own || !marks.isUnlisted(CapsuleMarks.OF_OTHERS));
+    }
+
+    public DenyList denied() {
+        return denied;
+    }
+
+    /** May name a capsule twice. */
+    public Stream<Bytes32> heldOrInUse() {
+        return Stream.concat(held.keySet().stream(), inUse.keySet().stream());
     }
 
     public CapsuleMarks marks() {

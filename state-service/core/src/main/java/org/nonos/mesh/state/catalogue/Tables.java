@@ -71,6 +71,9 @@ public final class Tables {
     /** Capsule id → one byte: 1 pinned, 2 unlisted. */
     public static final String MARK = "mark";
 
+    /** {@link Manifest#denyHash} → one byte, 1. */
+    public static final String DENIED = "denied";
+
     /** Capsule id → {@code digest 32 | since i64}. */
     public static final String RUNNING = "running";
 
@@ -103,7 +106,8 @@ public final class Tables {
             HOLDER,
             RUNNING,
             LOST,
-            MARK);
+            MARK,
+            DENIED);
 
     private static final byte[] ANCHOR_KEY = "anchor".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] RECORDS_KEY = "records".getBytes(StandardCharsets.US_ASCII);

@@ -67,6 +67,13 @@ public final class RangeReads {
         reads.values().forEach(read -> read.deliver(nowMillis, out));
     }
 
+    /** Fails every read of the capsule. */
+    public void abort(Bytes32 capsuleId, String sentence, long nowMillis, Effects<StateEffect> out) {
+        reads.values().stream()
+                .filter(read -> read.capsuleId().equals(capsuleId))
+                .forEach(read -> read.abort(sentence, nowMillis, out));
+    }
+
     public boolean isIdle() {
         return reads.isEmpty();
     }

@@ -93,6 +93,12 @@ public final class Transfers {
                 : Reply.refused(Why.NOT_FOUND, "No fetch of this capsule runs.");
     }
 
+    /** Fails the capsule's fetch, also one that is yet to resume. */
+    public void abort(Bytes32 capsuleId, String sentence, long nowMillis, Effects<StateEffect> out) {
+        resumeAll(nowMillis);
+        ofCapsule(capsuleId).ifPresent(it -> it.fail(sentence, nowMillis, out));
+    }
+
     private TransferInfo begin(Manifest manifest, FetchOptions options, long nowMillis, Effects<StateEffect> out) {
         String id = newId(manifest.capsuleId());
         Transfer transfer = new Transfer(id, manifest, options, parts, nowMillis);
@@ -134,8 +140,7 @@ public final class Transfers {
         if (isIdle()) {
             return;
         }
-        toResume.forEach(info -> resume(info, nowMillis));
-        toResume.clear();
+        resumeAll(nowMillis);
         List<Transfer> ready = live.values().stream()
                 .filter(transfer ->
                         !foundContent.isBeingChecked(transfer.manifest().capsuleId()))
@@ -147,6 +152,11 @@ public final class Transfers {
         padding.forEach(transfer -> transfer.advance(nowMillis, out));
         padding.removeIf(Transfer::isOver);
         settle(out);
+    }
+
+    private void resumeAll(long nowMillis) {
+        toResume.forEach(info -> resume(info, nowMillis));
+        toResume.clear();
     }
 
     /** A start that lies ahead is of a clock that was wrong then, or is now. */
@@ -286,6 +296,10 @@ public final class Transfers {
         return history.find(transferId, this::liveInfo)
                 .map(Reply::given)
                 .orElseGet(() -> Reply.refused(Why.NOT_FOUND, "This node remembers no transfer of that id."));
+    }
+
+    public Optional<TransferInfo> ended(String transferId) {
+        return history.find(transferId, _ -> Optional.empty());
     }
 
     private Optional<TransferInfo> liveInfo(String transferId) {

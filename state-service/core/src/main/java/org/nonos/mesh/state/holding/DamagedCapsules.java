@@ -42,9 +42,9 @@ public final class DamagedCapsules {
         transfers.repair(capsuleId, nowMillis, out);
     }
 
-    /** Looks whether they are whole again. */
+    /** Looks whether they are whole again, or denied. */
     public void tick(Effects<StateEffect> out) {
-        if (capsules.removeIf(catalogue::holds) && capsules.isEmpty()) {
+        if (capsules.removeIf(id -> catalogue.holds(id) || catalogue.denied().contains(id)) && capsules.isEmpty()) {
             out.add(new Condition(Trouble.CHUNK_DAMAGED, false));
         }
     }

@@ -12,6 +12,7 @@ import org.nonos.mesh.state.api.Reply;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.DenyList;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.fetch.Transfers;
 import org.nonos.mesh.state.intake.RecordIntake;
@@ -33,6 +34,9 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
 
     private Reply<CapsuleInfo> learn(Manifest manifest, List<byte[]> receipts, Effects<StateEffect> out) {
         Bytes32 id = manifest.capsuleId();
+        if (catalogue.denied().contains(id)) {
+            return DenyList.refusal();
+        }
         intake.manifest(manifest, out);
         // What is too old for the public tables is kept privately until the content is held.
         intake.privately().manifest(manifest, out);

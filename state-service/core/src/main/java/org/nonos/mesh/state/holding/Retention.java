@@ -69,8 +69,14 @@ public final class Retention {
     /** Before the fetch begins. Whatever the operator has asked for in the ordinary way is offered. */
     public void fetching(StateInput.Fetch fetch, boolean isRunning, Effects<StateEffect> out) {
         Bytes32 id = fetch.capsuleId();
-        if (catalogue.manifest(id) != null && !(fetch.unlisted() && (catalogue.holds(id) || isRunning))) {
+        StoredManifest known = catalogue.manifest(id);
+        if (known != null && !(fetch.unlisted() && (catalogue.holds(id) || isRunning))) {
+            boolean wasUnlisted = marks.isUnlisted(id);
             out.add(new Persist(marks.unlist(id, fetch.unlisted())));
+            if (wasUnlisted && catalogue.holds(id)) {
+                // Without it, the copy would be unlisted again after a loss of the records.
+                out.add(new StateEffect.KeepManifest(known.manifest()));
+            }
         }
     }
 
@@ -162,7 +168,7 @@ public final class Retention {
                 && (anyCopy || marks.isUnlisted(id));
     }
 
-    private void delete(Bytes32 id, String event, Effects<StateEffect> out) {
+    void delete(Bytes32 id, String event, Effects<StateEffect> out) {
         Manifest manifest = Objects.requireNonNull(catalogue.manifest(id)).manifest();
         // A fetch that begins anew stays unlisted.
         List<Write> writes = new ArrayList<>(catalogue.isInUse(id) ? List.of() : marks.clear(id));

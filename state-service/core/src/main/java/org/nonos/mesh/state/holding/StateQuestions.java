@@ -13,6 +13,7 @@ import org.nonos.mesh.state.api.StateEffect.Answer;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StateInput.Asked;
 import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.DenyList;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.fetch.Transfers;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
@@ -67,6 +68,10 @@ public final class StateQuestions {
                                         catalogue.receipts().requiredOf(id).stream())
                                 .distinct()
                                 .toList());
+            case StateInput.AskDenied(var ask) ->
+                new Answer<>(ask, catalogue.denied().hashes());
+            case StateInput.AskAllowed(Bytes32 id, var ask) ->
+                new Answer<>(ask, catalogue.denied().contains(id) ? DenyList.refusal() : Reply.given(id));
             case StateInput.AskTransfers(var ask) -> new Answer<>(ask, transfers.list());
             case StateInput.AskTransfer(String id, var ask) -> new Answer<>(ask, transfers.one(id));
             case StateInput.AskRunning(var ask) ->

@@ -65,7 +65,10 @@ public final class FoundContent {
             Optional<Manifest> beside = file.manifest()
                     .flatMap(bytes -> Manifest.decode(bytes).asOptional())
                     .filter(manifest -> manifest.capsuleId().equals(id));
-            if (catalogue.holds(id)) {
+            if (catalogue.denied().contains(id)) {
+                // A crash came between the denial and the deletion.
+                out.add(new StateEffect.DeleteContent(id));
+            } else if (catalogue.holds(id)) {
                 keepManifest(id, beside, out);
             } else if ((beside.isPresent() || !file.isRecorded()) && waiting.size() < most) {
                 waiting.add(id);
@@ -149,8 +152,9 @@ public final class FoundContent {
         waiting.remove(capsuleId);
         boolean wasHeld = heldBefore.remove(capsuleId);
         StoredManifest stored = catalogue.manifest(capsuleId);
-        boolean damaged = wasHeld;
-        if (stored != null && stored.manifest().describes(generations)) {
+        boolean allowed = !catalogue.denied().contains(capsuleId);
+        boolean damaged = wasHeld && allowed;
+        if (allowed && stored != null && stored.manifest().describes(generations)) {
             damaged = false;
             if (!wasHeld && !catalogue.holds(capsuleId) && !fetching && !catalogue.isOwn(stored.manifest())) {
                 // Unlisted copies have no manifest beside them, and their marks were lost with the records.

@@ -182,6 +182,9 @@ class UnlistedCopyTest {
         storers(publisher);
         read(true);
         read(false);
+        assertThat(reader.beside).containsKey(capsule);
+        assertThat(reader.seen)
+                .anyMatch(effect -> effect instanceof StateEffect.Gossip item && item.kind() == GossipKind.HOLDER);
         reader.restart();
 
         assertThat(reader.roots().roots().sharesWith(publisher.roots().roots())).isTrue();

@@ -45,6 +45,7 @@ public final class CoreCalls {
         return switch (why) {
             case NOT_FOUND -> Status.NOT_FOUND;
             case BAD_REQUEST -> Status.FAILED_PRECONDITION;
+            case DENIED -> Status.PERMISSION_DENIED;
             case TOO_MANY -> Status.RESOURCE_EXHAUSTED;
         };
     }

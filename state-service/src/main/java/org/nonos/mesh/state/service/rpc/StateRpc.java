@@ -7,9 +7,11 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
@@ -20,6 +22,8 @@ import org.nonos.mesh.local.state.CapsulesResponse;
 import org.nonos.mesh.local.state.CarriedRecords;
 import org.nonos.mesh.local.state.ContentPart;
 import org.nonos.mesh.local.state.ContentRequest;
+import org.nonos.mesh.local.state.DeniedResponse;
+import org.nonos.mesh.local.state.DenyRequest;
 import org.nonos.mesh.local.state.FetchProfile;
 import org.nonos.mesh.local.state.FetchRequest;
 import org.nonos.mesh.local.state.ImportPart;
@@ -118,6 +122,9 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     public void capsule(CapsuleRequest request, StreamObserver<CapsuleView> answer) {
         reply(answer, () -> {
             Bytes32 id = id(request.getCapsuleId());
+            if (request.getRefuseDenied()) {
+                core().<Bytes32>request(ask -> new StateInput.AskAllowed(id, ask));
+            }
             return StateViews.capsule(
                     request.getLookUp() ? core().request(ask -> new StateInput.FindCapsule(id, ask)) : capsule(id));
         });
@@ -173,6 +180,27 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     @Override
     public void pin(PinRequest request, StreamObserver<Empty> answer) {
         change(request.getCapsuleId(), (id, ask) -> new StateInput.Pin(id, request.getPinned(), ask), answer);
+    }
+
+    @Override
+    public void deny(DenyRequest request, StreamObserver<Empty> answer) {
+        reply(answer, () -> {
+            Set<Bytes32> hashes =
+                    request.getHashesList().stream().map(StateRpc::id).collect(Collectors.toSet());
+            Set<Bytes32> onDisk = runtime.storage().content().room().capsules();
+            core().<Integer>request(ask -> new StateInput.Deny(hashes, request.getDenied(), onDisk, ask));
+            return Empty.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void denied(Empty request, StreamObserver<DeniedResponse> answer) {
+        reply(answer, () -> {
+            DeniedResponse.Builder response = DeniedResponse.newBuilder();
+            core().ask(StateInput.AskDenied::new)
+                    .forEach(hash -> response.addHashes(ByteString.copyFrom(hash.toArray())));
+            return response.build();
+        });
     }
 
     private void change(

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -77,6 +78,11 @@ public final class ContentRoom {
 
     public long quotaBytes() {
         return quotaBytes;
+    }
+
+    /** Those that have a file. */
+    public synchronized Set<Bytes32> capsules() {
+        return Set.copyOf(files.keySet());
     }
 
     public synchronized long usedBytes() {

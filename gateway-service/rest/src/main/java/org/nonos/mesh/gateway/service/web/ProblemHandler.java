@@ -43,7 +43,9 @@ public final class ProblemHandler implements WebExceptionHandler, Ordered {
         }
         return write(
                 exchange,
-                failure instanceof ResponseStatusException web ? ofWeb(web) : Problem.of(CallFailure.of(failure)));
+                failure instanceof ResponseStatusException web
+                        ? ofWeb(web)
+                        : Problem.of(DeniedCapsule.in(failure).orElseGet(() -> CallFailure.of(failure))));
     }
 
     static Mono<Void> write(ServerWebExchange exchange, Problem problem) {

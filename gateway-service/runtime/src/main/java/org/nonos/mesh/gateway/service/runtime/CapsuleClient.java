@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.web.DeniedCapsule;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.CapsuleRequest;
@@ -96,6 +97,16 @@ final class CapsuleClient {
                     .next());
             return work.get();
         }
+    }
+
+    /** Why the capsule is refused; empty also while the state layer is away, so that sites are served meanwhile. Does not block. */
+    Mono<CallFailure> denial(Bytes32 id) {
+        return layers.state(
+                        StateGrpc.StateStub::capsule,
+                        about(id).toBuilder().setRefuseDenied(true).build(),
+                        LayerCalls.QUICK)
+                .then(Mono.<CallFailure>empty())
+                .onErrorResume(failure -> Mono.justOrEmpty(DeniedCapsule.in(failure)));
     }
 
     Optional<CapsuleView> find(Bytes32 id) {

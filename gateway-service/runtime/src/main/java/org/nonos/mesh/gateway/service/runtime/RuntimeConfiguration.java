@@ -84,11 +84,13 @@ public class RuntimeConfiguration {
     }
 
     @Bean(destroyMethod = "dispose")
-    Disposable gatewayRuntimeUpkeep(RunningTree tree, SandboxPool sandboxes) {
+    Disposable gatewayRuntimeUpkeep(
+            RunningTree tree, SandboxPool sandboxes, CapsuleClient capsules, HostedCapsules hosted) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("mesh-gateway-runtime").factory());
         timer.scheduleWithFixedDelay(tree::follow, 1, 1, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(sandboxes::sweep, 1, 1, TimeUnit.MINUTES);
+        timer.scheduleWithFixedDelay(new DenialSweep(capsules, sandboxes, hosted), 5, 5, TimeUnit.SECONDS);
         return timer::shutdownNow;
     }
 }

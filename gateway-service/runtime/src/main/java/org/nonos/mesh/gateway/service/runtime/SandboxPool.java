@@ -72,7 +72,10 @@ public final class SandboxPool implements AutoCloseable {
 
     /** What it is and asks for; fetches it if need be, and runs none of it. */
     public Mono<SandboxMessage.Opened> describe(Bytes32 id) {
-        return with(id, ready -> CompletableFuture.completedFuture(ready.opened()));
+        // A sandbox has a copy of its own, which outlasts the one that a denial deletes.
+        return capsules.denial(id)
+                .flatMap(Mono::error)
+                .then(with(id, ready -> CompletableFuture.completedFuture(ready.opened())));
     }
 
     Mono<SandboxMessage> ask(Bytes32 id, SandboxMessage question, Duration patience) {
@@ -161,6 +164,10 @@ public final class SandboxPool implements AutoCloseable {
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(this::kill);
+    }
+
+    synchronized List<Bytes32> capsuleIds() {
+        return List.copyOf(slots.keySet());
     }
 
     synchronized int size() {

@@ -50,6 +50,7 @@ final class ReadContent {
         ByteString capsuleId = Params.id(id, "capsule");
         CapsuleRequest about = CapsuleRequest.newBuilder()
                 .setCapsuleId(capsuleId)
+                .setRefuseDenied(true)
                 .setLookUp(fetch)
                 .build();
         return ShowCapsule.find(layers, about).flatMap(capsule -> {
