@@ -35,7 +35,6 @@ class ShareCommandTest extends WithFakeZone {
         for (String name : List.of(longName, "a.txt", ".env")) {
             Files.writeString(work.resolve(name), "x");
         }
-        Files.write(work.resolve("blog.key"), RootKey.generate(new Random(1)).encodeSecret());
         assertThat(Files.createFile(work.resolve("run")).toFile().setExecutable(true))
                 .isTrue();
         node.on("POST zones?name=blog&seconds=1209600&background=true", 201, zone("placing"))

@@ -34,6 +34,7 @@ public final class ReadSession implements AutoCloseable {
     private final boolean whole;
     private @Nullable TemporaryNode temporary;
     private @Nullable NodeClient client;
+    private boolean ownHasRun;
 
     public ReadSession(OwnNode own, ReadTarget target, boolean stale, boolean whole) {
         this.own = own;
@@ -49,7 +50,9 @@ public final class ReadSession implements AutoCloseable {
 
     /** Chooses a node without a lookup. Returns whether it is the user's own. */
     public boolean connect() throws IOException, InterruptedException {
-        if (!own.isStopped()) {
+        // Whoever stops their node during a follow does not expect another to start.
+        ownHasRun = ownHasRun || !own.isStopped();
+        if (ownHasRun) {
             use(own.connector().get());
             return true;
         }

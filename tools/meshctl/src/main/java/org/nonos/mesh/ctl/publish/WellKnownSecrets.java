@@ -34,8 +34,6 @@ final class WellKnownSecrets {
             "-----BEGIN [A-Z ]{0,20}PRIVATE KEY( BLOCK)?-----(\\s|\\\\[rn]){1,40}([A-Za-z0-9+/]{40}|Proc-Type:|Version:|Comment:)"
                     + "|\\APuTTY-User-Key-File-\\d|AGE-SECRET-KEY-1[0-9A-Z]{58}");
 
-    private static final String ZONE_ROOT_KEY = "NMZR1\0";
-
     private WellKnownSecrets() {}
 
     static boolean hasSecretName(Path path, boolean folder) {
@@ -54,12 +52,9 @@ final class WellKnownSecrets {
                 || NODE_NAMES.contains(lowerCaseName(file.version().path()));
     }
 
-    /** An exported root key of a zone, or else text files only: programs carry test keys. */
+    /** Text files only: programs carry test keys. */
     static boolean isPrivateKey(byte[] head, int length) {
         String text = new String(head, 0, length, ISO_8859_1);
-        if (text.startsWith(ZONE_ROOT_KEY)) {
-            return true;
-        }
         return text.indexOf(0) < 0
                 && (text.contains("KEY") || text.startsWith("PuTTY"))
                 && PRIVATE_KEY.matcher(text).find();
