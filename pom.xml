@@ -45,6 +45,7 @@
     <module>gateway-service/overlay</module>
     <module>gateway-service/radio</module>
     <module>gateway-service/runtime</module>
+    <module>gateway-service/zones</module>
     <module>gateway-service</module>
     <module>node</module>
     <module>tools/meshctl</module>
@@ -212,6 +213,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>gateway-runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-zones</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

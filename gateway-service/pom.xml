@@ -38,6 +38,10 @@
       <artifactId>gateway-runtime</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-zones</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>

@@ -9,7 +9,7 @@ package org.nonos.mesh.gateway;
 public record SharedCircuitLimits(int maxSharedCircuits, int sharedCircuitIdleMillis) {
 
     public SharedCircuitLimits {
-        maxSharedCircuits = maxSharedCircuits <= 0 ? 128 : maxSharedCircuits;
+        maxSharedCircuits = maxSharedCircuits <= 0 ? 192 : maxSharedCircuits;
         sharedCircuitIdleMillis = sharedCircuitIdleMillis <= 0 ? 60_000 : sharedCircuitIdleMillis;
     }
 }

@@ -7,9 +7,12 @@ import java.util.Objects;
 /** A range of a zone's content. */
 final class ContentStream extends InputStream {
 
+    private static final int READ_AHEAD_BYTES = 16 << 20;
+
     private final FileIndex index;
     private final long end;
     private long position;
+    private long prefetched;
 
     ContentStream(FileIndex index, long start, long length) {
         this.index = index;
@@ -29,10 +32,22 @@ final class ContentStream extends InputStream {
         if (length == 0 || position == end) {
             return length == 0 ? 0 : -1;
         }
+        prefetch();
         Extent extent = index.extentAt(position, Math.min(length, end - position));
         index.packs.read(extent, target, offset);
         position += extent.length();
         return extent.length();
+    }
+
+    private void prefetch() throws IOException {
+        prefetched = Math.max(prefetched, position);
+        while (prefetched < Math.min(end, position + READ_AHEAD_BYTES)) {
+            Extent extent = index.extentAt(prefetched, Math.min(Pack.CHUNK_BYTES, end - prefetched));
+            if (!index.packs.prefetch(extent)) {
+                return;
+            }
+            prefetched += extent.length();
+        }
     }
 
     @Override

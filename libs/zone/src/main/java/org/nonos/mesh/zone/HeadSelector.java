@@ -1,6 +1,5 @@
 package org.nonos.mesh.zone;
 
-import java.time.Duration;
 import java.util.Optional;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -10,9 +9,6 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * a lower one is not. The caller stores {@link #highest} before it uses {@link #content}. Not thread-safe.
  */
 public final class HeadSelector {
-
-    /** Covers a clock that is set to the wrong time zone. Without a bound, post-dating would extend a head's lifetime. */
-    private static final long MAX_CLOCK_SKEW_MILLIS = Duration.ofDays(1).toMillis();
 
     private final ZoneLink link;
     private final Realm realm;
@@ -36,7 +32,7 @@ public final class HeadSelector {
             return false;
         }
         int order = highest.map(head::compareTo).orElse(1);
-        if (order > 0 && head.signedAtMillis() - MAX_CLOCK_SKEW_MILLIS > nowMillis) {
+        if (order > 0 && head.isPostdated(nowMillis)) {
             sawFutureHead = true;
             return false;
         }
@@ -87,6 +83,7 @@ public final class HeadSelector {
         return nowMillis < head.expiresAtMillis()
                 ? head.open(link.address())
                 : Decoded.refused(
-                        "expired", "the link has expired, and no renewal was found; ask its owner to renew it");
+                        "expired",
+                        "the link has expired, and no renewal was found; ask its owner to share the files again");
     }
 }

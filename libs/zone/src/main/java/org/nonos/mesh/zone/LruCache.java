@@ -20,6 +20,10 @@ final class LruCache<K, V> {
         this.loader = loader;
     }
 
+    boolean contains(K key) {
+        return values.containsKey(key);
+    }
+
     V get(K key) throws IOException {
         V value = values.get(key);
         if (value == null) {

@@ -60,6 +60,19 @@ final class PackReader {
         }
     }
 
+    /** Returns false if the source did not take all of the extent's chunks. */
+    boolean prefetch(Extent extent) throws ZoneException {
+        Pack pack = packOf(extent);
+        for (int index = extent.offset() / Pack.CHUNK_BYTES;
+                index < Math.ceilDiv(extent.end(), Pack.CHUNK_BYTES);
+                index++) {
+            if (!chunks.contains(new ChunkId(pack.number(), index)) && !source.prefetch(pack.capsuleId(), index)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private byte[] decrypt(ChunkId id) throws IOException {
         Pack pack = Objects.requireNonNull(packs.get(id.pack()));
         return ciphers.get(pack)

@@ -14,4 +14,13 @@ public interface PackSource {
      * @param index chosen by the zone's owner, so it may lie beyond the capsule's end
      */
     byte[] chunk(Bytes32 capsuleId, int index) throws IOException;
+
+    /**
+     * Announces a chunk that a stream will ask for, in the order of use.
+     *
+     * @return false if the source takes no more announcements for now
+     */
+    default boolean prefetch(Bytes32 capsuleId, int index) {
+        return false;
+    }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.zone;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -23,12 +24,17 @@ public final class ZoneHead implements Comparable<ZoneHead> {
 
     private static final int SIGNED_BYTES = BYTES - HybridKey.SIGNATURE_BYTES;
     private static final String DOMAIN = "zone-head";
+
+    /** Covers a clock that is set to the wrong time zone. Without a bound, post-dating would extend a head's lifetime. */
+    private static final long MAX_CLOCK_SKEW_MILLIS = Duration.ofDays(1).toMillis();
+
     private static final Comparator<ZoneHead> ORDER = Comparator.comparing(ZoneHead::version)
             .thenComparingLong(ZoneHead::signedAtMillis)
             .thenComparing(head -> head.hash);
 
     private final KeyCertificate certificate;
     private final HeadBody body;
+    private final ZoneId zone;
     private final byte[] signature;
     /** Without the signature, so that nobody can raise a head's rank by encoding its signature differently. */
     private final Bytes32 hash;
@@ -36,6 +42,7 @@ public final class ZoneHead implements Comparable<ZoneHead> {
     private ZoneHead(KeyCertificate certificate, HeadBody body, byte[] signature) {
         this.certificate = certificate;
         this.body = body;
+        this.zone = certificate.zone();
         this.signature = signature;
         this.hash = Hashes.domain(DOMAIN, signedPart(certificate, body));
     }
@@ -48,6 +55,11 @@ public final class ZoneHead implements Comparable<ZoneHead> {
 
     /** From bytes of unknown origin; needs no address. */
     public static Decoded<ZoneHead> decode(byte[] bytes) {
+        return decodeStored(bytes).then(ZoneHead::verified);
+    }
+
+    /** Skips the signatures, which take milliseconds: only for a verified head that the caller stored with authentication. */
+    public static Decoded<ZoneHead> decodeStored(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         KeyCertificate certificate = KeyCertificate.read(in);
         HeadBody body = HeadBody.read(in);
@@ -56,7 +68,7 @@ public final class ZoneHead implements Comparable<ZoneHead> {
             in.fail("bad-head", "the padding is not zero");
         }
         byte[] signature = in.bytes(HybridKey.SIGNATURE_BYTES);
-        return in.finish(() -> new ZoneHead(certificate, body, signature)).then(ZoneHead::verified);
+        return in.finish(() -> new ZoneHead(certificate, body, signature));
     }
 
     private Decoded<ZoneHead> verified() {
@@ -80,7 +92,12 @@ public final class ZoneHead implements Comparable<ZoneHead> {
     }
 
     public ZoneId zone() {
-        return certificate.zone();
+        return zone;
+    }
+
+    /** Identifies this head. */
+    public Bytes32 hash() {
+        return hash;
     }
 
     public ZoneVersion version() {
@@ -98,6 +115,16 @@ public final class ZoneHead implements Comparable<ZoneHead> {
     /** The first moment at which the head is expired. */
     public long expiresAtMillis() {
         return body.signedAtMillis() + body.lifetimeMillis();
+    }
+
+    /** Neither withdrawn nor expired. */
+    public boolean isLive(long nowMillis) {
+        return !isWithdrawn() && nowMillis < expiresAtMillis();
+    }
+
+    /** Whether it is dated so far ahead that nobody accepts it yet. */
+    public boolean isPostdated(long nowMillis) {
+        return signedAtMillis() - MAX_CLOCK_SKEW_MILLIS > nowMillis;
     }
 
     public boolean isWithdrawn() {

@@ -1,7 +1,9 @@
 package org.nonos.mesh.zone;
 
 import java.util.Arrays;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /** The hash of a zone's root keys. It allows storing and verifying the zone, but not reading it. */
 public final class ZoneId {
@@ -19,6 +21,11 @@ public final class ZoneId {
         return bytes.length == BYTES
                 ? Decoded.ok(new ZoneId(bytes))
                 : Decoded.refused("bad-zone-id", "a zone id has " + BYTES + " bytes, got " + bytes.length);
+    }
+
+    /** Names the zone in stores and deny lists. Unlike the id, it allows no lookup. */
+    public Bytes32 hash() {
+        return Hashes.domain("zone-hash", bytes);
     }
 
     public byte[] toArray() {

@@ -74,6 +74,13 @@ public final class ZoneReader {
         return new ContentStream(index, position(file, offset, length), length);
     }
 
+    /** Like {@link #read}, but continues into the files that follow in path order, and so prefetches across them. */
+    public InputStream readJoined(ZoneEntry first, long offset, long length) throws IOException {
+        long start = position(first, offset, 0);
+        Objects.checkFromIndexSize(start, length, contentBytes());
+        return new ContentStream(index, start, length);
+    }
+
     /** The chunks of content that {@link #read} needs for this range, by capsule id, so that a transfer can fetch ahead. */
     public Map<Bytes32, BitSet> chunksOf(ZoneEntry file, long offset, long length) throws IOException {
         Map<Bytes32, BitSet> chunks = new LinkedHashMap<>();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param name null for a plain share, which is not renewed
  * @param version {@code EPOCH.REVISION}
  * @param state {@code placing}, {@code mirrored}, {@code local} (readable only while this node runs), {@code labels} (no files),
- *     {@code expired} or {@code withdrawn}
+ *     {@code unavailable}, {@code expired} or {@code withdrawn}
  * @param entries files and folders
  * @param addedBytes what the last version added to the stored packs
  * @param retainedBytes deleted content that readers can still decrypt

@@ -53,7 +53,8 @@ public final class DescriptorRing {
                 .toList();
     }
 
-    private Bytes32 place(NodeId node) {
+    /** A node's position on the ring. */
+    public Bytes32 place(NodeId node) {
         return Hashes.domain("service-ring-node", salt, period, node.toArray());
     }
 

@@ -1,13 +1,10 @@
 package org.nonos.mesh.state.fetch;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
-import org.nonos.mesh.protocol.capsule.ShardLayout;
-import org.nonos.mesh.protocol.capsule.ShardTree;
+import org.nonos.mesh.protocol.capsule.ShardProofs;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.fetch.GenerationWindow.Place;
 import org.nonos.mesh.state.message.StreamMessage.Shard;
@@ -19,18 +16,9 @@ final class ShardProof {
 
     /** The hashes of the generation's shards when the proof holds; empty when it does not. */
     static Optional<List<Bytes32>> check(CapsuleDescription capsule, Place place, Shard shard) {
-        ShardLayout layout = capsule.layout();
-        int generation = place.generation();
-        boolean shaped = shard.messageBytes() == TransferShape.ANSWER_BYTES
-                && shard.content().length == layout.shardLength(generation, place.shard())
-                && shard.neighbours().size() == layout.shardsOf(generation) - 1;
-        if (!shaped) {
-            return Optional.empty();
-        }
-        List<Bytes32> hashes = new ArrayList<>(shard.neighbours());
-        hashes.add(place.shard(), Hashes.sha256(shard.content()));
-        return ShardTree.rootFrom(generation, layout.generations(), ShardTree.leaf(hashes), shard.path())
-                .filter(capsule.shardRoot()::equals)
-                .map(root -> List.copyOf(hashes));
+        return shard.messageBytes() == TransferShape.ANSWER_BYTES
+                ? ShardProofs.check(
+                        capsule, place.generation(), place.shard(), shard.content(), shard.neighbours(), shard.path())
+                : Optional.empty();
     }
 }

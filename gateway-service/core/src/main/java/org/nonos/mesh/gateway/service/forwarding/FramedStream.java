@@ -8,6 +8,7 @@ public final class FramedStream implements ByteStream {
 
     private final ByteStream stream;
     private byte[] ahead = new byte[0];
+    private int consumed;
 
     public FramedStream(ByteStream stream) {
         this.stream = stream;
@@ -15,18 +16,31 @@ public final class FramedStream implements ByteStream {
 
     /** Exactly so many bytes; an end before them is a failure. */
     public byte[] exactly(int count, long deadlineNanos) throws StreamFailure {
-        while (ahead.length < count) {
-            byte[] more = stream.read(deadlineNanos);
-            if (more.length == 0) {
-                throw new StreamFailure(EndReason.PROTOCOL, "the far end stopped in the middle of a message");
+        byte[] bytes = new byte[count];
+        for (int filled = 0; filled < count; ) {
+            if (consumed == ahead.length) {
+                refill(bytes, filled, deadlineNanos);
             }
-            byte[] joined = Arrays.copyOf(ahead, ahead.length + more.length);
-            System.arraycopy(more, 0, joined, ahead.length, more.length);
-            ahead = joined;
+            int part = Math.min(count - filled, ahead.length - consumed);
+            System.arraycopy(ahead, consumed, bytes, filled, part);
+            consumed += part;
+            filled += part;
         }
-        byte[] bytes = Arrays.copyOf(ahead, count);
-        ahead = Arrays.copyOfRange(ahead, count, ahead.length);
         return bytes;
+    }
+
+    /** After a timeout, the bytes that were taken already can be read again. */
+    private void refill(byte[] taken, int count, long deadlineNanos) throws StreamFailure {
+        consumed = 0;
+        try {
+            ahead = stream.read(deadlineNanos);
+        } catch (StreamFailure e) {
+            ahead = Arrays.copyOf(taken, count);
+            throw e;
+        }
+        if (ahead.length == 0) {
+            throw new StreamFailure(EndReason.PROTOCOL, "the far end stopped in the middle of a message");
+        }
     }
 
     /** @param maxBytes a longer frame is a failure, told before it is read */
@@ -54,12 +68,7 @@ public final class FramedStream implements ByteStream {
 
     @Override
     public byte[] read(long deadlineNanos) throws StreamFailure {
-        if (ahead.length == 0) {
-            return stream.read(deadlineNanos);
-        }
-        byte[] bytes = ahead;
-        ahead = new byte[0];
-        return bytes;
+        return consumed == ahead.length ? stream.read(deadlineNanos) : exactly(ahead.length - consumed, deadlineNanos);
     }
 
     @Override
@@ -70,8 +79,8 @@ public final class FramedStream implements ByteStream {
     /** What was read ahead goes first. */
     @Override
     public boolean deliverTo(Receiver receiver, byte[] before) {
-        byte[] first = Arrays.copyOf(before, before.length + ahead.length);
-        System.arraycopy(ahead, 0, first, before.length, ahead.length);
+        byte[] first = Arrays.copyOf(before, before.length + ahead.length - consumed);
+        System.arraycopy(ahead, consumed, first, before.length, ahead.length - consumed);
         return stream.deliverTo(receiver, first);
     }
 

@@ -3,12 +3,14 @@ package org.nonos.mesh.gateway.service.forwarding;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -129,7 +131,7 @@ public final class SharedCircuits {
         Share share = current.get(key);
         boolean usable = share != null && !share.broken && share.streams < maxStreams && !share.old();
         if (share == null || !usable) {
-            if (all.size() >= limits.maxSharedCircuits()) {
+            if (all.size() >= limits.maxSharedCircuits() && !evictIdle()) {
                 throw new StreamFailure(EndReason.RESOURCE_LIMIT, "this node holds as many circuits as it may");
             }
             share = new Share();
@@ -138,6 +140,17 @@ public final class SharedCircuits {
         }
         share.streams++;
         return share;
+    }
+
+    private boolean evictIdle() {
+        Optional<Share> oldest = all.stream()
+                .filter(share -> share.streams == 0)
+                .min(Comparator.comparingLong(share -> share.idleSinceNanos));
+        oldest.ifPresent(share -> {
+            current.values().remove(share);
+            release(share);
+        });
+        return oldest.isPresent();
     }
 
     private static final class NoCircuit extends Exception {

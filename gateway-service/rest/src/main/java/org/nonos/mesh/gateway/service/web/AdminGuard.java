@@ -27,6 +27,9 @@ import reactor.core.publisher.Mono;
  */
 public final class AdminGuard implements WebFilter, Ordered {
 
+    /** The attribute that says whether a request has shown the admin token. */
+    static final String IS_ADMIN = "mesh.is-admin";
+
     private static final Set<HttpMethod> SAFE = Set.of(HttpMethod.GET, HttpMethod.HEAD);
     // Both name what is let through, since paths have other spellings: /%61pi is /api to the router.
     private static final Pattern OPEN = Pattern.compile("/(livez|readyz|actuator/(prometheus|health(/[a-z]+)?))");
@@ -64,7 +67,7 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (isOpen(path)) {
             return chain.filter(exchange);
         }
-        CallFailure refusal = judge(request, path);
+        CallFailure refusal = judge(exchange, path);
         if (refusal != null) {
             refusals.accept("admin-" + refusal.code());
             return ProblemHandler.write(exchange, Problem.of(refusal));
@@ -80,7 +83,8 @@ public final class AdminGuard implements WebFilter, Ordered {
         return !PAGE.matcher(path).matches();
     }
 
-    private @Nullable CallFailure judge(ServerHttpRequest request, String path) {
+    private @Nullable CallFailure judge(ServerWebExchange exchange, String path) {
+        ServerHttpRequest request = exchange.getRequest();
         String host = host(request.getHeaders().getFirst(HttpHeaders.HOST));
         if (!hosts.contains(host)) {
             return new CallFailure(
@@ -103,6 +107,7 @@ public final class AdminGuard implements WebFilter, Ordered {
         if (!token.mayRead(shown)) {
             return unauthorised();
         }
+        exchange.getAttributes().put(IS_ADMIN, token.matches(shown));
         if (!token.matches(shown) && !onlyLooks(request)) {
             return new CallFailure(
                     CallFailure.Kind.FORBIDDEN,

@@ -20,4 +20,7 @@ public @interface ApiEndpoint {
 
     /** What it does or answers, in the words of docs/reference/rest.md and of OpenAPI. */
     String summary();
+
+    /** Whether a GET shows secrets, so that the read-only token is refused. */
+    boolean adminOnly() default false;
 }

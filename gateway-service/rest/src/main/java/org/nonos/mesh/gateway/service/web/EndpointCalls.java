@@ -26,6 +26,15 @@ final class EndpointCalls extends RequestMappingHandlerAdapter {
         if (!isOurs(method.getBeanType())) {
             return super.handle(exchange, handler);
         }
+        ApiEndpoint annotation = method.getBeanType().getAnnotation(ApiEndpoint.class);
+        if (annotation != null
+                && annotation.adminOnly()
+                && !exchange.getAttributeOrDefault(AdminGuard.IS_ADMIN, false)) {
+            throw new CallFailure(
+                    CallFailure.Kind.FORBIDDEN,
+                    ErrorCodes.READ_ONLY_TOKEN,
+                    "This answer holds secrets; it takes the token in admin-token.");
+        }
         ServerHttpRequest request = exchange.getRequest();
         EndpointSignature endpoint = EndpointSignature.of(method);
         endpoint.check(request.getQueryParams());

@@ -2,6 +2,8 @@ package org.nonos.mesh.gateway.service.expose;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.FramedStream;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
@@ -20,11 +22,15 @@ import org.slf4j.LoggerFactory;
 /** The shell of {@link HostCore}: this node's own onion services. */
 final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
 
+    /** In place of a target port. */
+    static final int IN_PROCESS = 0;
+
     private static final Logger LOG = LoggerFactory.getLogger(HostService.class);
 
     private final StreamDialer dialer;
     private final LocalTarget targets;
     private final CoreStreams streams;
+    private final Map<String, Consumer<ByteStream>> handlers = new ConcurrentHashMap<>();
     private final LayerLoop<HostInput, HostEffect> loop;
     private final Map<String, Hosted> hosted = new ConcurrentHashMap<>();
 
@@ -46,7 +52,13 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
         tell(new HostInput.Expose(service, key));
     }
 
+    void expose(ExposedService service, IdentityKey key, Consumer<ByteStream> handler) {
+        handlers.put(service.id(), handler);
+        expose(service, key);
+    }
+
     void withdraw(String id) {
+        handlers.remove(id);
         hosted.remove(id);
         tell(new HostInput.Withdraw(id));
     }
@@ -67,7 +79,10 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
     }
 
     boolean needsIntroductionPoints() {
-        return hosted.values().stream().map(Hosted::reachability).anyMatch(Reachability::needsIntroductionPoints);
+        return hosted.values().stream()
+                .map(Hosted::reachability)
+                .filter(it -> !handlers.containsKey(it.id()))
+                .anyMatch(Reachability::needsIntroductionPoints);
     }
 
     @Override
@@ -87,6 +102,10 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
     private void serve(FramedStream stream, HostEffect.Serve client) {
         SealedStream sealed = new SealedStream(stream, client.keys());
         ExposedService service = client.service();
+        if (service.targetPort() == IN_PROCESS) {
+            handlers.getOrDefault(service.id(), LocalTarget::refuse).accept(sealed);
+            return;
+        }
         switch (client.purpose()) {
             case CONNECTION -> targets.open(sealed, service.id(), service.targetPort());
             case FURTHER_LEG -> targets.join(sealed, service.id());

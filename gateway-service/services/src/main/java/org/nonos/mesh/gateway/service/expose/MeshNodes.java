@@ -55,6 +55,12 @@ final class MeshNodes {
         return System.nanoTime() - freshUntilNanos >= 0;
     }
 
+    /** Like {@link #refresh}, however recent the last answer is. */
+    void refreshNow() {
+        freshUntilNanos = System.nanoTime();
+        refresh();
+    }
+
     /** Asks anew when the last answer is old, and does not wait for it. */
     void refresh() {
         if (isOld()) {

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
@@ -23,6 +24,9 @@ import org.nonos.mesh.rendezvous.ServiceKeys;
 
 /** Services that hide where they are: those of this node, the way to others', and what this node does for all. */
 public final class OnionServices implements AutoCloseable {
+
+    /** The port of every service that a feature hosts. */
+    public static final int FEATURE_PORT = 1;
 
     private final IdentityKey identity;
     private final RelayService relay;
@@ -77,7 +81,29 @@ public final class OnionServices implements AutoCloseable {
         }
     }
 
-    void remove(String id) {
+    /** Hosts a service of a feature until {@link #remove}. The handler gets each rendezvous as a plain stream, on a virtual thread. */
+    public void host(String id, Consumer<ByteStream> handler) {
+        host.expose(inProcess(id), ServiceKeys.ofService(identity, inProcess(id)), handler);
+        nodes.refreshNow();
+    }
+
+    /** Of a feature's service, whether or not it is hosted. */
+    public ServiceAddress addressOf(String id) {
+        return ServiceKeys.address(ServiceKeys.ofService(identity, inProcess(id)));
+    }
+
+    /** Whether a feature's service has published its introduction points. */
+    public boolean isReachable(String id) {
+        ExposeHandler.View view = view(inProcess(id));
+        return view.introductionPoints() > 0 && view.directories() > 0;
+    }
+
+    private static ExposedService inProcess(String id) {
+        return new ExposedService(id, false, FEATURE_PORT, HostService.IN_PROCESS, List.of());
+    }
+
+    /** Connections that exist go on. */
+    public void remove(String id) {
         host.withdraw(id);
     }
 
@@ -106,7 +132,8 @@ public final class OnionServices implements AutoCloseable {
 
     // Others'
 
-    ByteStream connect(ServiceAddress address, int port, String isolation, Set<NodeId> avoid, long deadlineNanos)
+    /** Blocks until a rendezvous stands. */
+    public ByteStream connect(ServiceAddress address, int port, String isolation, Set<NodeId> avoid, long deadlineNanos)
             throws StreamFailure {
         nodes.update();
         return client.connect(address, clientKey(address), port, isolation, avoid, deadlineNanos);

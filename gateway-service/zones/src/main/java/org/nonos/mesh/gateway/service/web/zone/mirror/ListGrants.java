@@ -1,0 +1,26 @@
+package org.nonos.mesh.gateway.service.web.zone.mirror;
+
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.zone.GrantJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "tickets, seeds and the quota for strangers")
+record ListGrants(NodeRoles roles) {
+
+    @GetMapping("/mirror/grants")
+    Mono<Page<GrantJson>> listGrants(
+            @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
+        return ZoneCalls.page(
+                () -> roles.mirror().grants().all().stream()
+                        .map(it -> MirrorMapper.of(roles, it))
+                        .filter(it -> it.quotaBytes() > 0 || it.zones() > 0),
+                GrantJson::grantId,
+                limit,
+                cursor);
+    }
+}

@@ -1,0 +1,21 @@
+package org.nonos.mesh.gateway.service.web.zone.mirror;
+
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.zone.MirrorJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "the mirrors whose tickets this node has")
+record ListMirrors(NodeRoles roles) {
+
+    @GetMapping("/mirrors")
+    Mono<Page<MirrorJson>> listMirrors(
+            @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
+        return ZoneCalls.page(
+                () -> roles.tickets().all().stream().map(MirrorMapper::of), MirrorJson::node, limit, cursor);
+    }
+}

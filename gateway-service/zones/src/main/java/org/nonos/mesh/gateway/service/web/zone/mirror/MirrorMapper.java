@@ -1,0 +1,87 @@
+package org.nonos.mesh.gateway.service.web.zone.mirror;
+
+import java.util.Locale;
+import java.util.Optional;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.zone.GrantJson;
+import org.nonos.mesh.admin.zone.MirrorApi;
+import org.nonos.mesh.admin.zone.MirrorJson;
+import org.nonos.mesh.admin.zone.MirroredZoneJson;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.mirror.Grant;
+import org.nonos.mesh.gateway.zone.mirror.MirroredZone;
+import org.nonos.mesh.gateway.zone.mirror.QuotaLedger;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.owner.TicketTable;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** Grants, mirrors and mirrored zones as JSON, and from what is typed. */
+final class MirrorMapper {
+    private static final int ID_CHARS = 16;
+
+    private MirrorMapper() {}
+
+    static String idOf(Bytes32 grant) {
+        return grant.equals(Grant.OPEN_ID) ? MirrorApi.OPEN : grant.hex().substring(0, ID_CHARS);
+    }
+
+    static Grant grant(NodeRoles roles, String id) {
+        return roles.mirror().grants().all().stream()
+                .filter(it -> idOf(it.id()).equals(Params.word(id)))
+                .findFirst()
+                .orElseThrow(() -> CallFailure.notFound(
+                        ErrorCodes.NOT_FOUND,
+                        "This node has given no such ticket or quota; mesh mirror list shows their ids."));
+    }
+
+    static long quota(long bytes) {
+        if (bytes < 1) {
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "A quota is a number of bytes above 0.");
+        }
+        return bytes;
+    }
+
+    static GrantJson of(NodeRoles roles, Grant grant) {
+        QuotaLedger.Usage usage = roles.mirror().ledger().of(grant.id());
+        return new GrantJson(
+                idOf(grant.id()),
+                grant.kind().name().toLowerCase(Locale.ROOT),
+                grant.note(),
+                grant.quotaBytes(),
+                usage.bytes(),
+                usage.zones());
+    }
+
+    static MirrorJson of(TicketTable.HeldTicket held) {
+        return new MirrorJson(
+                held.ticket().mirror().onionAddress().text(),
+                held.quota().isPresent(),
+                held.quota().map(ZoneReply.Quota::quotaBytes).orElse(0L),
+                held.quota().map(ZoneReply.Quota::usedBytes).orElse(0L));
+    }
+
+    static Optional<MirroredZoneJson> zone(NodeRoles roles, Bytes32 hash) {
+        return roles.mirror().find(hash).filter(MirroredZone::isActive).map(zone -> {
+            long missingBytes = roles.mirror().missingBytes(zone);
+            return new MirroredZoneJson(
+                    ZoneCalls.idOf(hash),
+                    idOf(zone.grant()),
+                    zone.highest().version().toString(),
+                    missingBytes == 0 && zone.pending().isEmpty() ? "complete" : "fetching",
+                    Math.min(zone.highest().expiresAtMillis(), zone.untilMillis()),
+                    zone.bytes(),
+                    missingBytes,
+                    roles.auditor().copies(hash),
+                    roles.mirrorUpkeep().failure(hash).orElse(null));
+        });
+    }
+
+    static MirroredZoneJson requireZone(NodeRoles roles, Bytes32 hash) {
+        return zone(roles, hash)
+                .orElseThrow(
+                        () -> CallFailure.notFound(ErrorCodes.NO_SUCH_ZONE, "This node does not store that zone."));
+    }
+}

@@ -1,0 +1,21 @@
+package org.nonos.mesh.gateway.service.web.zone.mirror;
+
+import org.nonos.mesh.admin.zone.TargetJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "deletes a seeded zone")
+record StopSeeding(NodeRoles roles) {
+
+    @PostMapping("/seeds/remove")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> stopSeeding(@RequestBody TargetJson body) {
+        return ZoneCalls.run(() -> roles.seeding().stop(roles.typed().zone(ZoneCalls.text(body))));
+    }
+}

@@ -1,0 +1,26 @@
+package org.nonos.mesh.gateway.service.web.zone.mirror;
+
+import java.util.Objects;
+import org.nonos.mesh.admin.zone.MirrorJson;
+import org.nonos.mesh.admin.zone.TicketJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.Ticket;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "stores this node's zones on the ticket's mirror, those that exist too")
+record UseMirror(NodeRoles roles) {
+
+    @PostMapping("/mirrors")
+    @ResponseStatus(HttpStatus.CREATED)
+    Mono<MirrorJson> useMirror(@RequestBody TicketJson body) {
+        return ZoneCalls.call(() -> MirrorMapper.of(roles.useMirror(ZoneFailure.require(
+                Ticket.parse(Objects.requireNonNullElse(body.ticket(), "")), ZoneFailure.Reason.BAD_TICKET))));
+    }
+}

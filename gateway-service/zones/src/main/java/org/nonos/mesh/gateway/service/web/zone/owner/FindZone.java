@@ -1,0 +1,20 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import org.nonos.mesh.admin.zone.TargetJson;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "one of them, by link, name or zoneId")
+record FindZone(NodeRoles roles) {
+
+    @PostMapping("/zones/find")
+    Mono<ZoneJson> findZone(@RequestBody TargetJson body) {
+        return ZoneCalls.call(() -> ZoneMapper.of(
+                roles, roles.typed().requireOwned(ZoneCalls.text(body)).hash()));
+    }
+}

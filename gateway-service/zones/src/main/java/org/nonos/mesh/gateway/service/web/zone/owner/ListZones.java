@@ -1,0 +1,29 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import java.util.Set;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "the zones that this node owns; admin token only", adminOnly = true)
+record ListZones(NodeRoles roles) {
+
+    @GetMapping("/zones")
+    Mono<Page<ZoneJson>> listZones(
+            @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
+        Set<Bytes32> zones = roles.owned().zones();
+        return ZoneCalls.pageOfZones(
+                zones,
+                zone -> roles.owned().find(zone).map(_ -> ZoneMapper.of(roles, zone)),
+                ZoneJson::zoneId,
+                zones::size,
+                limit,
+                cursor);
+    }
+}

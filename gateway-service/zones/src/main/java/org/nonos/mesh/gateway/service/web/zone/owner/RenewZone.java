@@ -1,0 +1,27 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "lets the present version last so many seconds from now; by default as long as before")
+record RenewZone(NodeRoles roles) {
+
+    @PostMapping("/zones/{zone}/renew")
+    Mono<ZoneJson> renewZone(@PathVariable String zone, @RequestParam(required = false) @Nullable Long seconds) {
+        return ZoneCalls.call(() -> ZoneMapper.placed(
+                roles,
+                roles.owner()
+                        .renew(
+                                roles.typed().requireOwned(zone),
+                                Optional.ofNullable(seconds).map(TimeUnit.SECONDS::toMillis))));
+    }
+}

@@ -1,0 +1,48 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import java.util.Optional;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.zone.RootKeyJson;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.TypedNames;
+import org.nonos.mesh.gateway.zone.owner.OwnedZone;
+import org.nonos.mesh.gateway.zone.owner.OwnerStore;
+import org.nonos.mesh.zone.RootKey;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "replaces the working key, and publishes what this node wrote last; adopt: the newest content instead. With a new name, takes the zone over")
+record RotateZone(NodeRoles roles) {
+
+    @PostMapping("/zones/{zone}/rotate")
+    Mono<ZoneJson> rotateZone(
+            @PathVariable String zone,
+            @RequestParam(defaultValue = "false") boolean adopt,
+            @RequestBody RootKeyJson body) {
+        return ZoneCalls.call(() -> {
+            Optional<OwnedZone> owned = roles.typed().owned(zone);
+            RootKey root = Optional.ofNullable(body.key())
+                    .map(TypedNames::rootKey)
+                    .orElseGet(() -> roles.owned()
+                            .root(owned.orElseThrow(OwnerStore::notOwned).hash()));
+            if (!owned.map(OwnedZone::hash)
+                    .equals(roles.owned().find(root.address().id().hash()).map(OwnedZone::hash))) {
+                throw CallFailure.conflict(
+                        ErrorCodes.CONFLICT,
+                        "That root key belongs to another zone; mesh zone list shows their names.");
+            }
+            String name = owned.map(OwnedZone::name)
+                    .orElseGet(() -> roles.ownName(zone).text());
+            return ZoneMapper.placed(roles, roles.owner().rotate(root, name, adopt));
+        });
+    }
+}

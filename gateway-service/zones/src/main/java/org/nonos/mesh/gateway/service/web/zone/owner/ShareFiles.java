@@ -1,0 +1,84 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.key.SecretGuard;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.SlowUploads;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.archive.TarSource;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.owner.ShareRequest;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneException;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "shares a tar archive made by `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse")
+record ShareFiles(NodeRoles roles, SecretGuard secrets) {
+
+    /** An update of a large zone holds about 40 MiB. */
+    private static final Semaphore WRITERS = new Semaphore(2, true);
+
+    private static final int MAX_WAITING = 64;
+
+    @PostMapping(path = "/zones", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    @ResponseStatus(HttpStatus.CREATED)
+    Mono<ZoneJson> shareFiles(
+            @RequestParam(required = false) @Nullable String name,
+            @RequestParam(required = false) @Nullable Long seconds,
+            @RequestParam(required = false) @Nullable Integer copies,
+            @RequestParam(defaultValue = "false") boolean single,
+            @RequestParam(defaultValue = "false") boolean fresh,
+            @RequestParam(defaultValue = "false") boolean background,
+            ServerHttpRequest request) {
+        if (WRITERS.getQueueLength() >= MAX_WAITING) {
+            throw CallFailure.busy(MAX_WAITING + " shares are waiting on this node; try again later.");
+        }
+        SlowUploads.allow(request);
+        return ZoneCalls.call(() -> new ShareRequest(
+                        Optional.ofNullable(name).map(roles::ownName),
+                        Optional.ofNullable(seconds).map(TimeUnit.SECONDS::toMillis),
+                        Optional.ofNullable(copies),
+                        single,
+                        fresh))
+                .flatMap(options -> Mono.fromFuture(
+                        CompletableFuture.supplyAsync(() -> write(options, request), ZoneCalls.OWN_THREAD)))
+                .flatMap(zone ->
+                        ZoneCalls.call(() -> background ? ZoneMapper.of(roles, zone) : ZoneMapper.placed(roles, zone)));
+    }
+
+    private Bytes32 write(ShareRequest options, ServerHttpRequest request) {
+        WRITERS.acquireUninterruptibly();
+        try (InputStream body = RequestBodies.open(request)) {
+            return roles.owner().share(options, new TarSource(body, secrets::scanner));
+        } catch (ZoneFailure e) {
+            throw ZoneCalls.failure(e);
+        } catch (ZoneException e) {
+            throw ZoneCalls.failure(
+                    ZoneFailure.of(e.code(), String.valueOf(e.getMessage()), ZoneFailure.Reason.MALFORMED));
+        } catch (IOException e) {
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST,
+                    "The body is not a complete, uncompressed tar archive, so nothing was shared.");
+        } finally {
+            WRITERS.release();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "one of them, by name or zoneId; admin token only", adminOnly = true)
+record ShowZone(NodeRoles roles) {
+
+    @GetMapping("/zones/{zone}")
+    Mono<ZoneJson> showZone(@PathVariable String zone) {
+        return ZoneCalls.call(
+                () -> ZoneMapper.of(roles, roles.typed().requireOwned(zone).hash()));
+    }
+}

@@ -1,0 +1,66 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.owner.OwnedZone;
+import org.nonos.mesh.gateway.zone.owner.WrittenVersion;
+import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.ZoneVersion;
+
+/** An owned zone as JSON. */
+final class ZoneMapper {
+    private static final String OVERTAKEN =
+            "This version was not written here. After a restored backup that is expected; otherwise run mesh zone rotate.";
+
+    private ZoneMapper() {}
+
+    /** Blocks until mirrors and directories have been asked. */
+    static ZoneJson placed(NodeRoles roles, Bytes32 zone) {
+        roles.ownerUpkeep().statuses().awaitPlaced(zone);
+        return of(roles, zone);
+    }
+
+    static ZoneJson of(NodeRoles roles, Bytes32 hash) {
+        // The status first: once it says that placing is over, the row has the result.
+        ZoneStatus status = roles.ownerUpkeep().statuses().of(hash);
+        OwnedZone zone = roles.owned().require(hash);
+        ZoneHead head = zone.head();
+        WrittenVersion written = zone.written();
+        boolean unlisted = status.directories() == 0 && !status.warnings().isEmpty();
+        ZoneLink link = new ZoneLink(
+                zone.address(), "", ZoneVersion.FIRST, unlisted ? head.mirrors() : List.of(), Optional.empty());
+        boolean ended = status.state() == ZoneStatus.State.WITHDRAWN || status.state() == ZoneStatus.State.EXPIRED;
+        return new ZoneJson(
+                ZoneCalls.idOf(hash),
+                zone.name().isEmpty() ? null : zone.name(),
+                link.secretText(),
+                head.version().toString(),
+                status.state().name().toLowerCase(Locale.ROOT),
+                head.expiresAtMillis(),
+                written.entries(),
+                written.bytes(),
+                written.addedBytes(),
+                written.retainedBytes(),
+                head.copies(),
+                ended
+                        ? List.of()
+                        : zone.holders().stream()
+                                .map(it -> it.onionAddress().text())
+                                .toList(),
+                status.directories(),
+                status.sentBytes(),
+                status.totalBytes(),
+                roles.owned().hasRoot(hash),
+                ZoneCalls.labels(zone.content()),
+                Stream.concat(status.warnings().stream(), Stream.of(OVERTAKEN).filter(_ -> status.overtaken()))
+                        .toList());
+    }
+}

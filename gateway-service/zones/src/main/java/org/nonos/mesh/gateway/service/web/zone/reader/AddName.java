@@ -1,0 +1,29 @@
+package org.nonos.mesh.gateway.service.web.zone.reader;
+
+import org.nonos.mesh.admin.zone.NameJson;
+import org.nonos.mesh.admin.zone.TargetJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.zone.Petname;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "gives a link a petname; 409 `conflict` if it means another zone, unless replace=true")
+record AddName(NodeRoles roles) {
+
+    @PutMapping("/names/{name}")
+    Mono<NameJson> addName(
+            @PathVariable String name,
+            @RequestParam(defaultValue = "false") boolean replace,
+            @RequestBody TargetJson body) {
+        return ZoneCalls.call(() -> ReadMapper.of(roles.addName(
+                ZoneFailure.require(Petname.parse(name), ZoneFailure.Reason.BAD_LINK),
+                roles.resolver().linkOf(ZoneCalls.text(body)),
+                replace)));
+    }
+}

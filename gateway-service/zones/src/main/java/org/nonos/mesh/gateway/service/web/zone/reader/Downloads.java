@@ -1,0 +1,34 @@
+package org.nonos.mesh.gateway.service.web.zone.reader;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.function.Consumer;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.reader.ReadTable;
+import org.nonos.mesh.zone.ZoneReader;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Streams files as fast as the client takes them. A failure after the first bytes breaks the connection. */
+final class Downloads {
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    @FunctionalInterface
+    interface Body {
+        void write(ZoneReader reader, OutputStream out) throws IOException;
+    }
+
+    private Downloads() {}
+
+    static Mono<Void> send(ReadTable reads, ReadTable.Read read, ServerHttpResponse response, Body body) {
+        response.getHeaders().setContentType(MediaType.APPLICATION_OCTET_STREAM);
+        Consumer<OutputStream> writer = out -> reads.download(read, reader -> body.write(reader, out));
+        return response.writeWith(Flux.from(DataBufferUtils.outputStreamPublisher(
+                        writer, response.bufferFactory(), ZoneCalls.OWN_THREAD, BUFFER_BYTES))
+                .onErrorMap(ZoneFailure.class, ZoneCalls::failure));
+    }
+}

@@ -1,0 +1,37 @@
+package org.nonos.mesh.gateway.service.web.zone.reader;
+
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.archive.TarSink;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "the files as a tar archive, without the first `from` entries and `offset` bytes of the next; admin token only",
+        adminOnly = true)
+record ReadArchive(NodeRoles roles) {
+
+    @GetMapping("/reads/{id}/archive")
+    Mono<Void> readArchive(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "0") int from,
+            @RequestParam(defaultValue = "0") long offset,
+            ServerHttpResponse response) {
+        if (from < 0 || offset < 0) {
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "from and offset are 0 or more.");
+        }
+        return ZoneCalls.call(() -> roles.reads().require(id))
+                .flatMap(read -> Downloads.send(roles.reads(), read, response, (reader, out) -> {
+                    TarSink tar = new TarSink(out, read.zone().head().signedAtMillis());
+                    read.selection().orElseThrow().copy(reader, from, offset, tar);
+                    tar.finish();
+                }));
+    }
+}

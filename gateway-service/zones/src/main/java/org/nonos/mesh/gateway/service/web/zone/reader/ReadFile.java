@@ -1,0 +1,43 @@
+package org.nonos.mesh.gateway.service.web.zone.reader;
+
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.ByteRange;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.reader.Selection;
+import org.nonos.mesh.zone.ZoneEntry;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestHeader;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary = "the bytes of a file; takes the header Range, and fetches only that; admin token only",
+        adminOnly = true)
+record ReadFile(NodeRoles roles) {
+
+    @GetMapping("/reads/{id}/content")
+    Mono<Void> readFile(
+            @PathVariable String id,
+            @RequestHeader(name = HttpHeaders.RANGE, required = false) @Nullable String range,
+            ServerHttpResponse response) {
+        return ZoneCalls.call(() -> roles.reads().require(id)).flatMap(read -> {
+            ZoneEntry file = read.selection()
+                    .flatMap(Selection::file)
+                    .orElseThrow(() -> CallFailure.conflict(
+                            ErrorCodes.CONFLICT, "This read is not of one file; ask for its archive."));
+            ByteRange part = ByteRange.apply(range, file.bytes(), response);
+            return Downloads.send(
+                    roles.reads(),
+                    read,
+                    response,
+                    (reader, out) ->
+                            reader.read(file, part.offset(), part.length()).transferTo(out));
+        });
+    }
+}

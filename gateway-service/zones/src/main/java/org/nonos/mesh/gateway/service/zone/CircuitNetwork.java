@@ -1,0 +1,106 @@
+package org.nonos.mesh.gateway.service.zone;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.service.expose.OnionServices;
+import org.nonos.mesh.gateway.service.forwarding.ByteStream;
+import org.nonos.mesh.gateway.service.forwarding.FramedStream;
+import org.nonos.mesh.gateway.service.forwarding.MeshStream;
+import org.nonos.mesh.gateway.service.forwarding.NoPathToSelf;
+import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
+import org.nonos.mesh.gateway.service.forwarding.StreamServices;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.remote.BytePipe;
+import org.nonos.mesh.gateway.zone.remote.Destination;
+import org.nonos.mesh.gateway.zone.remote.InProcessConnection;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.WireConnection;
+import org.nonos.mesh.gateway.zone.remote.ZoneConnection;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.remote.ZoneRing;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
+
+/** Carries the stream service {@code zone} over circuits, in both directions. */
+final class CircuitNetwork implements ZoneNetwork, StreamServices {
+    private static final String SERVICE = "zone";
+    private static final int MAX_SCOPES = 256;
+
+    private final SharedCircuits circuits;
+    private final OnionServices hidden;
+    private final RingSource rings;
+    private final ScheduledExecutorService timer;
+    private final CompletableFuture<NodeRoles> roles = new CompletableFuture<>();
+    private final Map<Isolation, List<NodeId>> relays = new BoundedMap<>(MAX_SCOPES);
+
+    CircuitNetwork(SharedCircuits circuits, OnionServices hidden, RingSource rings, ScheduledExecutorService timer) {
+        this.circuits = circuits;
+        this.hidden = hidden;
+        this.rings = rings;
+        this.timer = timer;
+    }
+
+    void connect(NodeRoles answering) {
+        roles.complete(answering);
+    }
+
+    @Override
+    public @Nullable Consumer<MeshStream> find(String service) {
+        return service.equals(SERVICE) ? stream -> roles.join().server().serve(pipe(stream)) : null;
+    }
+
+    BytePipe pipe(ByteStream stream) {
+        return new TimedPipe(new FramedStream(stream), timer);
+    }
+
+    @Override
+    public ZoneRing ring() {
+        return rings.get();
+    }
+
+    @Override
+    public ZoneConnection open(Destination destination, Isolation isolation) throws IOException {
+        String token = "zone/" + isolation.scope() + "/" + isolation.leg();
+        Set<NodeId> avoid = relaysBefore(isolation);
+        long deadline = TimedPipe.deadlineNanos();
+        try {
+            return new WireConnection(pipe(
+                    switch (destination) {
+                        case Destination.Directory(NodeId node) ->
+                            circuits.open(node, CircuitPurpose.DIRECTORY, SERVICE, token, avoid, deadline);
+                        case Destination.Mirror(NodeId node) ->
+                            remember(
+                                    isolation,
+                                    circuits.open(node, CircuitPurpose.MIRROR, SERVICE, token, avoid, deadline));
+                        case Destination.Owner(ServiceAddress address) ->
+                            remember(
+                                    isolation,
+                                    hidden.connect(address, OnionServices.FEATURE_PORT, token, avoid, deadline));
+                    }));
+        } catch (NoPathToSelf e) {
+            return new InProcessConnection(roles.join().responder()::answer);
+        }
+    }
+
+    private synchronized Set<NodeId> relaysBefore(Isolation isolation) {
+        return IntStream.range(0, isolation.leg())
+                .mapToObj(leg -> relays.getOrDefault(new Isolation(isolation.scope(), leg), List.of()))
+                .flatMap(List::stream)
+                .collect(Collectors.toSet());
+    }
+
+    private synchronized ByteStream remember(Isolation isolation, ByteStream stream) {
+        relays.put(isolation, stream.carrier().relays());
+        return stream;
+    }
+}

@@ -1,0 +1,114 @@
+package org.nonos.mesh.gateway.service.zone;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.security.SecureRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.nonos.mesh.gateway.service.expose.OnionServices;
+import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
+import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.link.Links;
+import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.kit.local.LocalChannels;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+
+/** Wires sharing, reading and mirroring. */
+@GatewayFeature
+@EnableConfigurationProperties(ZoneProperties.class)
+public class ZoneConfiguration {
+
+    @Bean
+    ZoneThreads gatewayZoneThreads() {
+        return new ZoneThreads();
+    }
+
+    @Bean
+    ZoneMetrics gatewayZoneMetrics(MeterRegistry registry) {
+        return new ZoneMetrics(registry);
+    }
+
+    @Bean
+    ZoneContext gatewayZoneContext(
+            IdentityCustody identity,
+            MeshProperties mesh,
+            LocalChannels channels,
+            SecureRandom gatewayRandom,
+            ZoneThreads threads,
+            ZoneMetrics metrics) {
+        return new ZoneContext(
+                identity.key(),
+                mesh.meshRealm(),
+                channels.clock(),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                gatewayRandom,
+                threads::execute,
+                metrics::count,
+                Intervals.SECOND);
+    }
+
+    @Bean
+    ZoneDisk gatewayZoneDisk(
+            IdentityCustody identity, ZoneProperties properties, SecureRandom gatewayRandom, ZoneMetrics metrics) {
+        return fromDisk(() -> ZoneDisk.open(
+                identity.folder().path(),
+                identity.key(),
+                properties.cacheBytes(),
+                gatewayRandom,
+                () -> metrics.count(ZoneEvent.CHUNK_DAMAGED)));
+    }
+
+    @Bean
+    CircuitNetwork gatewayZoneNetwork(
+            SharedCircuits circuits,
+            OnionServices hidden,
+            LocalChannels channels,
+            MeshProperties mesh,
+            ZoneThreads threads) {
+        return new CircuitNetwork(circuits, hidden, new RingSource(channels, mesh.meshRealm()), threads.timer);
+    }
+
+    @Bean
+    NodeRoles gatewayZoneRoles(
+            ZoneContext context,
+            CircuitNetwork network,
+            OnionServices hidden,
+            Links links,
+            ZoneDisk disk,
+            ZoneProperties properties,
+            GatewayOutside outside) {
+        NodeRoles roles = fromDisk(() -> NodeRoles.open(
+                context, network, new OnionHosting(hidden, network, links), disk.storage(), properties.limits()));
+        network.connect(roles);
+        outside.connect(network);
+        return roles;
+    }
+
+    @Bean
+    ZoneFindings gatewayZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) {
+        metrics.watch(roles, disk);
+        return new ZoneFindings(roles, disk, metrics);
+    }
+
+    @Bean
+    ZoneLifecycle gatewayZoneLifecycle(NodeRoles roles, ZoneThreads threads, LocalChannels channels) {
+        return new ZoneLifecycle(roles, threads, channels);
+    }
+
+    private static <T> T fromDisk(Supplier<T> opening) {
+        try {
+            return opening.get();
+        } catch (ZoneFailure e) {
+            throw new OperatorError("data-folder-unusable", e.sentence(), e);
+        }
+    }
+}

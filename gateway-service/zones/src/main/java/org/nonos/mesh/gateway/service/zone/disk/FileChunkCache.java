@@ -1,0 +1,93 @@
+package org.nonos.mesh.gateway.service.zone.disk;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
+import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.store.ChunkCache;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** One unsynced file for each chunk, named {@code PACK-INDEX}. The least recently used pack is evicted first. */
+public final class FileChunkCache implements ChunkCache {
+    private static final Pattern NAME = Pattern.compile("([0-9a-f]{64})-(\\d{1,5})");
+
+    private final ZoneFolder folder;
+    private final long capacityBytes;
+    private final Map<Bytes32, BitSet> byPack = new LinkedHashMap<>(16, 0.75f, true);
+    private long chunks;
+
+    public FileChunkCache(Path path, long capacityBytes) {
+        this.folder = new ZoneFolder(path);
+        this.capacityBytes = capacityBytes;
+        folder.recover(NAME)
+                .forEach(name -> add(new ChunkId(ZoneFolder.hash(name.group(1)), Integer.parseInt(name.group(2)))));
+    }
+
+    @Override
+    public Optional<PackChunk> get(ChunkId id) {
+        return contains(id) ? ChunkSlots.read(folder.resolve(nameOf(id)), 0) : Optional.empty();
+    }
+
+    @Override
+    public synchronized boolean contains(ChunkId id) {
+        BitSet present = byPack.get(id.pack());
+        return present != null && present.get(id.index());
+    }
+
+    @Override
+    public synchronized void put(ChunkId id, PackChunk chunk, Collection<Bytes32> inUse) {
+        // On a disk that is nearly full, the cache leaves room for the download itself.
+        while (!contains(id) && usedBytes() + PackChunk.BYTES > Math.min(capacityBytes, folder.freeBytes())) {
+            Optional<Bytes32> oldest = byPack.keySet().stream()
+                    .filter(pack -> !inUse.contains(pack))
+                    .findFirst();
+            if (oldest.isEmpty()) {
+                return;
+            }
+            remove(List.of(oldest.get()));
+        }
+        try (FileChannel file = folder.openToWrite(nameOf(id))) {
+            add(id);
+            ChunkSlots.write(file, 0, chunk);
+        } catch (IOException e) {
+            // The download goes on; a chunk that was written in part reads as missing.
+        }
+    }
+
+    private void add(ChunkId id) {
+        chunks += contains(id) ? 0 : 1;
+        byPack.computeIfAbsent(id.pack(), _ -> new BitSet()).set(id.index());
+    }
+
+    @Override
+    public synchronized void remove(Collection<Bytes32> packs) {
+        for (Bytes32 pack : packs) {
+            BitSet present = byPack.remove(pack);
+            if (present != null) {
+                chunks -= present.cardinality();
+                present.stream().forEach(index -> folder.delete(nameOf(new ChunkId(pack, index))));
+            }
+        }
+    }
+
+    @Override
+    public long capacityBytes() {
+        return capacityBytes;
+    }
+
+    public synchronized long usedBytes() {
+        return chunks * PackChunk.BYTES;
+    }
+
+    private static String nameOf(ChunkId id) {
+        return id.pack().hex() + "-" + id.index();
+    }
+}

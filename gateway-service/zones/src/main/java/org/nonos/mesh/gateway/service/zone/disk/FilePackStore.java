@@ -1,0 +1,225 @@
+package org.nonos.mesh.gateway.service.zone.disk;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
+import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.kit.store.DataFolder;
+import org.nonos.mesh.kit.store.StoreTrouble;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** One file for each pack, named {@code ZONE-PACK-CHUNKS}. It gets that name only when it is complete and synced. */
+public final class FilePackStore implements PackStore {
+    private static final Pattern NAME = Pattern.compile("([0-9a-f]{64})-([0-9a-f]{64})-([1-9]\\d{0,4})");
+
+    /** An upload is synced every 64 MiB, so that the last sync does not outlast the sender's timeout. */
+    private static final int SYNC_CHUNKS = 1_024;
+
+    private final ZoneFolder folder;
+    private final Runnable damageSeen;
+    private final Map<Bytes32, Map<Bytes32, PackFile>> byZone = new HashMap<>();
+    private final AtomicLong storedChunks = new AtomicLong();
+    private final AtomicLong drafts = new AtomicLong();
+
+    public FilePackStore(Path path, Runnable damageSeen) {
+        this.folder = new ZoneFolder(path);
+        this.damageSeen = damageSeen;
+        folder.recover(NAME)
+                .forEach(name -> file(
+                                ZoneFolder.hash(name.group(1)),
+                                ZoneFolder.hash(name.group(2)),
+                                Integer.parseInt(name.group(3)))
+                        .markComplete());
+    }
+
+    private synchronized PackFile file(Bytes32 zone, Bytes32 pack, int chunks) {
+        return byZone.computeIfAbsent(zone, _ -> new HashMap<>())
+                .computeIfAbsent(pack, _ -> new PackFile(zone.hex() + "-" + pack.hex() + "-" + chunks, chunks));
+    }
+
+    private synchronized Optional<PackFile> find(Bytes32 zone, Bytes32 pack) {
+        return Optional.ofNullable(byZone.getOrDefault(zone, Map.of()).get(pack));
+    }
+
+    @Override
+    public boolean has(Bytes32 zone, Bytes32 pack) {
+        return find(zone, pack).filter(it -> it.stored == it.chunks).isPresent();
+    }
+
+    @Override
+    public int storedChunks(Bytes32 zone, Bytes32 pack) {
+        return find(zone, pack).map(it -> it.stored).orElse(0);
+    }
+
+    @Override
+    public Optional<PackChunk> read(Bytes32 zone, ChunkId id) {
+        return find(zone, id.pack()).filter(it -> id.index() < it.chunks).flatMap(it -> it.read(id.index()));
+    }
+
+    @Override
+    public void append(Bytes32 zone, ChunkId id, PackChunk chunk, int packChunks) {
+        file(zone, id.pack(), packChunks).append(id.index(), chunk);
+    }
+
+    @Override
+    public Draft newDraft(Bytes32 zone) {
+        return new FileDraft(zone);
+    }
+
+    @Override
+    public void retain(Bytes32 zone, Collection<Bytes32> packs) {
+        takeOthers(zone, packs).forEach(PackFile::delete);
+    }
+
+    private synchronized List<PackFile> takeOthers(Bytes32 zone, Collection<Bytes32> packs) {
+        Map<Bytes32, PackFile> files = byZone.getOrDefault(zone, Map.of());
+        List<PackFile> others = List.copyOf(files.keySet()).stream()
+                .filter(pack -> !packs.contains(pack))
+                .map(files::remove)
+                .toList();
+        byZone.remove(zone, Map.of());
+        return others;
+    }
+
+    @Override
+    public synchronized Set<Bytes32> zones() {
+        return Set.copyOf(byZone.keySet());
+    }
+
+    @Override
+    public long usedBytes() {
+        return storedChunks.get() * PackChunk.BYTES;
+    }
+
+    @Override
+    public long freeBytes() {
+        return folder.freeBytes();
+    }
+
+    private FileChannel openToAppend(String name) throws IOException {
+        if (folder.freeBytes() == 0) {
+            throw folder.failure(StoreTrouble.FULL);
+        }
+        return folder.openToWrite(name);
+    }
+
+    private final class PackFile {
+        private final String name;
+        private final int chunks;
+
+        /** All of them once it is durable. Damage sets it back to 0, and a new copy is written beside the old one. */
+        private volatile int stored;
+
+        private boolean deleted;
+
+        PackFile(String name, int chunks) {
+            this.name = name;
+            this.chunks = chunks;
+        }
+
+        Optional<PackChunk> read(int index) {
+            boolean complete = stored == chunks;
+            Optional<PackChunk> chunk = ChunkSlots.read(folder.resolve(name), index);
+            if (chunk.isEmpty() && complete) {
+                markDamaged();
+            }
+            return chunk;
+        }
+
+        synchronized void append(int index, PackChunk chunk) {
+            if (deleted || index != stored) {
+                return;
+            }
+            try (FileChannel file = openToAppend(name + ZoneFolder.PART)) {
+                ChunkSlots.write(file, index, chunk);
+                if (index + 1 == chunks) {
+                    commit(file, name + ZoneFolder.PART);
+                } else if ((index + 1) % SYNC_CHUNKS == 0) {
+                    file.force(false);
+                }
+                setStored(index + 1);
+            } catch (IOException e) {
+                throw folder.failure(e);
+            }
+        }
+
+        void commit(FileChannel file, String written) throws IOException {
+            file.force(true);
+            Files.move(folder.resolve(written), folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            DataFolder.syncFolder(folder.path());
+            markComplete();
+        }
+
+        void markComplete() {
+            setStored(chunks);
+        }
+
+        private synchronized void markDamaged() {
+            if (stored == chunks) {
+                setStored(0);
+                damageSeen.run();
+            }
+        }
+
+        synchronized void delete() {
+            deleted = true;
+            setStored(0);
+            folder.delete(name);
+            folder.delete(name + ZoneFolder.PART);
+        }
+
+        private synchronized void setStored(int count) {
+            storedChunks.addAndGet(count - stored);
+            stored = count;
+        }
+    }
+
+    private final class FileDraft implements Draft {
+        private final Bytes32 zone;
+        private final String name = drafts.incrementAndGet() + ZoneFolder.PART;
+        private int chunks;
+
+        FileDraft(Bytes32 zone) {
+            this.zone = zone;
+        }
+
+        @Override
+        public void append(byte[] content) {
+            try (FileChannel file = openToAppend(name)) {
+                ChunkSlots.writeContent(file, chunks++, content);
+            } catch (IOException e) {
+                throw folder.failure(e);
+            }
+        }
+
+        @Override
+        public void commit(Bytes32 pack, IntFunction<byte[]> proofs) {
+            try (FileChannel file = folder.openToWrite(name)) {
+                for (int index = 0; index < chunks; index++) {
+                    ChunkSlots.writeProof(file, index, proofs.apply(index));
+                }
+                file(zone, pack, chunks).commit(file, name);
+            } catch (IOException e) {
+                throw folder.failure(e);
+            }
+        }
+
+        @Override
+        public void close() {
+            folder.delete(name);
+        }
+    }
+}

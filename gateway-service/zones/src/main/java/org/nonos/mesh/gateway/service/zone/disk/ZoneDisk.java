@@ -1,0 +1,33 @@
+package org.nonos.mesh.gateway.service.zone.disk;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Set;
+import org.nonos.mesh.gateway.zone.node.ZoneStorage;
+import org.nonos.mesh.protocol.backup.BackupRules;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+
+/** The layout of zones in the gateway's folder. */
+public record ZoneDisk(
+        FileTables keys, FileTables records, FilePackStore own, FilePackStore mirrored, FileChunkCache cache) {
+    private static final String KEYS = "zone-keys";
+    private static final String CACHE = "zone-cache";
+
+    public static final BackupRules BACKUP_RULES = new BackupRules(Set.of(KEYS), Set.of(CACHE));
+
+    public static ZoneDisk open(
+            Path folder, IdentityKey identity, long cacheBytes, SecureRandom random, Runnable damageSeen) {
+        byte[] secret = identity.deriveSecret("zone-tables");
+        Path zones = folder.resolve("zones");
+        return new ZoneDisk(
+                new FileTables(folder.resolve(KEYS), secret, random),
+                new FileTables(zones, secret, random),
+                new FilePackStore(zones.resolve("own-packs"), damageSeen),
+                new FilePackStore(zones.resolve("mirrored-packs"), damageSeen),
+                new FileChunkCache(folder.resolve(CACHE), cacheBytes));
+    }
+
+    public ZoneStorage storage() {
+        return new ZoneStorage(keys, records, own, mirrored, cache);
+    }
+}

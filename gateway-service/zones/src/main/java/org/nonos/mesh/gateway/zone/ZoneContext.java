@@ -1,0 +1,63 @@
+package org.nonos.mesh.gateway.zone;
+
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.zone.HeadSettings;
+import org.nonos.mesh.zone.ZoneHead;
+
+/**
+ * The clocks, randomness and threads that all roles are given, so that tests run them in virtual time.
+ *
+ * @param executor for work that blocks; a simulation runs it on the calling thread
+ * @param retryMillis the first pause before a failed holder is asked again
+ */
+public record ZoneContext(
+        Signer signer,
+        Realm realm,
+        LongSupplier wallClock,
+        LongSupplier steadyClock,
+        RandomGenerator random,
+        Executor executor,
+        Consumer<ZoneEvent> events,
+        long retryMillis) {
+    /** A head outlasts all earlier ones by a month, in which readers learn that it has expired. */
+    private static final long RETENTION_MILLIS = HeadSettings.MAX_LIFETIME_MILLIS + 30 * Intervals.DAY;
+
+    public NodeId self() {
+        return signer.nodeId();
+    }
+
+    /** Since 1970. */
+    public long nowMillis() {
+        return wallClock.getAsLong();
+    }
+
+    /** For durations. */
+    public long steadyMillis() {
+        return steadyClock.getAsLong();
+    }
+
+    public void count(ZoneEvent event) {
+        events.accept(event);
+    }
+
+    /** Half of the interval to all of it, so that the times of two zones do not match. */
+    public long jitter(long millis) {
+        return random.nextLong(millis / 2, millis + 1);
+    }
+
+    /** Whether a head from another node may be stored. */
+    public boolean accepts(ZoneHead head) {
+        return head.isIn(realm) && !head.isPostdated(nowMillis()) && !isObsolete(head);
+    }
+
+    /** Whether forgetting the head can revive no earlier one. */
+    public boolean isObsolete(ZoneHead head) {
+        return nowMillis() - head.signedAtMillis() > RETENTION_MILLIS;
+    }
+}

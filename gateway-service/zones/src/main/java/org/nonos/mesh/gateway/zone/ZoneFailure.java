@@ -1,0 +1,72 @@
+package org.nonos.mesh.gateway.zone;
+
+import org.nonos.mesh.protocol.wire.Decoded;
+
+/** Why work on a zone failed. The message is a sentence for the user, and holds no address or path. */
+public final class ZoneFailure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** What a caller can act on. */
+    public enum Reason {
+        BAD_INPUT,
+        BAD_LINK,
+        BAD_TICKET,
+        CONTAINS_SECRET,
+        UNKNOWN_NAME,
+        EXPIRED,
+        WITHDRAWN,
+        UNREACHABLE,
+        OUTDATED,
+        NO_SUCH_ZONE,
+        NO_SUCH_FILE,
+        NO_SUCH_READ,
+        NOT_FOUND,
+        MALFORMED,
+        DENIED,
+        CONFLICT,
+        NO_ROOM
+    }
+
+    private final Reason reason;
+
+    public ZoneFailure(Reason reason, String sentence) {
+        super(sentence);
+        this.reason = reason;
+    }
+
+    /** Returns the value, or throws its refusal. */
+    public static <T> T require(Decoded<T> decoded, Reason byDefault) {
+        return switch (decoded) {
+            case Decoded.Ok<T>(T value) -> value;
+            case Decoded.Refused<T>(String code, String detail) -> throw of(code, detail, byDefault);
+        };
+    }
+
+    /** From a code and a clause of the zone library. */
+    public static ZoneFailure of(String code, String clause, Reason byDefault) {
+        Reason reason = switch (code) {
+            case "expired" -> Reason.EXPIRED;
+            case "withdrawn" -> Reason.WITHDRAWN;
+            case "unreachable", "future-head" -> Reason.UNREACHABLE;
+            case "outdated" -> Reason.OUTDATED;
+            case "unknown-petname", "unknown-label" -> Reason.UNKNOWN_NAME;
+            case "too-large", "too-fragmented", "size-changed" -> Reason.BAD_INPUT;
+            default -> byDefault;
+        };
+        return new ZoneFailure(reason, Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".");
+    }
+
+    /** For a thread that was interrupted; keeps its flag. */
+    public static ZoneFailure interrupted() {
+        Thread.currentThread().interrupt();
+        return new ZoneFailure(Reason.UNREACHABLE, "This node is stopping.");
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+
+    public String sentence() {
+        return String.valueOf(getMessage());
+    }
+}

@@ -1,0 +1,51 @@
+package org.nonos.mesh.gateway.zone.archive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.attribute.FileTime;
+import java.util.concurrent.TimeUnit;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.reader.Selection;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.zone.ZoneEntry;
+
+/** Writes a POSIX archive. Zones have no times or owners, so all entries get the same. */
+public final class TarSink implements Selection.Sink {
+    private static final int FILE_MODE = 0644;
+    private static final int EXECUTABLE_MODE = 0755;
+
+    private final TarArchiveOutputStream tar;
+    private final FileTime time;
+    private final byte[] buffer = new byte[ShardLayout.CHUNK_BYTES];
+
+    public TarSink(OutputStream out, long timeMillis) {
+        this.tar = new TarArchiveOutputStream(out, UTF_8.name());
+        this.time = FileTime.from(timeMillis / Intervals.SECOND, TimeUnit.SECONDS);
+        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+        tar.setAddPaxHeadersForNonAsciiNames(true);
+    }
+
+    @Override
+    public void add(ZoneEntry entry, InputStream content) throws IOException {
+        TarArchiveEntry header = new TarArchiveEntry(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
+        header.setSize(entry.bytes());
+        header.setMode(entry.kind() == ZoneEntry.Kind.FILE ? FILE_MODE : EXECUTABLE_MODE);
+        header.setModTime(time);
+        tar.putArchiveEntry(header);
+        for (long left = entry.bytes(); left > 0; left -= buffer.length) {
+            tar.write(buffer, 0, content.readNBytes(buffer, 0, (int) Math.min(left, buffer.length)));
+        }
+        tar.closeArchiveEntry();
+    }
+
+    /** Only after the last entry: the closing records say that the archive is complete. */
+    public void finish() throws IOException {
+        tar.finish();
+    }
+}

@@ -1,0 +1,92 @@
+package org.nonos.mesh.gateway.zone.archive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.EOFException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.function.Function;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.owner.FileSource;
+import org.nonos.mesh.protocol.secret.SecretScanner;
+import org.nonos.mesh.zone.ZoneEntry;
+
+/**
+ * Reads an archive in the order of {@code tar --sort=name}, and searches every name and file for a node's secrets.
+ *
+ * @param scanners makes one for a file of that name
+ */
+public record TarSource(InputStream archive, Function<String, SecretScanner> scanners) implements FileSource {
+    private static final int RECORD_BYTES = TarConstants.DEFAULT_RCDSIZE;
+    private static final int OWNER_EXECUTE = 0100;
+
+    @Override
+    public void writeTo(Sink sink) throws IOException {
+        TarArchiveInputStream tar = new TarArchiveInputStream(archive, UTF_8.name());
+        SecretScanner names = scanners.apply("");
+        long contentEnd = 0;
+        for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+            String path = entry.getName().replaceAll("^\\./|/$", "");
+            if (!path.isEmpty() || !entry.isDirectory()) {
+                byte[] line = (path + "\n").getBytes(UTF_8);
+                names.update(line, 0, line.length);
+                add(path, entry, tar, sink);
+            }
+            contentEnd = tar.getBytesRead();
+        }
+        refuseSecret(names);
+        // Without the closing records, an archive that was cut between two files would pass as complete.
+        if (tar.getBytesRead() < contentEnd + 2 * RECORD_BYTES) {
+            throw new EOFException();
+        }
+        archive.transferTo(OutputStream.nullOutputStream());
+    }
+
+    private void add(String path, TarArchiveEntry entry, InputStream tar, Sink sink) throws IOException {
+        byte type = entry.getLinkFlag();
+        if (!entry.isCheckSumOK()
+                || !(entry.isDirectory() || type == TarConstants.LF_NORMAL || type == TarConstants.LF_OLDNORM)) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_INPUT,
+                    "The archive holds something that is neither a file nor a folder; tar --dereference --hard-dereference copies links.");
+        }
+        ZoneEntry.Kind file = (entry.getMode() & OWNER_EXECUTE) == 0 ? ZoneEntry.Kind.FILE : ZoneEntry.Kind.EXECUTABLE;
+        SecretScanner scanner = scanners.apply(path);
+        try {
+            sink.add(
+                    new ZoneEntry(path, entry.isDirectory() ? ZoneEntry.Kind.FOLDER : file, entry.getRealSize()),
+                    scanned(tar, scanner));
+        } catch (IllegalArgumentException e) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_INPUT,
+                    "A path in the archive is not relative, has a backslash, is out of order or lacks its folder; use tar --sort=name -C FOLDER -c . to make it.");
+        }
+        refuseSecret(scanner);
+    }
+
+    /** The writer takes content in blocks only. */
+    private static InputStream scanned(InputStream content, SecretScanner scanner) {
+        return new FilterInputStream(content) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                int count = super.read(bytes, offset, length);
+                scanner.update(bytes, offset, Math.max(0, count));
+                return count;
+            }
+        };
+    }
+
+    private static void refuseSecret(SecretScanner scanner) {
+        scanner.finish().ifPresent(found -> {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONTAINS_SECRET,
+                    "The files contain " + found.describe()
+                            + ", so nothing was shared. Remove the secret and try again.");
+        });
+    }
+}

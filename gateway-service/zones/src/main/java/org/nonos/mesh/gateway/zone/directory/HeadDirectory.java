@@ -1,0 +1,184 @@
+package org.nonos.mesh.gateway.zone.directory;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.Schedule;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
+import org.nonos.mesh.gateway.zone.message.Fields;
+import org.nonos.mesh.gateway.zone.message.HolderRecords;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
+import org.nonos.mesh.gateway.zone.remote.HeadClient;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.remote.ZoneRing;
+import org.nonos.mesh.gateway.zone.store.DenyList;
+import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneId;
+import org.nonos.mesh.zone.ZoneVersion;
+
+/** Stores the highest head of the zones near this node on the ring, and passes it to nodes that become its directories. */
+public final class HeadDirectory {
+    private static final long RING_CHECK_MILLIS = 10 * Intervals.SECOND;
+    private static final RowFormat<Listing> FORMAT = new RowFormat<>(
+            (it, out) -> Fields.writeRecords(out.bytes(it.head().encode()), it.holders(), Holder::encode),
+            in -> new Listing(RowFormat.readHead(in), Fields.readHolders(in)));
+
+    /** What is stored of a zone. */
+    public record Listing(ZoneHead head, List<Holder> holders) {}
+
+    /** @param evictableAtMillis when a first version has expired, forgetting it can revive no other */
+    private record Summary(ZoneId zone, List<NodeId> directories, long evictableAtMillis) {}
+
+    private final ZoneContext context;
+    private final ZoneNetwork network;
+    private final DenyList denied;
+    private final int maxHeads;
+    private final RowTable<Listing> table;
+    private final Schedule schedule;
+    private final Map<Bytes32, Summary> summaries = new ConcurrentHashMap<>();
+    private @Nullable ZoneRing lastRing;
+    private long nextRingCheckMillis = Long.MIN_VALUE;
+
+    public HeadDirectory(
+            ZoneContext context, ZoneNetwork network, RowTable.Source tables, DenyList denied, int maxHeads) {
+        this.context = context;
+        this.network = network;
+        this.denied = denied;
+        this.maxHeads = maxHeads;
+        this.table = tables.open("directory", FORMAT);
+        this.schedule = new Schedule(context);
+        table.keys().forEach(zone -> schedule.wake(zone, context.jitter(Intervals.MINUTE + size() * Intervals.SECOND)));
+    }
+
+    public Optional<Listing> find(Bytes32 zone) {
+        return table.get(zone);
+    }
+
+    public ZoneReply put(ZoneHead head, List<Holder> holders) {
+        return put(head, holders, network.ring());
+    }
+
+    private synchronized ZoneReply put(ZoneHead head, List<Holder> holders, ZoneRing ring) {
+        Bytes32 zone = head.zone().hash();
+        Optional<Listing> old = table.get(zone);
+        if (denied.contains(zone)
+                || !context.accepts(head)
+                || (old.isEmpty() && !ring.mayBeDirectory(context.self(), head.zone()))) {
+            return ZoneReply.Refusal.NO_CONSENT;
+        }
+        if (old.isPresent() && head.compareTo(old.get().head()) < 0) {
+            return ZoneReply.Refusal.OUTDATED;
+        }
+        if (old.isEmpty() && isFull() && !evictOne()) {
+            context.count(ZoneEvent.DIRECTORY_FULL);
+            return ZoneReply.Refusal.FULL;
+        }
+        Listing listing =
+                new Listing(head, merge(head, old.map(Listing::holders).orElse(List.of()), holders, ring));
+        if (!old.equals(Optional.of(listing))) {
+            table.put(zone, listing);
+        }
+        summarize(head, ring.directories(head.zone()));
+        schedule.wake(zone, context.jitter(Intervals.DAY));
+        return new ZoneReply.Done();
+    }
+
+    /** Keys are free, so made-up holders displace neither named mirrors, nor known nodes, nor those that came first. */
+    private List<Holder> merge(ZoneHead head, List<Holder> stored, List<Holder> added, ZoneRing ring) {
+        Map<NodeId, Holder> newest = new LinkedHashMap<>();
+        Stream.concat(stored.stream(), added.stream())
+                .filter(HolderRecords.validFor(head, context.nowMillis()))
+                .forEach(it -> newest.merge(it.holder(), it, (a, b) -> b.untilCycle() > a.untilCycle() ? b : a));
+        return newest.values().stream()
+                .sorted(Comparator.comparing((Holder it) -> !head.mirrors().contains(it.holder()))
+                        .thenComparing(it -> !ring.knows(it.holder())))
+                .limit(HolderRecords.MAX_PER_ZONE)
+                .toList();
+    }
+
+    private void summarize(ZoneHead head, List<NodeId> directories) {
+        summaries.put(
+                head.zone().hash(),
+                new Summary(
+                        head.zone(),
+                        directories,
+                        head.version().equals(ZoneVersion.FIRST) ? head.expiresAtMillis() : Long.MAX_VALUE));
+    }
+
+    private boolean evictOne() {
+        long now = context.nowMillis();
+        Optional<Summary> expired = summaries.values().stream()
+                .filter(it -> it.evictableAtMillis() <= now)
+                .findFirst();
+        expired.ifPresent(it -> remove(it.zone().hash()));
+        return expired.isPresent();
+    }
+
+    public synchronized void remove(Bytes32 zone) {
+        table.remove(zone);
+        summaries.remove(zone);
+    }
+
+    public int size() {
+        return table.keys().size();
+    }
+
+    public boolean isFull() {
+        return size() >= maxHeads;
+    }
+
+    /** From one thread. */
+    public void tick() {
+        if (!summaries.isEmpty() && context.steadyMillis() >= nextRingCheckMillis) {
+            nextRingCheckMillis = context.steadyMillis() + RING_CHECK_MILLIS;
+            ZoneRing ring = network.ring();
+            if (!ring.equals(lastRing)) {
+                lastRing = ring;
+                summaries.forEach((zone, it) -> {
+                    if (!it.directories().equals(ring.directories(it.zone()))) {
+                        schedule.wake(zone, 0);
+                    }
+                });
+            }
+        }
+        schedule.runDue(this::visit);
+    }
+
+    private long visit(Bytes32 zone) {
+        Optional<Listing> listing = unlessObsolete(zone);
+        if (listing.isEmpty()) {
+            return Schedule.NEVER;
+        }
+        HeadClient client = new HeadClient(context, network, Isolation.PUBLIC);
+        HeadAnswers answers = client.survey(listing.get().head(), List.of());
+        ZoneHead head = answers.above(listing.get().head()).orElse(listing.get().head());
+        put(head, List.of());
+        List<NodeId> lacking = answers.lacking(head);
+        return schedule.delayAfter(
+                zone,
+                client.put(head, listing.get().holders(), lacking, List.of()).containsAll(lacking),
+                Intervals.DAY);
+    }
+
+    private synchronized Optional<Listing> unlessObsolete(Bytes32 zone) {
+        Optional<Listing> listing = table.get(zone).filter(it -> !context.isObsolete(it.head()));
+        if (listing.isEmpty()) {
+            remove(zone);
+        }
+        return listing;
+    }
+}

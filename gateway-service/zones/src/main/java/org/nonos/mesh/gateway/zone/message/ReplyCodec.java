@@ -1,0 +1,71 @@
+package org.nonos.mesh.gateway.zone.message;
+
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** The bytes of replies. Decoding verifies signatures; chunks are for {@link ChunkVerifier}. */
+public final class ReplyCodec {
+    private static final int DONE = 128;
+    private static final int HEAD = 129;
+    private static final int STORED = 131;
+    private static final int CHUNK = 133;
+    private static final int QUOTA = 134;
+    private static final int REFUSED = 255;
+
+    private ReplyCodec() {}
+
+    public static byte[] encode(ZoneReply reply) {
+        ByteWriter out = new ByteWriter();
+        switch (reply) {
+            case ZoneReply.Done _ -> out.u8(DONE);
+            case ZoneReply.Head it -> {
+                Fields.writeRecords(out.u8(HEAD), it.head().stream().toList(), ZoneHead::encode);
+                Fields.writeRecords(out.u8(it.holds() ? 1 : 0), it.holders(), Holder::encode);
+            }
+            case ZoneReply.Stored it -> Fields.writeList(out.u8(STORED), it.chunks(), count -> out.u32(count));
+            case ZoneReply.Chunk it -> out.u8(CHUNK).bytes(it.chunk().bytes());
+            case ZoneReply.Quota it -> out.u8(QUOTA).u63(it.quotaBytes()).u63(it.usedBytes());
+            case ZoneReply.Refusal it -> out.u8(REFUSED).u8(it.ordinal());
+        }
+        return out.toArray();
+    }
+
+    public static Decoded<ZoneReply> decode(byte[] message) {
+        ByteReader in = new ByteReader(message);
+        int type = in.u8();
+        if (type == CHUNK) {
+            byte[] chunk = in.bytes(PackChunk.BYTES);
+            return in.finish(() -> new ZoneReply.Chunk(new PackChunk(chunk)));
+        }
+        ZoneReply reply = switch (type) {
+            case DONE -> new ZoneReply.Done();
+            case HEAD ->
+                new ZoneReply.Head(
+                        Fields.readRecords(in, 1, ZoneHead.BYTES, ZoneHead::decode).stream()
+                                .findFirst(),
+                        below(in, 2) == 1,
+                        Fields.readHolders(in));
+            case STORED ->
+                new ZoneReply.Stored(Fields.readList(
+                        in, RequestCodec.MAX_PACKS, () -> Fields.readCount(in, PackChunk.MAX_PER_PACK)));
+            case QUOTA -> new ZoneReply.Quota(in.u63(), in.u63());
+            case REFUSED -> ZoneReply.Refusal.values()[below(in, ZoneReply.Refusal.values().length)];
+            default -> {
+                in.fail(RequestCodec.UNKNOWN_TYPE, "no such reply");
+                yield ZoneReply.Refusal.NOT_UNDERSTOOD;
+            }
+        };
+        return in.finish(() -> reply);
+    }
+
+    private static int below(ByteReader in, int limit) {
+        int value = in.u8();
+        if (value >= limit) {
+            in.fail("number-too-large", value + " has no meaning here");
+        }
+        return value % limit;
+    }
+}

@@ -1,0 +1,102 @@
+package org.nonos.mesh.gateway.zone.message;
+
+import java.util.List;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneId;
+
+/** The bytes of requests. Decoding verifies every signature. */
+public final class RequestCodec {
+    /** Of a message in either direction. */
+    public static final int MAX_BYTES = PackChunk.BYTES + 64;
+
+    /** The refusal of a request that a later release may define. */
+    public static final String UNKNOWN_TYPE = "unknown-type";
+
+    static final int MAX_PACKS = 64;
+
+    private static final int GET_HEAD = 1;
+    private static final int PUT_HEAD = 2;
+    private static final int KEEP = 3;
+    private static final int PUT_CHUNK = 4;
+    private static final int GET_CHUNK = 5;
+    private static final int CHECK_TICKET = 6;
+
+    private RequestCodec() {}
+
+    /** Whether decoding takes milliseconds. */
+    public static boolean carriesHead(byte[] message) {
+        return message.length > 0 && (message[0] == PUT_HEAD || message[0] == KEEP);
+    }
+
+    public static byte[] encode(ZoneRequest request) {
+        ByteWriter out = new ByteWriter();
+        switch (request) {
+            case ZoneRequest.GetHead it ->
+                out.u8(GET_HEAD).bytes(it.zone().toArray()).bytes32(it.known());
+            case ZoneRequest.PutHead it ->
+                Fields.writeRecords(out.u8(PUT_HEAD).bytes(it.head().encode()), it.holders(), Holder::encode);
+            case ZoneRequest.Keep it -> {
+                out.u8(KEEP).bytes(it.head().encode()).u8(it.mode().ordinal()).var(it.ticket());
+                Fields.writeRecords(out, it.manifests(), Manifest::encode);
+            }
+            case ZoneRequest.PutChunk it ->
+                write(out.u8(PUT_CHUNK), it.zone(), it.id()).bytes(it.chunk().bytes());
+            case ZoneRequest.GetChunk it -> write(out.u8(GET_CHUNK), it.zone(), it.id());
+            case ZoneRequest.CheckTicket it -> out.u8(CHECK_TICKET).var(it.ticket());
+        }
+        return out.toArray();
+    }
+
+    private static ByteWriter write(ByteWriter out, ZoneId zone, ChunkId id) {
+        return out.bytes(zone.toArray()).bytes32(id.pack()).u32(id.index());
+    }
+
+    public static Decoded<ZoneRequest> decode(byte[] message) {
+        ByteReader in = new ByteReader(message);
+        Decoded<ZoneRequest> request = switch (in.u8()) {
+            case GET_HEAD -> zone(in).then(zone -> Decoded.ok(new ZoneRequest.GetHead(zone, in.bytes32())));
+            case PUT_HEAD -> head(in).then(head -> Decoded.ok(new ZoneRequest.PutHead(head, Fields.readHolders(in))));
+            case KEEP -> head(in).then(head -> keep(head, in));
+            case PUT_CHUNK -> zone(in).then(zone -> putChunk(zone, in));
+            case GET_CHUNK -> zone(in).then(zone -> Decoded.ok(new ZoneRequest.GetChunk(zone, chunkId(in))));
+            case CHECK_TICKET -> Decoded.ok(new ZoneRequest.CheckTicket(in.var(Ticket.SECRET_BYTES)));
+            default -> Decoded.refused(UNKNOWN_TYPE, "no such request");
+        };
+        return request.then(it -> in.finish(() -> it));
+    }
+
+    private static Decoded<ZoneRequest> keep(ZoneHead head, ByteReader in) {
+        int mode = in.u8();
+        byte[] ticket = in.var(Ticket.SECRET_BYTES);
+        List<Manifest> manifests = Fields.readRecords(in, head.packs().size(), Manifest.MAX_BYTES, Manifest::decode);
+        boolean valid = mode < ZoneRequest.Mode.values().length
+                && manifests.stream().map(Manifest::capsuleId).toList().equals(head.packs())
+                && manifests.stream().allMatch(it -> it.description().layout().chunks() <= PackChunk.MAX_PER_PACK);
+        return valid
+                ? Decoded.ok(new ZoneRequest.Keep(head, ZoneRequest.Mode.values()[mode], ticket, manifests))
+                : Decoded.refused("bad-keep", "the mode is unknown, or the manifests are not those of the packs");
+    }
+
+    private static Decoded<ZoneRequest> putChunk(ZoneId zone, ByteReader in) {
+        ChunkId id = chunkId(in);
+        byte[] chunk = in.bytes(PackChunk.BYTES);
+        return in.finish(() -> new ZoneRequest.PutChunk(zone, id, new PackChunk(chunk)));
+    }
+
+    private static ChunkId chunkId(ByteReader in) {
+        return new ChunkId(in.bytes32(), Fields.readCount(in, PackChunk.MAX_PER_PACK - 1));
+    }
+
+    private static Decoded<ZoneId> zone(ByteReader in) {
+        return ZoneId.decode(in.bytes(ZoneId.BYTES));
+    }
+
+    private static Decoded<ZoneHead> head(ByteReader in) {
+        return ZoneHead.decode(in.bytes(ZoneHead.BYTES));
+    }
+}

@@ -1,0 +1,37 @@
+package org.nonos.mesh.gateway.zone.message;
+
+import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** The answers to a {@link ZoneRequest}. */
+public sealed interface ZoneReply {
+
+    /** What was sent is stored. */
+    record Done() implements ZoneReply {}
+
+    /**
+     * @param head empty if it is the one that the request knows
+     * @param holds whether this node has all of its packs
+     */
+    record Head(Optional<ZoneHead> head, boolean holds, List<Holder> holders) implements ZoneReply {}
+
+    /** @param chunks how many the mirror has of each pack; a complete pack is on its disk */
+    record Stored(List<Integer> chunks) implements ZoneReply {}
+
+    record Chunk(PackChunk chunk) implements ZoneReply {}
+
+    record Quota(long quotaBytes, long usedBytes) implements ZoneReply {}
+
+    /** The ordinal is on the wire. */
+    enum Refusal implements ZoneReply {
+        NOT_UNDERSTOOD,
+        NOT_HELD,
+        NO_CONSENT,
+        FULL,
+        OUTDATED,
+        BUSY,
+        INVALID
+    }
+}

@@ -1,0 +1,42 @@
+package org.nonos.mesh.gateway.zone.message;
+
+import java.util.List;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneId;
+
+/** What a node is asked. Each request gets one reply, in order. */
+public sealed interface ZoneRequest {
+
+    /** @param known the hash of a head that need not be sent. Readers give zero, since it would tell them apart */
+    record GetHead(ZoneId zone, Bytes32 known) implements ZoneRequest {}
+
+    /** Tells a directory or mirror of a head, and of nodes that hold its packs. */
+    record PutHead(ZoneHead head, List<Holder> holders) implements ZoneRequest {}
+
+    /**
+     * Asks a mirror to store a version.
+     *
+     * @param ticket a ticket's secret, or empty
+     * @param manifests of the head's packs, in order
+     */
+    record Keep(ZoneHead head, Mode mode, byte[] ticket, List<Manifest> manifests) implements ZoneRequest {}
+
+    /** Uploads the next chunk of a pack that the mirror has agreed to store. */
+    record PutChunk(ZoneId zone, ChunkId id, PackChunk chunk) implements ZoneRequest {}
+
+    record GetChunk(ZoneId zone, ChunkId id) implements ZoneRequest {}
+
+    record CheckTicket(byte[] ticket) implements ZoneRequest {}
+
+    /** How the packs reach the mirror. The ordinal is on the wire. */
+    enum Mode {
+        UPLOAD,
+        /** The mirror fetches them from others. */
+        FETCH,
+        /** They are uploaded, and stored for one day, to relieve a saturated mirror. */
+        TEMPORARY
+    }
+}

@@ -1,0 +1,80 @@
+package org.nonos.mesh.gateway.zone.mirror;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.Ticket;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** The operator's consent. Without a grant, a node mirrors nothing. Of a ticket only the hash is stored. */
+public final class GrantTable {
+    private static final int MAX_GRANTS = 1_024;
+    private static final int MAX_NOTE_CHARS = 200;
+
+    private final ZoneContext context;
+    private final RowTable<Grant> table;
+    private final long configuredOpenBytes;
+
+    /** @param configuredOpenBytes above 0, it overrides the stored quota for strangers */
+    public GrantTable(ZoneContext context, RowTable.Source tables, long configuredOpenBytes) {
+        this.context = context;
+        this.table = tables.open("grants", Grant.FORMAT);
+        this.configuredOpenBytes = configuredOpenBytes;
+    }
+
+    public Ticket invite(long quotaBytes, String note) {
+        if (note.length() > MAX_NOTE_CHARS || note.chars().anyMatch(Character::isISOControl)) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_INPUT, "A note is one line of at most " + MAX_NOTE_CHARS + " characters.");
+        }
+        Ticket ticket = Ticket.generate(context.self(), context.random());
+        put(new Grant(Grant.idOfTicket(ticket.secret()), Grant.Kind.TICKET, note, quotaBytes, Optional.empty()));
+        return ticket;
+    }
+
+    /** Empty if the ticket is unknown or revoked. */
+    public Optional<Grant> ofTicket(byte[] secret) {
+        return find(Grant.idOfTicket(secret)).filter(it -> it.quotaBytes() > 0);
+    }
+
+    public Grant open() {
+        Grant configured = new Grant(Grant.OPEN_ID, Grant.Kind.OPEN, "", configuredOpenBytes, Optional.empty());
+        return configuredOpenBytes > 0 ? configured : table.get(Grant.OPEN_ID).orElse(configured);
+    }
+
+    public Optional<Grant> find(Bytes32 id) {
+        return id.equals(Grant.OPEN_ID) ? Optional.of(open()) : table.get(id);
+    }
+
+    public List<Grant> all() {
+        return Stream.concat(Stream.of(open()), table.values().filter(it -> it.kind() != Grant.Kind.OPEN))
+                .toList();
+    }
+
+    /** Zones that are stored already stay until they expire. */
+    public Grant setQuota(Grant grant, long quotaBytes) {
+        if (grant.kind() == Grant.Kind.OPEN && configuredOpenBytes > 0) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "The setting mesh.gateway.zones.open-quota gives this quota; change it there.");
+        }
+        return put(new Grant(grant.id(), grant.kind(), grant.note(), quotaBytes, grant.source()));
+    }
+
+    synchronized Grant put(Grant grant) {
+        if (!table.keys().contains(grant.id()) && table.keys().size() >= MAX_GRANTS) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_ROOM,
+                    "This node has " + MAX_GRANTS + " tickets and seeds; remove one with mesh mirror revoke --purge.");
+        }
+        table.put(grant.id(), grant);
+        return grant;
+    }
+
+    void remove(Bytes32 id) {
+        table.remove(id);
+    }
+}

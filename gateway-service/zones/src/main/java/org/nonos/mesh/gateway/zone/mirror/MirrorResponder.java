@@ -1,0 +1,126 @@
+package org.nonos.mesh.gateway.zone.mirror;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.directory.HeadDirectory;
+import org.nonos.mesh.gateway.zone.message.ChunkVerifier;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** Answers at the node's own address, as a directory and a mirror. It has no access to what the node owns or has read. */
+public final class MirrorResponder {
+    /** Limits what replayed heads can make a mirror do. */
+    private static final long NEWS_DELAY_MILLIS = 5 * Intervals.SECOND;
+
+    private final ZoneContext context;
+    private final HeadDirectory directory;
+    private final MirrorStore store;
+    private final MirrorUpkeep upkeep;
+    private final ChunkVerifier verifier = new ChunkVerifier();
+
+    public MirrorResponder(ZoneContext context, HeadDirectory directory, MirrorStore store, MirrorUpkeep upkeep) {
+        this.context = context;
+        this.directory = directory;
+        this.store = store;
+        this.upkeep = upkeep;
+    }
+
+    public ZoneReply answer(ZoneRequest request) {
+        try {
+            return switch (request) {
+                case ZoneRequest.GetHead it -> head(it.zone().hash(), it.known());
+                case ZoneRequest.PutHead it -> putHead(it);
+                case ZoneRequest.Keep it -> keep(it);
+                case ZoneRequest.PutChunk it -> putChunk(it);
+                case ZoneRequest.GetChunk it -> store.packs().serve(it);
+                case ZoneRequest.CheckTicket it ->
+                    store.grants()
+                            .ofTicket(it.ticket())
+                            .<ZoneReply>map(grant -> new ZoneReply.Quota(
+                                    grant.quotaBytes(),
+                                    store.ledger().of(grant.id()).bytes()))
+                            .orElse(ZoneReply.Refusal.NO_CONSENT);
+            };
+        } catch (ZoneFailure diskFailed) {
+            context.count(ZoneEvent.MIRROR_FULL);
+            return ZoneReply.Refusal.FULL;
+        }
+    }
+
+    private ZoneReply head(Bytes32 zone, Bytes32 known) {
+        Optional<HeadDirectory.Listing> listed = directory.find(zone);
+        Optional<MirroredZone> mirrored = store.find(zone);
+        Optional<List<Bytes32>> held = mirrored.filter(it -> it.serves(store.packs()))
+                .flatMap(MirroredZone::head)
+                .map(ZoneHead::packs);
+        return Stream.concat(
+                        listed.map(HeadDirectory.Listing::head).stream(), mirrored.flatMap(MirroredZone::head).stream())
+                .max(Comparator.naturalOrder())
+                .<ZoneReply>map(head -> new ZoneReply.Head(
+                        Optional.of(head).filter(it -> !it.hash().equals(known)),
+                        held.equals(Optional.of(head.packs())),
+                        listed.map(HeadDirectory.Listing::holders).orElse(List.of())))
+                .orElse(ZoneReply.Refusal.NOT_HELD);
+    }
+
+    private ZoneReply putHead(ZoneRequest.PutHead request) {
+        Bytes32 zone = request.head().zone().hash();
+        if (store.find(zone)
+                .filter(it -> request.head().compareTo(it.highest()) > 0)
+                .isPresent()) {
+            upkeep.wake(zone, NEWS_DELAY_MILLIS);
+        }
+        boolean followed = store.follow(request.head());
+        ZoneReply listed = directory.put(request.head(), request.holders());
+        return followed ? new ZoneReply.Done() : listed;
+    }
+
+    private ZoneReply keep(ZoneRequest.Keep request) {
+        Bytes32 zone = request.head().zone().hash();
+        if (directory
+                .find(zone)
+                .map(HeadDirectory.Listing::head)
+                .filter(it -> it.version().compareTo(request.head().version()) > 0)
+                .isPresent()) {
+            return ZoneReply.Refusal.OUTDATED;
+        }
+        Map<Bytes32, Integer> chunks = request.manifests().stream()
+                .collect(Collectors.toMap(
+                        Manifest::capsuleId, it -> it.description().layout().chunks()));
+        long untilMillis = request.mode() == ZoneRequest.Mode.TEMPORARY
+                ? context.nowMillis() + Intervals.DAY
+                : MirroredZone.PERMANENT;
+        ZoneReply reply = store.promise(request.head(), chunks, store.grants().ofTicket(request.ticket()), untilMillis);
+        if (reply instanceof ZoneReply.Stored && request.mode() == ZoneRequest.Mode.FETCH) {
+            upkeep.wake(zone, NEWS_DELAY_MILLIS);
+        } else if (reply instanceof ZoneReply.Stored) {
+            upkeep.expectUpload(zone);
+        }
+        return reply;
+    }
+
+    private ZoneReply putChunk(ZoneRequest.PutChunk request) {
+        Bytes32 zone = request.zone().hash();
+        if (!store.zones().contains(zone)) {
+            return ZoneReply.Refusal.NO_CONSENT;
+        }
+        if (!verifier.verifies(request.id(), request.chunk()) || !store.append(zone, request.id(), request.chunk())) {
+            return ZoneReply.Refusal.INVALID;
+        }
+        if (store.packs().has(zone, request.id().pack())) {
+            upkeep.wake(zone, NEWS_DELAY_MILLIS);
+        }
+        return new ZoneReply.Done();
+    }
+}

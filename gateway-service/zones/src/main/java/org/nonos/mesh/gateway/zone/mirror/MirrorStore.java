@@ -1,0 +1,246 @@
+package org.nonos.mesh.gateway.zone.mirror;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
+import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.store.DenyList;
+import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** A mirror's promises and packs, kept in step. A promise is on disk before it is given, and packs before their head is shown. */
+public final class MirrorStore {
+
+    private final ZoneContext context;
+    private final RowTable<MirroredZone> table;
+    private final PackStore packs;
+    private final GrantTable grants;
+    private final DenyList denied;
+    private final QuotaLedger ledger;
+    private final Map<Bytes32, Long> progressAtMillis = new HashMap<>();
+
+    public MirrorStore(
+            ZoneContext context, RowTable.Source tables, PackStore packs, GrantTable grants, DenyList denied) {
+        this.context = context;
+        this.table = tables.open("mirrored", MirroredZone.FORMAT);
+        this.packs = packs;
+        this.grants = grants;
+        this.denied = denied;
+        this.ledger = new QuotaLedger(context, packs);
+        table.values().forEach(zone -> ledger.add(zone, 1));
+        packs.zones().forEach(this::deleteUnpromised);
+    }
+
+    public Optional<MirroredZone> find(Bytes32 zone) {
+        return table.get(zone);
+    }
+
+    /** Deleted ones too. */
+    public Set<Bytes32> zones() {
+        return table.keys();
+    }
+
+    public QuotaLedger ledger() {
+        return ledger;
+    }
+
+    public GrantTable grants() {
+        return grants;
+    }
+
+    public PackStore packs() {
+        return packs;
+    }
+
+    /**
+     * Promises to store a version, under the grant that the zone has, the one that is offered, or that for strangers.
+     *
+     * @param chunks of each of its packs
+     */
+    synchronized ZoneReply promise(
+            ZoneHead head, Map<Bytes32, Integer> chunks, Optional<Grant> offered, long untilMillis) {
+        Bytes32 zone = head.zone().hash();
+        Optional<MirroredZone> old = table.get(zone);
+        if (denied.contains(zone) || !context.accepts(head)) {
+            return ZoneReply.Refusal.NO_CONSENT;
+        }
+        int order = old.map(it -> head.compareTo(it.highest())).orElse(1);
+        boolean promised = order <= 0
+                && old.filter(it -> it.isActive() && it.highest().packs().equals(head.packs()))
+                        .isPresent();
+        if (order < 0 || !head.isLive(context.nowMillis())) {
+            return promised ? stored(head) : ZoneReply.Refusal.OUTDATED;
+        }
+        List<Grant> usable = Stream.of(
+                        old.flatMap(it -> grants.find(it.grant())).filter(it -> it.kind() != Grant.Kind.OPEN),
+                        offered,
+                        Optional.of(grants.open()))
+                .flatMap(Optional::stream)
+                .filter(it -> it.quotaBytes() > 0)
+                .toList();
+        Optional<MirroredZone> admitted = admit(
+                usable,
+                old,
+                old.orElse(MirroredZone.deleted(Grant.OPEN_ID, Optional.empty()))
+                        .expecting(head, chunks, untilMillis));
+        admitted.ifPresent(next -> save(zone, packs.hasAll(head) ? next.completed(context.nowMillis()) : next));
+        if (admitted.isPresent() || promised) {
+            progressAtMillis.merge(zone, context.steadyMillis(), (before, now) -> promised ? before : now);
+            return stored(head);
+        }
+        if (usable.isEmpty()) {
+            return ZoneReply.Refusal.NO_CONSENT;
+        }
+        context.count(ZoneEvent.MIRROR_FULL);
+        return ZoneReply.Refusal.FULL;
+    }
+
+    /** The zone's own replaced packs are deleted early if that makes room. */
+    private Optional<MirroredZone> admit(List<Grant> usable, Optional<MirroredZone> old, MirroredZone next) {
+        for (Grant grant : usable) {
+            for (MirroredZone variant : List.of(next, next.withoutReplaced(MirroredZone.PERMANENT))) {
+                if (ledger.admits(grant, old, variant)) {
+                    return Optional.of(variant.under(grant.id()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private ZoneReply stored(ZoneHead head) {
+        return new ZoneReply.Stored(head.packs().stream()
+                .map(pack -> packs.storedChunks(head.zone().hash(), pack))
+                .toList());
+    }
+
+    /** Follows a head of a stored zone that needs no new pack. Returns whether it is now the zone's highest. */
+    synchronized boolean follow(ZoneHead head) {
+        Bytes32 zone = head.zone().hash();
+        table.get(zone)
+                .filter(old -> context.accepts(head) && head.compareTo(old.highest()) > 0)
+                .ifPresent(old -> {
+                    if (!head.isLive(context.nowMillis())) {
+                        save(zone, MirroredZone.deleted(old.grant(), Optional.of(head)));
+                    } else if (old.isActive() && old.packs().keySet().containsAll(head.packs())) {
+                        promise(
+                                head,
+                                head.packs().stream().collect(Collectors.toMap(pack -> pack, old::chunksOf)),
+                                Optional.empty(),
+                                old.untilMillis());
+                    }
+                });
+        return table.get(zone).filter(it -> it.highest().equals(head)).isPresent();
+    }
+
+    /** Takes a verified chunk. Returns whether the store has it now. */
+    boolean append(Bytes32 zone, ChunkId id, PackChunk chunk) {
+        int chunks = table.get(zone).map(it -> it.chunksOf(id.pack())).orElse(0);
+        if (chunks == 0) {
+            return false;
+        }
+        // Outside the lock, since the last chunk waits for the disk.
+        packs.append(zone, id, chunk, chunks);
+        synchronized (this) {
+            progressAtMillis.replace(zone, context.steadyMillis());
+            if (id.index() == 0 || id.index() == chunks - 1) {
+                deleteUnpromised(zone);
+                review(zone);
+            }
+        }
+        return packs.storedChunks(zone, id.pack()) > id.index();
+    }
+
+    /** How long ago the zone last got a promise or a chunk. */
+    synchronized long idleMillis(Bytes32 zone) {
+        return context.steadyMillis() - progressAtMillis.computeIfAbsent(zone, _ -> context.steadyMillis());
+    }
+
+    /** Completes a version that has arrived, and deletes what is abandoned, replaced or expired. */
+    synchronized Optional<MirroredZone> review(Bytes32 zone) {
+        table.get(zone)
+                .ifPresentOrElse(
+                        old -> {
+                            MirroredZone next = reviewed(zone, old);
+                            if (!next.isActive()
+                                    && next.head().map(context::isObsolete).orElse(true)) {
+                                remove(zone);
+                            } else if (!next.equals(old)) {
+                                save(zone, next);
+                            }
+                        },
+                        () -> progressAtMillis.remove(zone));
+        return table.get(zone);
+    }
+
+    private MirroredZone reviewed(Bytes32 zone, MirroredZone old) {
+        long now = context.nowMillis();
+        MirroredZone next = old.withoutReplaced(now);
+        if (next.pending().filter(packs::hasAll).isPresent()) {
+            next = next.completed(now);
+        } else if (next.pending().isPresent() && idleMillis(zone) > Intervals.DAY) {
+            next = next.abandoned();
+        }
+        Set<Bytes32> promised = next.packs().keySet();
+        boolean live = Stream.concat(next.head().stream(), next.pending().stream())
+                .anyMatch(it -> it.isLive(now) && promised.containsAll(it.packs()));
+        return live && now < next.untilMillis() ? next : MirroredZone.deleted(next.grant(), next.head());
+    }
+
+    /** Of its highest version. */
+    public long missingBytes(MirroredZone zone) {
+        ZoneHead head = zone.highest();
+        return head.packs().stream()
+                        .mapToLong(pack -> zone.chunksOf(pack)
+                                - packs.storedChunks(head.zone().hash(), pack))
+                        .sum()
+                * PackChunk.BYTES;
+    }
+
+    /** @param purge delete its zones now; otherwise they stay until they expire */
+    public synchronized void revoke(Grant grant, boolean purge) {
+        grants.setQuota(grant, 0);
+        if (purge) {
+            table.values()
+                    .filter(it -> it.grant().equals(grant.id()))
+                    .map(it -> it.highest().zone().hash())
+                    .toList()
+                    .forEach(this::remove);
+        }
+        if (ledger.of(grant.id()).zones() == 0) {
+            grants.remove(grant.id());
+        }
+    }
+
+    public synchronized void remove(Bytes32 zone) {
+        Optional<MirroredZone> old = table.get(zone);
+        table.remove(zone);
+        old.ifPresent(it -> ledger.add(it, -1));
+        progressAtMillis.remove(zone);
+        packs.retain(zone, List.of());
+    }
+
+    private void save(Bytes32 zone, MirroredZone next) {
+        Optional<MirroredZone> old = table.get(zone);
+        if (!old.equals(Optional.of(next))) {
+            table.put(zone, next);
+            ledger.add(next, 1);
+            old.ifPresent(it -> ledger.add(it, -1));
+            packs.retain(zone, next.packs().keySet());
+        }
+    }
+
+    private void deleteUnpromised(Bytes32 zone) {
+        packs.retain(zone, table.get(zone).map(it -> it.packs().keySet()).orElse(Set.of()));
+    }
+}

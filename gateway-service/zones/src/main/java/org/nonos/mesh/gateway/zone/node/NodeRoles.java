@@ -1,0 +1,164 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import java.util.Collection;
+import java.util.Optional;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.directory.HeadDirectory;
+import org.nonos.mesh.gateway.zone.message.Ticket;
+import org.nonos.mesh.gateway.zone.mirror.Auditor;
+import org.nonos.mesh.gateway.zone.mirror.GrantTable;
+import org.nonos.mesh.gateway.zone.mirror.MirrorResponder;
+import org.nonos.mesh.gateway.zone.mirror.MirrorStore;
+import org.nonos.mesh.gateway.zone.mirror.MirrorUpkeep;
+import org.nonos.mesh.gateway.zone.mirror.Seeding;
+import org.nonos.mesh.gateway.zone.owner.HiddenServices;
+import org.nonos.mesh.gateway.zone.owner.OwnerStore;
+import org.nonos.mesh.gateway.zone.owner.OwnerUpkeep;
+import org.nonos.mesh.gateway.zone.owner.SelfHosting;
+import org.nonos.mesh.gateway.zone.owner.TicketTable;
+import org.nonos.mesh.gateway.zone.owner.ZoneOwner;
+import org.nonos.mesh.gateway.zone.reader.FoundZone;
+import org.nonos.mesh.gateway.zone.reader.PetnameTable;
+import org.nonos.mesh.gateway.zone.reader.ReadTable;
+import org.nonos.mesh.gateway.zone.reader.ZoneResolver;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.remote.ZoneServer;
+import org.nonos.mesh.gateway.zone.store.DenyList;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.ZoneLink;
+
+/** Directory, mirror, owner and reader of one node, and the rules that span them. */
+public record NodeRoles(
+        DenyList denied,
+        HeadDirectory directory,
+        MirrorStore mirror,
+        Auditor auditor,
+        MirrorUpkeep mirrorUpkeep,
+        MirrorResponder responder,
+        ZoneServer server,
+        Seeding seeding,
+        OwnerStore owned,
+        TicketTable tickets,
+        OwnerUpkeep ownerUpkeep,
+        ZoneOwner owner,
+        PetnameTable names,
+        ZoneResolver resolver,
+        ReadTable reads) {
+
+    public static NodeRoles open(
+            ZoneContext context, ZoneNetwork network, HiddenServices services, ZoneStorage storage, ZoneLimits limits) {
+        DenyList denied = new DenyList(storage.keys());
+        HeadDirectory directory = new HeadDirectory(context, network, storage.records(), denied, limits.maxHeads());
+        MirrorStore mirror = new MirrorStore(
+                context,
+                storage.records(),
+                storage.mirroredPacks(),
+                new GrantTable(context, storage.keys(), limits.openQuotaBytes()),
+                denied);
+        Auditor auditor = new Auditor(context, network, storage.records(), storage.mirroredPacks());
+        MirrorUpkeep mirrorUpkeep = new MirrorUpkeep(context, network, mirror, auditor, limits.repair());
+        MirrorResponder responder = new MirrorResponder(context, directory, mirror, mirrorUpkeep);
+        OwnerStore owned = new OwnerStore(context, storage.keys(), storage.ownPacks());
+        TicketTable tickets = new TicketTable(context, network, storage.keys());
+        OwnerUpkeep ownerUpkeep = new OwnerUpkeep(
+                context,
+                network,
+                owned,
+                tickets,
+                new SelfHosting(context, services, storage.ownPacks(), limits.maxSelfHosted()));
+        PetnameTable names = new PetnameTable(storage.keys());
+        ZoneResolver resolver = new ZoneResolver(
+                context,
+                network,
+                storage.keys(),
+                denied,
+                storage.cache(),
+                name -> names.find(name).or(() -> owned.named(name).map(it -> ZoneLink.to(it.address()))));
+        NodeRoles roles = new NodeRoles(
+                denied,
+                directory,
+                mirror,
+                auditor,
+                mirrorUpkeep,
+                responder,
+                new ZoneServer(context, limits.maxReaders(), responder::answer, mirrorUpkeep::refused),
+                new Seeding(context, network, mirror, mirrorUpkeep),
+                owned,
+                tickets,
+                ownerUpkeep,
+                new ZoneOwner(ownerUpkeep),
+                names,
+                resolver,
+                new ReadTable(context, network, storage.ownPacks(), storage.cache(), denied));
+        // A crash may have come between listing and deleting.
+        denied.all().forEach(roles::delete);
+        return roles;
+    }
+
+    public TypedNames typed() {
+        return new TypedNames(this);
+    }
+
+    /** About every second, from one thread. */
+    public void tick() {
+        ownerUpkeep.tick();
+        mirrorUpkeep.tick();
+        directory.tick();
+    }
+
+    /** Deletes what the node stores for others or has read of these zones, and refuses them from now on. */
+    public void deny(Collection<Bytes32> zones) {
+        if (zones.stream()
+                .flatMap(zone -> owned.find(zone).stream())
+                .anyMatch(it -> !it.head().isWithdrawn())) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "This node owns one of these zones; mesh withdraw deletes it, at its mirrors too.");
+        }
+        denied.set(zones, true);
+        zones.forEach(this::delete);
+    }
+
+    private void delete(Bytes32 zone) {
+        mirror.remove(zone);
+        directory.remove(zone);
+        resolver.purge(zone);
+    }
+
+    /** Returns the zone's hash. */
+    public Bytes32 seed(ZoneLink link, Optional<Long> quotaBytes) {
+        FoundZone found = resolver.find(link, false, Isolation.PUBLIC);
+        seeding.start(found.head(), found.content().service(), found.holders(), quotaBytes);
+        return found.head().zone().hash();
+    }
+
+    /** Zones that exist are placed there too. */
+    public TicketTable.HeldTicket useMirror(Ticket ticket) {
+        TicketTable.HeldTicket held = tickets.add(ticket);
+        ownerUpkeep.visitAllWithin(0);
+        return held;
+    }
+
+    /** Petnames and the names of own zones are one namespace. */
+    public PetnameTable.Binding addName(Petname name, ZoneLink link, boolean replace) {
+        if (owned.named(name).filter(it -> !it.address().equals(link.address())).isPresent()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT, "One of this node's own zones has that name; choose another.");
+        }
+        return names.put(name, link, replace);
+    }
+
+    /** Reads the name of an own zone, which may be a new one. */
+    public Petname ownName(String typed) {
+        Petname name = ZoneFailure.require(Petname.parse(typed), ZoneFailure.Reason.BAD_LINK);
+        if (owned.named(name).isEmpty() && names.find(name).isPresent()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "That name means another zone already; choose another, or free it with mesh name remove.");
+        }
+        return name;
+    }
+}

@@ -1,0 +1,4 @@
+package org.nonos.mesh.gateway.zone.node;
+
+/** The settings {@code mesh.gateway.zones.*} that the roles need; docs/reference/gateway.md describes them. */
+public record ZoneLimits(long openQuotaBytes, int maxHeads, int maxSelfHosted, int maxReaders, boolean repair) {}

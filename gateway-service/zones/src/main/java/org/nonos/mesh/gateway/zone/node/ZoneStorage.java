@@ -1,0 +1,14 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import org.nonos.mesh.gateway.zone.store.ChunkCache;
+import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+
+/**
+ * A node's disk. What it owns, mirrors and reads lies apart, so that no answer to a peer depends on the first or the last.
+ *
+ * @param keys what cannot be fetched again: keys, names, tickets, consent, the highest heads
+ * @param records what is stored for others
+ */
+public record ZoneStorage(
+        RowTable.Source keys, RowTable.Source records, PackStore ownPacks, PackStore mirroredPacks, ChunkCache cache) {}

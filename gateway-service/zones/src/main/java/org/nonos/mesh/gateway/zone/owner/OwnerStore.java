@@ -1,0 +1,171 @@
+package org.nonos.mesh.gateway.zone.owner;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
+import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.RootKey;
+
+/** The owner's keys, heads and packs, kept in step. */
+public final class OwnerStore {
+    private static final int MAX_ZONES = 4_096;
+
+    /** Excludes other writers, and keeps packs that no head lists yet. */
+    interface WriteLock extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private final ZoneContext context;
+    private final RowTable<OwnedZone> table;
+    private final RowTable<RootKey> roots;
+    private final PackStore packs;
+    private final Map<String, Bytes32> byName = new ConcurrentHashMap<>();
+    private final Map<Bytes32, String> writing = new HashMap<>();
+
+    public OwnerStore(ZoneContext context, RowTable.Source tables, PackStore packs) {
+        this.context = context;
+        this.table = tables.open("owned", OwnedZone.FORMAT);
+        this.roots = tables.open(
+                "roots",
+                new RowFormat<>(
+                        (key, out) -> out.bytes(key.encodeSecret()),
+                        in -> RowFormat.stored(RootKey.decode(in.bytes(in.remaining())))));
+        this.packs = packs;
+        table.values().forEach(this::index);
+        packs.zones().stream().filter(zone -> !table.keys().contains(zone)).forEach(this::deleteUnused);
+    }
+
+    private void index(OwnedZone zone) {
+        if (!zone.name().isEmpty()) {
+            byName.put(zone.name(), zone.hash());
+        }
+    }
+
+    public Set<Bytes32> zones() {
+        return table.keys();
+    }
+
+    public Optional<OwnedZone> find(Bytes32 zone) {
+        return table.get(zone);
+    }
+
+    public OwnedZone require(Bytes32 zone) {
+        return find(zone).orElseThrow(OwnerStore::notOwned);
+    }
+
+    public static ZoneFailure notOwned() {
+        return new ZoneFailure(
+                ZoneFailure.Reason.NO_SUCH_ZONE,
+                "This node does not own that zone; mesh zone list shows those that it does.");
+    }
+
+    public Optional<OwnedZone> named(Petname name) {
+        return Optional.ofNullable(byName.get(name.text())).flatMap(this::find);
+    }
+
+    public PackStore packs() {
+        return packs;
+    }
+
+    public boolean hasRoot(Bytes32 zone) {
+        return roots.keys().contains(zone);
+    }
+
+    public RootKey root(Bytes32 zone) {
+        return roots.get(zone)
+                .orElseThrow(() -> new ZoneFailure(
+                        ZoneFailure.Reason.CONFLICT,
+                        "This node does not have the zone's root key; use the file that mesh zone export wrote."));
+    }
+
+    public void forgetRoot(Bytes32 zone) {
+        roots.remove(zone);
+    }
+
+    void saveRoot(RootKey root) {
+        roots.put(root.address().id().hash(), root);
+    }
+
+    synchronized WriteLock lock(Bytes32 zone, String name) {
+        if (writing.containsKey(zone)
+                || (!name.isEmpty()
+                        && (writing.containsValue(name)
+                                || !byName.getOrDefault(name, zone).equals(zone)))) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT, "Another command is changing this zone; try again when it has ended.");
+        }
+        if (!table.keys().contains(zone) && table.keys().size() >= MAX_ZONES) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_ROOM,
+                    "This node owns " + MAX_ZONES + " zones; update one with --as, or wait until some have expired.");
+        }
+        writing.put(zone, name);
+        return () -> unlock(zone);
+    }
+
+    private synchronized void unlock(Bytes32 zone) {
+        writing.remove(zone);
+        deleteUnused(zone);
+    }
+
+    /** Atomic, and durable when it returns. */
+    synchronized OwnedZone compute(Bytes32 zone, Function<Optional<OwnedZone>, OwnedZone> change) {
+        Optional<OwnedZone> old = table.get(zone);
+        OwnedZone next = change.apply(old);
+        if (!old.equals(Optional.of(next))) {
+            table.put(zone, next);
+            index(next);
+        }
+        return next;
+    }
+
+    OwnedZone update(Bytes32 zone, UnaryOperator<OwnedZone> change) {
+        return compute(zone, old -> change.apply(old.orElseThrow(OwnerStore::notOwned)));
+    }
+
+    /** Remembers a higher head that a lookup has found. */
+    OwnedZone learn(Bytes32 zone, HeadAnswers answers) {
+        return update(zone, old -> answers.above(old.head()).map(old::with).orElse(old));
+    }
+
+    /** What this node wrote stays even when it is overtaken, so that a rotation can bring it back. */
+    synchronized void deleteUnused(Bytes32 zone) {
+        if (writing.containsKey(zone)) {
+            return;
+        }
+        long now = context.nowMillis();
+        Set<Bytes32> used = new HashSet<>();
+        table.get(zone)
+                .filter(it -> !it.name().isEmpty() || now < it.head().expiresAtMillis())
+                .ifPresent(it -> {
+                    used.addAll(it.head().packs());
+                    used.addAll(it.written().packs());
+                    used.addAll(
+                            now < it.written().replacedUntilMillis()
+                                    ? it.written().replacedPacks()
+                                    : List.of());
+                });
+        packs.retain(zone, used);
+    }
+
+    /** Only for a plain share. */
+    synchronized void remove(Bytes32 zone) {
+        roots.remove(zone);
+        table.remove(zone);
+        deleteUnused(zone);
+    }
+}

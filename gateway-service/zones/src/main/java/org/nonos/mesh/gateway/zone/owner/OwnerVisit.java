@@ -1,0 +1,251 @@
+package org.nonos.mesh.gateway.zone.owner;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
+import org.nonos.mesh.gateway.zone.remote.HeadClient;
+import org.nonos.mesh.gateway.zone.remote.MirrorClient;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.HeadSettings;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** One visit to an owned zone: looks it up, renews it, places it, and only then tells the directories. */
+final class OwnerVisit {
+    private static final long RENEWAL_MILLIS = 7 * Intervals.DAY;
+
+    /** A known holder is audited about once a day. */
+    private static final int VISITS_PER_AUDIT = 32;
+
+    private final OwnerUpkeep owner;
+    private final ZoneContext context;
+    private final Bytes32 zone;
+    private final HeadClient heads;
+    private final MirrorClient.Progress progress;
+    private final List<String> warnings = new ArrayList<>();
+    private OwnedZone owned;
+    private int directories;
+    private boolean finished = true;
+
+    OwnerVisit(OwnerUpkeep owner, OwnedZone owned, MirrorClient.Progress progress) {
+        this.owner = owner;
+        this.context = owner.context;
+        this.owned = owned;
+        this.zone = owned.hash();
+        this.heads = owner.heads(zone);
+        this.progress = progress;
+    }
+
+    /**
+     * Returns false if another visit should follow soon.
+     *
+     * @param justChanged the writer has looked the zone up, and somebody waits
+     */
+    boolean run(boolean justChanged) {
+        try {
+            if (justChanged) {
+                publish();
+            } else if (!owned.name().isEmpty()
+                    || context.nowMillis() < owned.head().expiresAtMillis()) {
+                check();
+            }
+        } catch (ZoneFailure e) {
+            warn(e.sentence());
+        }
+        owned = owner.store.require(zone);
+        owner.store.deleteUnused(zone);
+        owner.hosting.review(owned);
+        ZoneStatus.State state = status().state();
+        if (state == ZoneStatus.State.UNAVAILABLE) {
+            warn(
+                    hasPacks()
+                            ? owner.hosting.limitSentence()
+                            : "Neither this node nor a mirror that answers has the files; share them again.");
+        } else if (justChanged
+                && state == ZoneStatus.State.LOCAL
+                && !owner.hosting.services().awaitReachable(zone)) {
+            warn(
+                    "No other node can reach this one yet; the link works once one has joined, for example through --invite.");
+        }
+        return finished;
+    }
+
+    private void publish() {
+        ZoneHead signed = owned.head();
+        boolean places = isLive() && hasPacks();
+        if (places) {
+            place(List.of(), List.of());
+        }
+        announce(
+                owner.network.ring().directories(signed.zone()),
+                places && owned.head().equals(signed) ? List.of() : mirrors());
+        if (isLive() && !places) {
+            check();
+        }
+    }
+
+    private void check() {
+        HeadAnswers answers = heads.survey(owned.head(), mirrors());
+        owned = owner.store.learn(zone, answers);
+        long ageMillis = context.nowMillis() - owned.head().signedAtMillis();
+        if (isRenewed() && ageMillis >= renewalMillis()) {
+            resign(owned.head().mirrors(), owned.lifetimeMillis());
+            context.count(ZoneEvent.RENEWED);
+        }
+        if (isLive()) {
+            audit(answers);
+        }
+        if (context.accepts(owned.head())) {
+            announce(
+                    answers.lacking(owned.head()),
+                    mirrors().stream()
+                            .filter(node ->
+                                    answers.answered(node, it -> !it.head().equals(owned.head())))
+                            .toList());
+        }
+    }
+
+    private void audit(HeadAnswers answers) {
+        List<NodeId> claiming = answers.holding(owned.head());
+        List<NodeId> passed = new ArrayList<>();
+        List<NodeId> failed = new ArrayList<>();
+        answers.holders(owned.head()).stream()
+                .filter(node -> !node.equals(context.self()))
+                .filter(node -> claiming.contains(node) || !mirrors().contains(node))
+                .limit(HeadSettings.MAX_COPIES)
+                .forEach(node -> {
+                    boolean trusted =
+                            owned.holders().contains(node) && context.random().nextInt(VISITS_PER_AUDIT) > 0;
+                    (trusted || client().audit(node, context.random().nextLong()) == MirrorClient.Verdict.PASSED
+                                    ? passed
+                                    : failed)
+                            .add(node);
+                });
+        setHolders(passed);
+        if (hasPacks()) {
+            place(passed, failed);
+        }
+    }
+
+    private void place(List<NodeId> holders, List<NodeId> excluded) {
+        Placement placement = new Placement(client(), owner.tickets, holders);
+        placement.run(excluded, progress);
+        warnings.addAll(placement.warnings);
+        finished &= !placement.isUnfinished();
+        setHolders(placement.holders);
+        // Having reached nobody may be this node's own fault, and is no reason to drop mirrors from the head.
+        List<NodeId> named = placement.named();
+        long leftMillis = owned.head().expiresAtMillis() - context.nowMillis();
+        if (!placement.holders.isEmpty()
+                && !Set.copyOf(named).equals(Set.copyOf(owned.head().mirrors()))
+                && leftMillis > 0) {
+            resign(named, isRenewed() ? owned.lifetimeMillis() : Math.min(leftMillis, owned.lifetimeMillis()));
+        }
+    }
+
+    private void announce(List<NodeId> lacking, Collection<NodeId> mirrors) {
+        Set<NodeId> stored = heads.put(owned.head(), List.of(), lacking, mirrors);
+        List<NodeId> all = owner.network.ring().directories(owned.head().zone());
+        directories = (int) all.stream()
+                .filter(node -> stored.contains(node) || !lacking.contains(node))
+                .count();
+        if (directories == 0) {
+            warn("No directory has taken this change yet; this node tries again while it runs.");
+        }
+        if (owned.head().isWithdrawn() && !stored.containsAll(mirrors)) {
+            warn("Not every mirror has confirmed; one that is offline deletes the files when it returns.");
+        }
+        finished &= directories > Math.max(1, all.size() / 2);
+    }
+
+    private void resign(List<NodeId> mirrors, long lifetimeMillis) {
+        change(old -> old.with(ZoneFailure.require(
+                old.key()
+                        .renew(
+                                old.head(),
+                                new HeadSettings(
+                                        context.realm(),
+                                        lifetimeMillis,
+                                        old.head().copies(),
+                                        mirrors),
+                                context.nowMillis(),
+                                context.random()),
+                ZoneFailure.Reason.CONFLICT)));
+    }
+
+    private void setHolders(Collection<NodeId> holders) {
+        change(old -> old.heldBy(new TreeSet<>(holders)));
+    }
+
+    private void change(UnaryOperator<OwnedZone> change) {
+        owned = owner.store.update(zone, old -> {
+            if (!old.head().equals(owned.head())) {
+                throw replaced();
+            }
+            return change.apply(old);
+        });
+    }
+
+    static ZoneFailure replaced() {
+        return new ZoneFailure(ZoneFailure.Reason.CONFLICT, "A later change has replaced this one.");
+    }
+
+    private void warn(String sentence) {
+        warnings.add(sentence);
+        finished = false;
+    }
+
+    private List<NodeId> mirrors() {
+        return Stream.concat(owned.head().mirrors().stream(), owned.holders().stream())
+                .distinct()
+                .toList();
+    }
+
+    private MirrorClient client() {
+        return new MirrorClient(context, owner.network, heads.isolation(), owner.store.packs(), owned.head());
+    }
+
+    private boolean isLive() {
+        return owned.head().isLive(context.nowMillis());
+    }
+
+    private boolean isRenewed() {
+        return !owned.name().isEmpty() && !owned.head().isWithdrawn();
+    }
+
+    private boolean hasPacks() {
+        return owner.store.packs().hasAll(owned.head());
+    }
+
+    /** Half of the interval to all of it, by the head's hash, so that an owner's zones are not renewed together. */
+    private long renewalMillis() {
+        long half = Math.clamp(owned.lifetimeMillis() / 4, Intervals.SECOND, RENEWAL_MILLIS / 2);
+        return half + Math.floorMod(owned.head().hash().start(), half);
+    }
+
+    ZoneStatus status() {
+        return ZoneStatus.of(owned, owner.hosting.serves(zone), context.nowMillis(), directories, warnings);
+    }
+
+    long usualDelayMillis() {
+        return isLive() ? Intervals.HOUR : Intervals.DAY;
+    }
+
+    /** Until the head is to be renewed, or expires. */
+    long latestDelayMillis() {
+        long leftMillis = (isRenewed()
+                        ? owned.head().signedAtMillis() + renewalMillis()
+                        : owned.head().expiresAtMillis())
+                - context.nowMillis();
+        return leftMillis > 0 ? leftMillis : Intervals.HOUR;
+    }
+}

@@ -1,0 +1,81 @@
+package org.nonos.mesh.gateway.zone.owner;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.capsule.ShardTree;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.PackSink;
+
+/** Stores packs as capsules. The shard tree commits to parities, which are hashed but not stored. */
+final class PackEncoder implements PackSink, AutoCloseable {
+    private static final Coding CODING = Coding.FOUR_PLUS_TWO;
+
+    private final PackStore store;
+    private final Bytes32 zone;
+    private final RandomGenerator random;
+    private final List<byte[]> generation = new ArrayList<>();
+    private final List<List<Bytes32>> hashes = new ArrayList<>();
+    private PackStore.@Nullable Draft draft;
+    private long length;
+
+    PackEncoder(PackStore store, Bytes32 zone, RandomGenerator random) {
+        this.store = store;
+        this.zone = zone;
+        this.random = random;
+    }
+
+    @Override
+    public void append(byte[] chunk) {
+        if (draft == null) {
+            draft = store.newDraft(zone);
+        }
+        draft.append(chunk);
+        length += chunk.length;
+        generation.add(chunk);
+        if (generation.size() == CODING.dataShards()) {
+            hashGeneration();
+        }
+    }
+
+    private void hashGeneration() {
+        hashes.add(ShardLayout.hashes(new ShardLayout(length, CODING).shards(hashes.size(), generation)));
+        generation.clear();
+    }
+
+    @Override
+    public Bytes32 finishPack() {
+        if (!generation.isEmpty()) {
+            hashGeneration();
+        }
+        ShardLayout layout = new ShardLayout(length, CODING);
+        ShardTree tree = new ShardTree(hashes.stream().map(ShardTree::leaf).toList());
+        Manifest manifest = PackSink.manifest(layout, tree.root(), random);
+        Objects.requireNonNull(draft).commit(manifest.capsuleId(), index -> {
+            int number = index / CODING.dataShards();
+            List<Bytes32> neighbours = new ArrayList<>(hashes.get(number));
+            neighbours.remove(index % CODING.dataShards());
+            return new PackChunk.Proof(layout.chunkLength(index), manifest.encode(), neighbours, tree.path(number))
+                    .encode();
+        });
+        close();
+        return manifest.capsuleId();
+    }
+
+    @Override
+    public void close() {
+        if (draft != null) {
+            draft.close();
+        }
+        draft = null;
+        hashes.clear();
+        length = 0;
+    }
+}

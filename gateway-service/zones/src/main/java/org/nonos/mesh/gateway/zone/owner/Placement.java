@@ -1,0 +1,109 @@
+package org.nonos.mesh.gateway.zone.owner;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.mirror.QuotaLedger;
+import org.nonos.mesh.gateway.zone.remote.MirrorClient;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.zone.HeadSettings;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** One round of asking mirrors to store a version. The owner uploads to two; the others fetch from those. */
+final class Placement {
+    private static final int UPLOADS = 2;
+
+    /** Each costs a timeout. */
+    private static final int MAX_UNREACHABLE_OPEN = 4;
+
+    final Set<NodeId> holders;
+    final List<String> warnings = new ArrayList<>();
+
+    private final MirrorClient client;
+    private final TicketTable tickets;
+    private final Set<NodeId> fetching = new LinkedHashSet<>();
+    private final Set<NodeId> absentFriends = new LinkedHashSet<>();
+    private final boolean isRepairedByMirrors;
+    private int unreachableOpen;
+
+    /** @param holders that have the version already; they replace lost open mirrors themselves */
+    Placement(MirrorClient client, TicketTable tickets, Collection<NodeId> holders) {
+        this.client = client;
+        this.tickets = tickets;
+        this.holders = new LinkedHashSet<>(holders);
+        this.isRepairedByMirrors = holders.stream().anyMatch(client.head().mirrors()::contains);
+    }
+
+    /** @param excluded have failed an audit */
+    void run(Collection<NodeId> excluded, MirrorClient.Progress progress) {
+        ZoneHead head = client.head();
+        int wanted = Math.min(head.copies(), HeadSettings.MAX_MIRRORS);
+        boolean asksOpen = !isRepairedByMirrors
+                && head.packs().stream()
+                                .mapToInt(pack ->
+                                        client.packs().storedChunks(head.zone().hash(), pack))
+                                .sum()
+                        <= QuotaLedger.MAX_OPEN_CHUNKS;
+        int placed = 0;
+        for (NodeId node : tickets.candidates(head.zone(), head.mirrors())) {
+            boolean usable = tickets.isInvitedBy(node) || (asksOpen && unreachableOpen < MAX_UNREACHABLE_OPEN);
+            if (placed < wanted
+                    && usable
+                    && !excluded.contains(node)
+                    && (holders.contains(node) || ask(node, progress))) {
+                placed++;
+            }
+        }
+    }
+
+    private boolean ask(NodeId node, MirrorClient.Progress progress) {
+        switch (client.keep(
+                node,
+                holders.size() < UPLOADS ? ZoneRequest.Mode.UPLOAD : ZoneRequest.Mode.FETCH,
+                tickets.secretFor(node),
+                progress)) {
+            case COMPLETE -> holders.add(node);
+            case FETCHING -> fetching.add(node);
+            case FULL -> warn(node, "is full; withdraw something, or ask its operator for a larger quota");
+            case REFUSED -> warn(node, "refuses this zone; its ticket may be revoked");
+            case UNREACHABLE -> {
+                warn(node, "cannot be reached; this node tries again while it runs");
+                if (tickets.isInvitedBy(node)) {
+                    absentFriends.add(node);
+                } else {
+                    unreachableOpen++;
+                }
+            }
+        }
+        return holders.contains(node) || fetching.contains(node);
+    }
+
+    private void warn(NodeId node, String clause) {
+        if (tickets.isInvitedBy(node)) {
+            warnings.add("The mirror " + node.shortName() + " " + clause + ".");
+        }
+    }
+
+    /** Whether another round should follow soon. */
+    boolean isUnfinished() {
+        return !fetching.isEmpty() || !absentFriends.isEmpty();
+    }
+
+    /** The mirrors for the head to name. Volunteers are left out, since being named would make them count. */
+    List<NodeId> named() {
+        ZoneHead head = client.head();
+        List<NodeId> candidates = tickets.candidates(head.zone(), head.mirrors());
+        Stream<NodeId> accepted = candidates.stream()
+                .filter(node -> holders.contains(node) || fetching.contains(node) || absentFriends.contains(node));
+        return (isRepairedByMirrors
+                        ? Stream.concat(accepted.filter(tickets::isInvitedBy), head.mirrors().stream())
+                        : accepted)
+                .distinct()
+                .limit(HeadSettings.MAX_MIRRORS)
+                .toList();
+    }
+}

@@ -1,0 +1,89 @@
+package org.nonos.mesh.gateway.zone.owner;
+
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.remote.ZoneServer;
+import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** Which zones the owner serves itself. Each costs three circuits, so those without a mirror have priority. */
+public final class SelfHosting {
+    /** Zones with one mirror are served too, in case that it fails, while fewer than so many are served. */
+    private static final int MAX_STANDBY = 8;
+
+    private static final int MAX_READERS = 16;
+
+    private final ZoneContext context;
+    private final HiddenServices services;
+    private final PackStore packs;
+    private final int maxZones;
+    private final Set<Bytes32> served = ConcurrentHashMap.newKeySet();
+    private final SequencedSet<Bytes32> standby = new LinkedHashSet<>();
+
+    public SelfHosting(ZoneContext context, HiddenServices services, PackStore packs, int maxZones) {
+        this.context = context;
+        this.services = services;
+        this.packs = packs;
+        this.maxZones = maxZones;
+    }
+
+    HiddenServices services() {
+        return services;
+    }
+
+    boolean serves(Bytes32 zone) {
+        return served.contains(zone);
+    }
+
+    /** Starts or stops the zone's service. */
+    synchronized void review(OwnedZone owned) {
+        Bytes32 zone = owned.hash();
+        ZoneHead head = owned.head();
+        boolean servable = head.isLive(context.nowMillis()) && !head.packs().isEmpty() && packs.hasAll(head);
+        if (servable && owned.holders().isEmpty()) {
+            start(zone);
+        } else if (servable
+                && owned.holders().size() == 1
+                && (serves(zone) || served.size() < Math.min(maxZones, MAX_STANDBY))) {
+            start(zone);
+            standby.add(zone);
+        } else {
+            stop(zone);
+        }
+    }
+
+    /** Returns false if too many are served. */
+    synchronized boolean start(Bytes32 zone) {
+        standby.remove(zone);
+        if (!serves(zone) && served.size() >= maxZones && !standby.isEmpty()) {
+            stop(standby.getFirst());
+        }
+        if (served.size() < maxZones && served.add(zone)) {
+            services.start(zone, new ZoneServer(context, MAX_READERS, request -> answer(zone, request), _ -> {}));
+        }
+        return serves(zone);
+    }
+
+    synchronized void stop(Bytes32 zone) {
+        standby.remove(zone);
+        if (served.remove(zone)) {
+            services.stop(zone);
+        }
+    }
+
+    String limitSentence() {
+        return "This node serves " + maxZones + " zones itself, and can take no more; use a mirror, or withdraw one.";
+    }
+
+    private ZoneReply answer(Bytes32 zone, ZoneRequest request) {
+        return request instanceof ZoneRequest.GetChunk get && get.zone().hash().equals(zone)
+                ? packs.serve(get)
+                : ZoneReply.Refusal.NOT_HELD;
+    }
+}

@@ -1,0 +1,111 @@
+package org.nonos.mesh.gateway.zone.owner;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.Fields;
+import org.nonos.mesh.gateway.zone.message.Ticket;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.remote.Destination;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.HeadSettings;
+import org.nonos.mesh.zone.ZoneId;
+
+/** The mirrors that have invited this node, and the order in which an owner asks mirrors. */
+public final class TicketTable {
+
+    /** @param quota what the mirror said when the ticket was added, if it answered */
+    public record HeldTicket(Ticket ticket, Optional<ZoneReply.Quota> quota) {}
+
+    private static final RowFormat<HeldTicket> FORMAT = new RowFormat<>(
+            (held, out) -> Fields.writeList(
+                    out.text(held.ticket().secretText()),
+                    held.quota().stream().toList(),
+                    it -> out.u63(it.quotaBytes()).u63(it.usedBytes())),
+            in -> new HeldTicket(
+                    RowFormat.stored(Ticket.parse(in.text(RowFormat.MAX_LENGTH))),
+                    Fields.readList(in, 1, () -> new ZoneReply.Quota(in.u63(), in.u63())).stream()
+                            .findFirst()));
+
+    private final ZoneContext context;
+    private final ZoneNetwork network;
+    private final RowTable<HeldTicket> table;
+
+    public TicketTable(ZoneContext context, ZoneNetwork network, RowTable.Source tables) {
+        this.context = context;
+        this.network = network;
+        this.table = tables.open("tickets", FORMAT);
+    }
+
+    /** A ticket whose mirror does not answer is kept; one that it rejects is not. */
+    public synchronized HeldTicket add(Ticket ticket) {
+        Bytes32 key = ticket.mirror().key();
+        if (ticket.mirror().equals(context.self())) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_TICKET,
+                    "This node made that ticket itself; use it on the node that shares.");
+        }
+        if (!table.keys().contains(key) && table.keys().size() >= HeadSettings.MAX_MIRRORS) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "This node uses " + HeadSettings.MAX_MIRRORS + " mirrors; drop one with mesh mirror forget.");
+        }
+        Optional<ZoneReply> reply = network.ask(
+                new Destination.Mirror(ticket.mirror()),
+                Isolation.of("ticket", key),
+                new ZoneRequest.CheckTicket(ticket.secret()));
+        if (reply.equals(Optional.of(ZoneReply.Refusal.NO_CONSENT))) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_TICKET,
+                    "The mirror has revoked this ticket; ask its operator for a new one.");
+        }
+        HeldTicket held = new HeldTicket(
+                ticket, reply.filter(ZoneReply.Quota.class::isInstance).map(ZoneReply.Quota.class::cast));
+        table.put(key, held);
+        return held;
+    }
+
+    public void remove(NodeId mirror) {
+        if (!isInvitedBy(mirror)) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NOT_FOUND,
+                    "This node has no ticket of that mirror; mesh mirror list shows those that it has.");
+        }
+        table.remove(mirror.key());
+    }
+
+    public List<HeldTicket> all() {
+        return table.values().toList();
+    }
+
+    boolean isInvitedBy(NodeId mirror) {
+        return table.keys().contains(mirror.key());
+    }
+
+    /** Empty for a mirror without a ticket. */
+    byte[] secretFor(NodeId mirror) {
+        return table.get(mirror.key()).map(it -> it.ticket().secret()).orElse(new byte[0]);
+    }
+
+    /** Invited mirrors, then open ones that have had the zone, then open ones in ring order. Never this node: a head would name it. */
+    List<NodeId> candidates(ZoneId zone, Collection<NodeId> earlier) {
+        List<NodeId> open = network.ring().openMirrors(zone, context.nowMillis());
+        return Stream.of(
+                        table.keys().stream().sorted().map(NodeId::new),
+                        earlier.stream().filter(open::contains),
+                        open.stream())
+                .flatMap(it -> it)
+                .distinct()
+                .filter(node -> !node.equals(context.self()))
+                .toList();
+    }
+}

@@ -1,0 +1,145 @@
+package org.nonos.mesh.gateway.zone.reader;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.remote.ChunkFetcher;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.ReadAhead;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.store.ChunkCache;
+import org.nonos.mesh.gateway.zone.store.DenyList;
+import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.ZoneContent;
+import org.nonos.mesh.zone.ZoneException;
+import org.nonos.mesh.zone.ZoneId;
+import org.nonos.mesh.zone.ZoneReader;
+
+/** The reads that are open. Each stays with one version, and shares its legs among its downloads. */
+public final class ReadTable {
+    private static final int MAX_READS = 256;
+
+    /** Each holds up to 10 MiB. */
+    private static final int MAX_DOWNLOADS = 8;
+
+    private static final int MAX_WAITING = 256;
+
+    /**
+     * @param selection empty for a zone without files
+     * @param failure why the last download broke off, or empty
+     */
+    public record Read(
+            String id,
+            FoundZone zone,
+            ChunkFetcher fetcher,
+            Optional<Selection> selection,
+            AtomicReference<String> failure) {
+        /** Equal for reads that give the same files. */
+        public Bytes32 contentId() {
+            return Hashes.domain(
+                    "zone-selection",
+                    new ZoneContent(zone.content().files(), Optional.empty(), Map.of()).encodeSecret(),
+                    selection.map(Selection::path).orElse("").getBytes(UTF_8));
+        }
+    }
+
+    /** Work on the files of a read. */
+    @FunctionalInterface
+    public interface Download {
+        void run(ZoneReader reader) throws IOException;
+    }
+
+    private final ZoneContext context;
+    private final ZoneNetwork network;
+    private final PackStore own;
+    private final ChunkCache cache;
+    private final DenyList denied;
+    private final Map<String, Read> reads = Collections.synchronizedMap(new BoundedMap<>(MAX_READS));
+    private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS, true);
+
+    public ReadTable(ZoneContext context, ZoneNetwork network, PackStore own, ChunkCache cache, DenyList denied) {
+        this.context = context;
+        this.network = network;
+        this.own = own;
+        this.cache = cache;
+        this.denied = denied;
+    }
+
+    /** @param whole first fetch all packs, so that no holder sees which part is read */
+    public Read open(FoundZone zone, String path, boolean whole) {
+        ZoneId id = zone.head().zone();
+        ChunkFetcher fetcher =
+                new ChunkFetcher(context, network, Isolation.of(ZoneResolver.ROLE, id.hash()), id, zone.holders());
+        List<Selection> selected = new ArrayList<>();
+        if (zone.content().files().isPresent()) {
+            run(zone, fetcher, whole, reader -> selected.add(Selection.of(reader, path)));
+        } else if (!path.isEmpty()) {
+            throw Selection.noSuchFile();
+        }
+        Read read = new Read(
+                HexFormat.of().toHexDigits(context.random().nextLong()),
+                zone,
+                fetcher,
+                selected.stream().findFirst(),
+                new AtomicReference<>(""));
+        reads.put(read.id(), read);
+        return read;
+    }
+
+    public Read require(String id) {
+        return Optional.ofNullable(reads.get(id))
+                .orElseThrow(() ->
+                        new ZoneFailure(ZoneFailure.Reason.NO_SUCH_READ, "This read is over; open the link again."));
+    }
+
+    /** Blocks, also while too many others run. */
+    public void download(Read read, Download download) {
+        read.failure().set("");
+        try {
+            run(read.zone(), read.fetcher(), false, download);
+        } catch (ZoneFailure e) {
+            read.failure().set(e.sentence());
+            throw e;
+        }
+    }
+
+    private void run(FoundZone zone, ChunkFetcher fetcher, boolean whole, Download download) {
+        if (downloads.getQueueLength() >= MAX_WAITING) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_ROOM, MAX_WAITING + " downloads are waiting on this node; try again later.");
+        }
+        downloads.acquireUninterruptibly();
+        try (CachingSource source = new CachingSource(
+                zone.head(),
+                own,
+                cache,
+                denied,
+                new ReadAhead(fetcher),
+                zone.head().zone().hash())) {
+            if (whole && !own.hasAll(zone.head())) {
+                source.fetchAll();
+            }
+            download.run(new ZoneReader(zone.content().files().orElseThrow(Selection::noSuchFile), source));
+        } catch (ZoneException e) {
+            throw ZoneFailure.of(e.code(), String.valueOf(e.getMessage()), ZoneFailure.Reason.MALFORMED);
+        } catch (IOException outputFailed) {
+            throw new UncheckedIOException(outputFailed);
+        } finally {
+            downloads.release();
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package org.nonos.mesh.gateway.zone.reader;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.remote.Destination;
+import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
+import org.nonos.mesh.gateway.zone.remote.HeadClient;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.store.ChunkCache;
+import org.nonos.mesh.gateway.zone.store.DenyList;
+import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.HeadSelector;
+import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.Resolution;
+import org.nonos.mesh.zone.ZoneContent;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.ZoneVersion;
+
+/** Resolves names and looks zones up. It stores the highest head of each zone before using it, and never goes back. */
+public final class ZoneResolver {
+    private static final int MAX_HEADS = 16_384;
+
+    /** The role for {@link Isolation} of all reading. */
+    static final String ROLE = "read";
+
+    private final ZoneContext context;
+    private final ZoneNetwork network;
+    private final RowTable<ZoneHead> highest;
+    private final DenyList denied;
+    private final ChunkCache cache;
+    private final Function<Petname, Optional<ZoneLink>> names;
+
+    public ZoneResolver(
+            ZoneContext context,
+            ZoneNetwork network,
+            RowTable.Source tables,
+            DenyList denied,
+            ChunkCache cache,
+            Function<Petname, Optional<ZoneLink>> names) {
+        this.context = context;
+        this.network = network;
+        this.highest = tables.open("highest", RowFormat.HEAD);
+        this.denied = denied;
+        this.cache = cache;
+        this.names = names;
+    }
+
+    /** Follows labels to a zone, which is not looked up itself, or to another target. */
+    public Resolution resolve(String typed, boolean stale) {
+        Resolution state = ZoneFailure.require(Resolution.start(typed, names), ZoneFailure.Reason.BAD_LINK);
+        while (state instanceof Resolution.Pending pending) {
+            state = ZoneFailure.require(
+                    pending.next(find(pending.zone(), stale).content()), ZoneFailure.Reason.BAD_LINK);
+        }
+        return state;
+    }
+
+    /** For a name that must mean a zone. */
+    public ZoneLink linkOf(String typed) {
+        if (resolve(typed, false) instanceof Resolution.Zone(ZoneLink link)) {
+            return link;
+        }
+        throw new ZoneFailure(
+                ZoneFailure.Reason.BAD_LINK,
+                "That name means a capsule, a service or a node, and a zone is needed here.");
+    }
+
+    /** @param stale accept a head that has expired */
+    public FoundZone find(ZoneLink link, boolean stale) {
+        return find(link, stale, Isolation.of(ROLE, link.address().id().hash()));
+    }
+
+    /** With other circuits than those of reading, for a lookup that the node's holder record will follow. */
+    public FoundZone find(ZoneLink link, boolean stale, Isolation isolation) {
+        Bytes32 zone = link.address().id().hash();
+        denied.requireAllowed(zone);
+        List<NodeId> mirrors = Stream.concat(
+                        link.mirrors().stream(), stored(zone).stream().flatMap(it -> it.mirrors().stream()))
+                .toList();
+        HeadAnswers answers =
+                new HeadClient(context, network, isolation).find(link.address().id(), link.min(), mirrors);
+        HeadSelector selector = select(link, answers);
+        Decoded<ZoneContent> current = selector.content(context.nowMillis());
+        ZoneContent content = ZoneFailure.require(
+                stale && current.refusalCode().equals("expired")
+                        ? selector.highest().orElseThrow().open(link.address())
+                        : current,
+                ZoneFailure.Reason.MALFORMED);
+        ZoneHead head = selector.highest().orElseThrow();
+        List<Destination> holders = Stream.concat(answers.holders(head).stream(), link.mirrors().stream())
+                .distinct()
+                .map(Destination.Mirror::new)
+                .collect(Collectors.toCollection(ArrayList::new));
+        content.service()
+                .ifPresent(service -> holders.add(
+                        answers.holding(head).isEmpty() ? 0 : holders.size(), new Destination.Owner(service)));
+        return new FoundZone(head, content, selector.isConfirmed(), holders);
+    }
+
+    private Optional<ZoneHead> stored(Bytes32 zone) {
+        return highest.get(zone).filter(it -> it.isIn(context.realm()));
+    }
+
+    private synchronized HeadSelector select(ZoneLink link, HeadAnswers answers) {
+        Bytes32 zone = link.address().id().hash();
+        Optional<ZoneHead> before = stored(zone);
+        HeadSelector selector = new HeadSelector(link, context.realm(), before);
+        answers.heads().forEach(head -> selector.offer(head, context.nowMillis()));
+        selector.highest().filter(head -> !before.equals(Optional.of(head))).ifPresent(head -> {
+            if (before.isEmpty()) {
+                makeRoom();
+            }
+            highest.put(zone, head);
+            before.ifPresent(old -> cache.remove(old.packs().stream()
+                    .filter(pack -> !head.packs().contains(pack))
+                    .toList()));
+        });
+        return selector;
+    }
+
+    /** Forgets only heads whose loss allows no rollback. */
+    private void makeRoom() {
+        if (highest.keys().size() >= MAX_HEADS) {
+            highest.values()
+                    .filter(it -> it.version().equals(ZoneVersion.FIRST)
+                            || (it.version().epoch() == 1 && context.isObsolete(it)))
+                    .forEach(it -> highest.remove(it.zone().hash()));
+        }
+        if (highest.keys().size() >= MAX_HEADS) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_ROOM,
+                    "This node remembers the versions of " + MAX_HEADS
+                            + " zones, and takes no more until some are four months old.");
+        }
+    }
+
+    /** Deletes what was read of a zone; its head stays. */
+    public void purge(Bytes32 zone) {
+        highest.get(zone).ifPresent(head -> cache.remove(head.packs()));
+    }
+}

@@ -1,0 +1,122 @@
+package org.nonos.mesh.gateway.zone.remote;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneId;
+import org.nonos.mesh.zone.ZoneVersion;
+
+/** Looks heads up at directories and mirrors, and brings heads to them. */
+public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation isolation) {
+    private static final int READ_QUORUM = 3;
+    private static final int MAX_MIRRORS_ASKED = 24;
+
+    /** How long stragglers are awaited once somebody has answered. */
+    private static final long CONFIRM_MILLIS = 9 * Intervals.SECOND;
+
+    private static final long TIMEOUT_MILLIS = 30 * Intervals.SECOND;
+
+    /** Returns once a quorum of directories and one mirror have shown a head of at least that version. */
+    public HeadAnswers find(ZoneId zone, ZoneVersion min, Collection<NodeId> mirrors) {
+        return lookUp(
+                zone,
+                Optional.empty(),
+                mirrors,
+                it -> it.head().version().compareTo(min) >= 0 && context.accepts(it.head()));
+    }
+
+    /** Waits for everybody. Nodes that have the same head do not send it. */
+    public HeadAnswers survey(ZoneHead known, Collection<NodeId> mirrors) {
+        return lookUp(known.zone(), Optional.of(known), mirrors, _ -> false);
+    }
+
+    private HeadAnswers lookUp(
+            ZoneId zone,
+            Optional<ZoneHead> known,
+            Collection<NodeId> knownMirrors,
+            Predicate<HeadAnswers.NodeAnswer> counts) {
+        HeadAnswers answers = new HeadAnswers(context, network.ring().directories(zone), new LinkedHashMap<>());
+        Set<NodeId> mirrors = new LinkedHashSet<>(knownMirrors);
+        ParallelRequest request = send(
+                new ZoneRequest.GetHead(zone, known.map(ZoneHead::hash).orElse(Bytes32.ZERO)),
+                answers.directories(),
+                mirrors);
+        int quorum = Math.min(READ_QUORUM, majority(answers.directories()));
+        Set<NodeId> counted = new HashSet<>();
+        while (needsMore(request, answers.directories(), counted, quorum) || needsMore(request, mirrors, counted, 1)) {
+            Optional<ParallelRequest.Outcome> next =
+                    request.next(answers.byNode().isEmpty() ? TIMEOUT_MILLIS : CONFIRM_MILLIS);
+            if (next.isEmpty()) {
+                break;
+            }
+            NodeId node = next.get().node();
+            next.get().reply().flatMap(reply -> answerOf(reply, zone, known)).ifPresent(answer -> {
+                answers.byNode().put(node, answer);
+                if (counts.test(answer)) {
+                    counted.add(node);
+                }
+                if (known.isEmpty() && mirrors.size() < MAX_MIRRORS_ASKED) {
+                    mirrors.addAll(answer.head().mirrors());
+                    request.ask(mirrors, Destination.Mirror::new);
+                }
+            });
+        }
+        return answers;
+    }
+
+    private Optional<HeadAnswers.NodeAnswer> answerOf(ZoneReply reply, ZoneId zone, Optional<ZoneHead> known) {
+        return reply instanceof ZoneReply.Head it
+                ? it.head()
+                        .or(() -> known)
+                        .filter(head -> head.zone().equals(zone) && head.isIn(context.realm()))
+                        .map(head -> new HeadAnswers.NodeAnswer(head, it.holds(), it.holders()))
+                : Optional.empty();
+    }
+
+    /** Returns who has stored the head, as soon as most of the directories and all of the mirrors have. */
+    public Set<NodeId> put(ZoneHead head, List<Holder> holders, List<NodeId> directories, Collection<NodeId> mirrors) {
+        ParallelRequest request = send(new ZoneRequest.PutHead(head, holders), directories, mirrors);
+        Set<NodeId> stored = new HashSet<>();
+        while (needsMore(request, directories, stored, majority(directories)) || request.awaitsAny(mirrors)) {
+            Optional<ParallelRequest.Outcome> next = request.next(stored.isEmpty() ? TIMEOUT_MILLIS : CONFIRM_MILLIS);
+            if (next.isEmpty()) {
+                break;
+            }
+            next.get()
+                    .reply()
+                    .filter(ZoneReply.Done.class::isInstance)
+                    .ifPresent(_ -> stored.add(next.get().node()));
+        }
+        return stored;
+    }
+
+    private ParallelRequest send(ZoneRequest message, List<NodeId> directories, Collection<NodeId> mirrors) {
+        ParallelRequest request = new ParallelRequest(context, network, isolation, message);
+        request.ask(mirrors, Destination.Mirror::new);
+        request.ask(directories, Destination.Directory::new);
+        return request;
+    }
+
+    private static boolean needsMore(
+            ParallelRequest request, Collection<NodeId> group, Set<NodeId> counted, int quorum) {
+        return request.awaitsAny(group)
+                && group.stream().filter(counted::contains).count() < quorum;
+    }
+
+    private static int majority(List<NodeId> nodes) {
+        return nodes.size() / 2 + 1;
+    }
+}

@@ -1,0 +1,78 @@
+package org.nonos.mesh.gateway.zone.remote;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+
+/** Chooses the holders for the legs of one fetch. What it learns of them ends with the fetch. Not thread-safe. */
+final class HolderRanking {
+    private static final int MAX_FAILURES = 4;
+    private static final int MAX_LEGS_EACH = 3;
+
+    /** A holder, and how it has served. */
+    static final class Candidate {
+        final Destination destination;
+        final BitSet legs = new BitSet();
+        private final int handicap;
+        private int failures;
+        private long retryAtMillis = Long.MIN_VALUE;
+        private boolean lied;
+
+        private Candidate(Destination destination, int handicap) {
+            this.destination = destination;
+            this.handicap = handicap;
+        }
+
+        void delivered() {
+            failures = 0;
+        }
+
+        void lied() {
+            lied = true;
+        }
+
+        private boolean isUsable() {
+            return !lied && failures < MAX_FAILURES;
+        }
+    }
+
+    private final ZoneContext context;
+    private final List<Candidate> candidates = new ArrayList<>();
+
+    /** @param holders best first; an owner that is not the first is used only when the others fail or stall */
+    HolderRanking(ZoneContext context, List<Destination> holders) {
+        this.context = context;
+        for (Destination holder : holders) {
+            candidates.add(new Candidate(
+                    holder, holder instanceof Destination.Owner && !candidates.isEmpty() ? MAX_LEGS_EACH : 0));
+        }
+    }
+
+    Optional<Candidate> choose() {
+        long now = context.steadyMillis();
+        return candidates.stream()
+                .filter(it -> it.isUsable() && it.retryAtMillis <= now && it.legs.cardinality() < MAX_LEGS_EACH)
+                .min(Comparator.comparingInt(
+                        it -> it.handicap + it.legs.cardinality() + it.failures * (MAX_LEGS_EACH + 1)));
+    }
+
+    /** Legs that fail together count once. */
+    void failed(Candidate candidate) {
+        long now = context.steadyMillis();
+        if (candidate.retryAtMillis <= now && candidate.isUsable()) {
+            candidate.retryAtMillis = now + (context.retryMillis() << candidate.failures++);
+        }
+    }
+
+    boolean isExhausted() {
+        return candidates.stream().noneMatch(Candidate::isUsable);
+    }
+
+    /** For a later attempt; liars stay excluded. */
+    void forgetFailures() {
+        candidates.forEach(Candidate::delivered);
+    }
+}

@@ -1,0 +1,187 @@
+package org.nonos.mesh.gateway.zone.remote;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
+import org.nonos.mesh.gateway.zone.message.ChunkVerifier;
+import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** Brings a version whose packs are in a local store to mirrors, and checks that they can serve it. */
+public record MirrorClient(
+        ZoneContext context, ZoneNetwork network, Isolation isolation, PackStore packs, ZoneHead head) {
+    private static final int WINDOW = 48;
+
+    /** Circuits end after ten minutes, so an upload reconnects for as long as it gets further. */
+    private static final int MAX_ROUNDS_WITHOUT_PROGRESS = 3;
+
+    /** How a mirror answered the request to store. */
+    public enum Result {
+        COMPLETE,
+        FETCHING,
+        FULL,
+        REFUSED,
+        UNREACHABLE
+    }
+
+    /** How a mirror answered an audit. */
+    public enum Verdict {
+        PASSED,
+        SILENT,
+        FAILED
+    }
+
+    /** May throw to end the upload. */
+    @FunctionalInterface
+    public interface Progress {
+        void sent(long bytes, long totalBytes);
+    }
+
+    /** @throws ZoneFailure if the local copy is damaged */
+    public Result keep(NodeId mirror, ZoneRequest.Mode mode, byte[] ticket, Progress progress) {
+        List<Manifest> manifests = head.packs().stream()
+                .map(pack -> read(new ChunkId(pack, 0)).manifest())
+                .toList();
+        List<Integer> sizes =
+                manifests.stream().map(it -> it.description().layout().chunks()).toList();
+        long leastMissing = Long.MAX_VALUE;
+        long total = 0;
+        for (int rounds = 1; rounds > 0; rounds--) {
+            try (ZoneConnection connection = network.open(new Destination.Mirror(mirror), isolation)) {
+                ZoneReply reply = connection.ask(new ZoneRequest.Keep(head, mode, ticket, manifests));
+                if (!(reply instanceof ZoneReply.Stored(List<Integer> stored)) || stored.size() != sizes.size()) {
+                    return resultOf(reply);
+                }
+                long missing = IntStream.range(0, sizes.size())
+                        .mapToLong(i -> Math.max(0, sizes.get(i) - stored.get(i)))
+                        .sum();
+                if (missing == 0 || mode == ZoneRequest.Mode.FETCH) {
+                    return missing == 0 ? Result.COMPLETE : Result.FETCHING;
+                }
+                if (missing < leastMissing - WINDOW) {
+                    leastMissing = missing;
+                    rounds = MAX_ROUNDS_WITHOUT_PROGRESS + 1;
+                }
+                total = Math.max(total, missing);
+                return upload(connection, new Remainder(stored, sizes, total - missing, total), progress);
+            } catch (IOException e) {
+                // The next round asks how far it got.
+            }
+        }
+        return Result.UNREACHABLE;
+    }
+
+    private record Remainder(List<Integer> from, List<Integer> to, long doneChunks, long totalChunks) {}
+
+    private Result upload(ZoneConnection connection, Remainder rest, Progress progress) throws IOException {
+        Iterator<ChunkId> chunks = IntStream.range(0, rest.to().size())
+                .boxed()
+                .flatMap(i -> IntStream.range(rest.from().get(i), rest.to().get(i))
+                        .mapToObj(index -> new ChunkId(head.packs().get(i), index)))
+                .iterator();
+        long sent = rest.doneChunks();
+        for (long done = sent; done < rest.totalChunks(); done++) {
+            for (; sent < done + WINDOW && chunks.hasNext(); sent++) {
+                ChunkId id = chunks.next();
+                connection.send(List.of(new ZoneRequest.PutChunk(head.zone(), id, read(id))));
+                context.count(ZoneEvent.CHUNK_UPLOADED);
+            }
+            ZoneReply reply = connection.receive();
+            if (!(reply instanceof ZoneReply.Done)) {
+                return resultOf(reply);
+            }
+            progress.sent((done + 1) * PackChunk.BYTES, rest.totalChunks() * PackChunk.BYTES);
+        }
+        return Result.COMPLETE;
+    }
+
+    private static Result resultOf(ZoneReply unwanted) {
+        return switch (unwanted) {
+            case ZoneReply.Refusal.FULL -> Result.FULL;
+            case ZoneReply.Refusal.BUSY -> Result.UNREACHABLE;
+            default -> Result.REFUSED;
+        };
+    }
+
+    private PackChunk read(ChunkId id) {
+        return packs.read(head.zone().hash(), id)
+                .orElseThrow(() -> new ZoneFailure(
+                        ZoneFailure.Reason.CONFLICT,
+                        "This node's copy of the files is damaged or gone; share them again."));
+    }
+
+    /**
+     * Fetches, as a reader does, one chunk of the newest pack and one drawn from all packs.
+     *
+     * @param challenge random; the same one selects the same chunks
+     */
+    public Verdict audit(NodeId mirror, long challenge) {
+        Verdict verdict = probe(mirror, challenged(challenge));
+        context.count(
+                switch (verdict) {
+                    case PASSED -> ZoneEvent.AUDIT_PASSED;
+                    case SILENT -> ZoneEvent.AUDIT_SILENT;
+                    case FAILED -> ZoneEvent.AUDIT_FAILED;
+                });
+        return verdict;
+    }
+
+    private Set<ChunkId> challenged(long challenge) {
+        Bytes32 zone = head.zone().hash();
+        int[] sizes = head.packs().stream()
+                .mapToInt(pack -> Math.max(1, packs.storedChunks(zone, pack)))
+                .toArray();
+        Set<ChunkId> chunks = new LinkedHashSet<>();
+        if (sizes.length > 0) {
+            chunks.add(new ChunkId(head.packs().getLast(), Math.floorMod(challenge, sizes[sizes.length - 1])));
+            int index = Math.floorMod(challenge, Arrays.stream(sizes).sum());
+            int pack = 0;
+            for (; index >= sizes[pack]; pack++) {
+                index -= sizes[pack];
+            }
+            chunks.add(new ChunkId(head.packs().get(pack), index));
+        }
+        return chunks;
+    }
+
+    private Verdict probe(NodeId mirror, Set<ChunkId> chunks) {
+        try (ZoneConnection connection = network.open(new Destination.Mirror(mirror), isolation)) {
+            if (chunks.isEmpty()) {
+                return connection.ask(new ZoneRequest.GetHead(head.zone(), Bytes32.ZERO)) instanceof ZoneReply.Head it
+                                && it.holds()
+                        ? Verdict.PASSED
+                        : Verdict.SILENT;
+            }
+            for (ChunkId id : chunks) {
+                if (!(connection.ask(new ZoneRequest.GetChunk(head.zone(), id))
+                        instanceof ZoneReply.Chunk(PackChunk chunk))) {
+                    return Verdict.SILENT;
+                }
+                // Reading the local chunk also finds damage to this copy.
+                boolean same = packs.read(head.zone().hash(), id)
+                        .filter(own -> Arrays.equals(own.bytes(), chunk.bytes()))
+                        .isPresent();
+                if (!same && !new ChunkVerifier().verifies(id, chunk)) {
+                    return Verdict.FAILED;
+                }
+            }
+            return Verdict.PASSED;
+        } catch (IOException e) {
+            return Verdict.SILENT;
+        }
+    }
+}

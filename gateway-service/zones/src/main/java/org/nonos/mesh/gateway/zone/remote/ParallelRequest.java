@@ -1,0 +1,70 @@
+package org.nonos.mesh.gateway.zone.remote;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.protocol.identity.NodeId;
+
+/** One request to several nodes at once. What is unanswered when the caller stops waiting goes on by itself. */
+final class ParallelRequest {
+
+    record Outcome(NodeId node, Optional<ZoneReply> reply) {}
+
+    private final ZoneContext context;
+    private final ZoneNetwork network;
+    private final Isolation isolation;
+    private final ZoneRequest request;
+    private final long startMillis;
+    private final BlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>();
+    private final Set<NodeId> asked = new HashSet<>();
+    private final Set<NodeId> awaited = new HashSet<>();
+
+    ParallelRequest(ZoneContext context, ZoneNetwork network, Isolation isolation, ZoneRequest request) {
+        this.context = context;
+        this.network = network;
+        this.isolation = isolation;
+        this.request = request;
+        this.startMillis = context.steadyMillis();
+    }
+
+    /** Each node is asked once. */
+    void ask(Collection<NodeId> nodes, Function<NodeId, Destination> as) {
+        for (NodeId node : nodes) {
+            if (asked.add(node)) {
+                awaited.add(node);
+                context.executor()
+                        .execute(
+                                () -> outcomes.add(new Outcome(node, network.ask(as.apply(node), isolation, request))));
+            }
+        }
+    }
+
+    boolean awaitsAny(Collection<NodeId> nodes) {
+        return !Collections.disjoint(awaited, nodes);
+    }
+
+    /** Empty once all have ended, or so much time has passed since the start. */
+    Optional<Outcome> next(long timeoutMillis) {
+        if (awaited.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            Optional<Outcome> next = Optional.ofNullable(
+                    outcomes.poll(startMillis + timeoutMillis - context.steadyMillis(), TimeUnit.MILLISECONDS));
+            next.ifPresent(it -> awaited.remove(it.node()));
+            return next;
+        } catch (InterruptedException e) {
+            throw ZoneFailure.interrupted();
+        }
+    }
+}

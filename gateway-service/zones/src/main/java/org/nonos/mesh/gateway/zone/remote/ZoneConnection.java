@@ -1,0 +1,23 @@
+package org.nonos.mesh.gateway.zone.remote;
+
+import java.io.IOException;
+import java.util.List;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+
+/** The requesting end of a stream, for one thread. */
+public interface ZoneConnection extends AutoCloseable {
+
+    /** Does not wait for the replies. */
+    void send(List<? extends ZoneRequest> requests) throws IOException;
+
+    ZoneReply receive() throws IOException;
+
+    default ZoneReply ask(ZoneRequest request) throws IOException {
+        send(List.of(request));
+        return receive();
+    }
+
+    @Override
+    void close();
+}
