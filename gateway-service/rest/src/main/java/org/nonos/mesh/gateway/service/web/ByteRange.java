@@ -8,6 +8,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRange;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpResponse;
+import reactor.core.publisher.Mono;
 
 /** The part of a body that a request asks for (RFC 9110 §14). */
 public record ByteRange(long offset, long length) {
@@ -28,7 +29,9 @@ public record ByteRange(long offset, long length) {
         long first = ranges.getFirst().getRangeStart(totalBytes);
         long last = ranges.getFirst().getRangeEnd(totalBytes);
         if (first > last) {
-            headers.set(HttpHeaders.CONTENT_RANGE, "bytes */" + totalBytes);
+            // Spring clears the content headers of an endpoint that fails.
+            response.beforeCommit(
+                    () -> Mono.fromRunnable(() -> headers.set(HttpHeaders.CONTENT_RANGE, "bytes */" + totalBytes)));
             throw new CallFailure(
                     CallFailure.Kind.OUT_OF_RANGE,
                     ErrorCodes.BAD_RANGE,
