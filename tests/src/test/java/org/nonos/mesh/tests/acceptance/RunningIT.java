@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.expose.ExposeApi;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.peer.PeerApi;
@@ -37,6 +39,7 @@ import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.admin.run.RunJson;
 import org.nonos.mesh.admin.run.RunOptions;
 import org.nonos.mesh.admin.run.RunningReport;
+import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.demo.DemoNode;
@@ -275,6 +278,34 @@ class RunningIT {
                                 Stream.of(words))
                         .toArray())
                 .out();
+    }
+
+    @Test
+    void aDeniedSiteIsNeitherViewedNorHostedNorReadUntilItIsAllowed() throws Exception {
+        String site = publish(TestModules.zip(Map.of("index.html", "unwanted".getBytes(UTF_8))), "unwanted.zip");
+        String viewed = "http://" + site + ".capsule.mesh/";
+        answers(viewed, "unwanted");
+        mesh(second.folder(), "capsule", "start", site).done();
+
+        second.client().send(MirrorApi.deny(List.of(site)));
+
+        assertThat(curl(viewed, "-i")).startsWith("HTTP/1.1 403").contains("mesh deny --undo");
+        for (Call<?> call : List.of(
+                CapsuleApi.content(site),
+                CapsuleApi.range(site, 0, 1),
+                CapsuleApi.fetch(site, FetchOptions.DEFAULT),
+                RunApi.start(site, new byte[0], RunOptions.DEFAULT))) {
+            assertThatThrownBy(() -> second.client().send(call))
+                    .hasMessageContaining("mesh deny --undo")
+                    .hasMessageNotContaining("layer failed");
+        }
+        await().atMost(TestMesh.LIMIT)
+                .untilAsserted(
+                        () -> assertThat(mesh(second.folder(), "capsule", "ps").done())
+                                .doesNotContain(site));
+
+        second.client().send(MirrorApi.allow(List.of(site)));
+        assertThat(curl(viewed)).isEqualTo("unwanted");
     }
 
     private static void webRtcIsBlocked(Browser browser) throws IOException {
