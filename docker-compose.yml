@@ -51,7 +51,7 @@ services:
       args: &build-args
         BUILD_IMAGE: ${MESH_BUILD_IMAGE:-maven:3-eclipse-temurin-25}
         SERVICE: gateway
-    mem_limit: 640m
+    mem_limit: 832m
     environment:
       <<: *settings
       # Published on the host's loopback address only, see below; Prometheus asks for it by name.
@@ -59,6 +59,7 @@ services:
       MESH_GATEWAY_ADMINHOSTS: gateway
       MESH_GATEWAY_RUNTIMESOCKET: /run/nonos-mesh-runtime/socket
       MESH_GATEWAY_ADVERTISEDENDPOINTS: ${MESH_ADVERTISED:-}
+      MESH_GATEWAY_ZONES_OPENQUOTABYTES: ${MESH_MIRROR_QUOTA:-0}
     networks: [local, peers]
     ports:
       - "${MESH_LINK_PORT:-40511}:40511/tcp"

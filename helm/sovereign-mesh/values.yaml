@@ -34,6 +34,10 @@ discovery:
   # Nodes outside this release to send our beacon to, as host:port. None is needed.
   unicastTargets: []
 
+mirror:
+  # What each node stores of strangers' encrypted zones, such as 20Gi; 0: nothing. New volumes are larger by as much.
+  quota: 0
+
 # Further settings for all six services, as environment variables (docs/deploy.md says how they are named). A service
 # refuses a setting that it does not know, so what only one layer knows goes to services.<layer>.config.
 config: {}
@@ -45,8 +49,8 @@ services:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 100m, memory: 320Mi}
-      limits: {memory: 640Mi}
+      requests: {cpu: 100m, memory: 384Mi}
+      limits: {memory: 832Mi}
   discovery:
     javaOptions: ""
     config: {}
@@ -87,6 +91,7 @@ runtime:
 persistence:
   # Without it a node loses its identity and its capsules with its pod: for trials only.
   enabled: true
+  # For records, capsules, own zones and the 2 GiB cache of zones that were read; mirror.quota is added.
   size: 10Gi
   # Empty: the cluster's default class.
   storageClass: ""

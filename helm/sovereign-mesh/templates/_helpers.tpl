@@ -95,6 +95,9 @@ state: 8645
 {{- end -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINHOSTS" (join "," (compact $hosts)) -}}
 {{- $_ := set $settings "MESH_GATEWAY_RUNTIMESOCKET" "/run/nonos-mesh-runtime/socket" -}}
+{{- with include "mesh.mirrorBytes" .root | int64 -}}
+{{- $_ := set $settings "MESH_GATEWAY_ZONES_OPENQUOTABYTES" (toString .) -}}
+{{- end -}}
 {{- /* All pods have one template, so each gets every endpoint, and the node picks that of its pod's name. */ -}}
 {{- range $ordinal, $endpoint := .root.Values.externalLinks.endpoints -}}
 {{- $_ := set $settings (printf "EXTERNAL_%s_%d" $name $ordinal | upper | replace "-" "_") (printf "%s," $endpoint) -}}
@@ -124,4 +127,39 @@ readOnlyRootFilesystem: true
 runAsNonRoot: true
 capabilities:
   drop: [ALL]
+{{- end -}}
+
+{{/* Bytes of a size such as 20GB, 20G or 1.5Ti. Units with an i are binary, as in Kubernetes and in the node's settings. */}}
+{{- define "mesh.bytes" -}}
+{{- $text := toString . | upper -}}
+{{- $units := dict "" 1 "K" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "KI" 1024 "MI" 1048576 "GI" 1073741824 "TI" 1099511627776 -}}
+{{- mulf (regexFind "^[0-9.E+]+" $text | float64) (get $units (regexFind "[KMGT]I?" $text)) | int64 -}}
+{{- end -}}
+
+{{/* After --reuse-values from an earlier chart there is no "mirror". */}}
+{{- define "mesh.mirrorBytes" -}}
+{{- include "mesh.bytes" ((.Values.mirror).quota | default 0) -}}
+{{- end -}}
+
+{{/* What a node's volume should hold. */}}
+{{- define "mesh.volumeSize" -}}
+{{- $mirror := include "mesh.mirrorBytes" . | int64 -}}
+{{- if $mirror -}}
+{{- divf (add $mirror (include "mesh.bytes" .Values.persistence.size)) 1073741824 | ceil | int64 }}Gi
+{{- else -}}
+{{- .Values.persistence.size -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Kubernetes refuses any change to the claim template of a StatefulSet, so one that exists keeps its size. */}}
+{{- define "mesh.claimSize" -}}
+{{- $installed := dict -}}
+{{- if .Release.IsUpgrade -}}
+{{- $installed = lookup "apps/v1" "StatefulSet" .Release.Namespace (include "mesh.fullname" .) -}}
+{{- end -}}
+{{- with ($installed.spec).volumeClaimTemplates -}}
+{{- (first .).spec.resources.requests.storage -}}
+{{- else -}}
+{{- include "mesh.volumeSize" . -}}
+{{- end -}}
 {{- end -}}

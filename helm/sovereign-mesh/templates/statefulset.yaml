@@ -145,7 +145,7 @@ spec:
         {{- if not .Values.persistence.enabled }}
         - name: data
           emptyDir:
-            sizeLimit: {{ .Values.persistence.size }}
+            sizeLimit: {{ include "mesh.volumeSize" . }}
         {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector:
@@ -188,5 +188,5 @@ spec:
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.persistence.size }}
+            storage: {{ include "mesh.claimSize" . }}
   {{- end }}

@@ -41,9 +41,9 @@ final class NodeCluster implements AutoCloseable {
      *
      * @param name of the compose project
      * @param jointNetwork name of an existing Docker network that the gateway also joins
-     * @param groth16 whether to opt in
+     * @param optsIn to Groth16, and to mirroring for strangers
      */
-    static NodeCluster of(String name, String realm, String jointNetwork, boolean groth16) throws IOException {
+    static NodeCluster of(String name, String realm, String jointNetwork, boolean optsIn) throws IOException {
         DockerHere.buildImages();
         int adminPort = FreePorts.tcp();
         Map<String, String> environment = Map.of(
@@ -54,7 +54,9 @@ final class NodeCluster implements AutoCloseable {
                 "MESH_REALM",
                 realm,
                 "MESH_GROTH16",
-                String.valueOf(groth16),
+                String.valueOf(optsIn),
+                "MESH_MIRROR_QUOTA",
+                optsIn ? MirroredShare.QUOTA : "",
                 "MESH_LINK_PORT",
                 String.valueOf(FreePorts.tcp()),
                 "MESH_BEACON_PORT",

@@ -268,6 +268,12 @@ class TwoClustersIT {
                         () -> assertThatThrownBy(() -> blueClient.send(start)).hasMessageContaining("called runtime"));
     }
 
+    @Test
+    @Order(9)
+    void whereOneVariableMadeAMirrorASharedFileIsStoredAndRead() throws IOException {
+        MirroredShare.check(blueClient, greenClient);
+    }
+
     private static List<String> findings(NodeClient client, String layer) {
         List<String> codes = new ArrayList<>();
         for (LayerJson each : TestMesh.fullStatus(client).layers()) {

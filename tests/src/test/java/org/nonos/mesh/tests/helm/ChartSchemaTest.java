@@ -33,6 +33,8 @@ class ChartSchemaTest {
                     {services: {gateway: {memory: 5Gi}}}            | memory
                     {services: {radio: {resources: {}}}}            | radio
                     {services: {state: null}}                       | state
+                    {mirror: {quota: 20}}                           | quota
+                    {mirror: {quota: plenty}}                       | quota
                     {persistence: {size: large}}                    | size
                     {persistence: {accessModes: []}}                | accessModes
                     {service: {port: 70000}}                        | port

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
@@ -42,7 +43,7 @@ final class MeshChart {
         return template(helm());
     }
 
-    private static TemplateCommand template(Helm chart) {
+    static TemplateCommand template(Helm chart) {
         return chart.template().withName(RELEASE).withNamespace(NAMESPACE).withKubeVersion(KUBERNETES);
     }
 
@@ -53,14 +54,21 @@ final class MeshChart {
 
     /** The pod of {@code helm test}. This binding of Helm renders no hooks, so it is rendered from a copy in which it is none. */
     static Map<String, Object> testPod(Path scratch, int replicas) throws IOException {
+        Helm copy = altered(scratch, "helm.sh/hook", "hook", "templates/tests/mesh.yaml");
+        return only(objects(template(copy).set("replicas", replicas).call()), "Pod");
+    }
+
+    /** A copy with only these templates, in which one text is replaced. */
+    static Helm altered(Path scratch, String text, String replacement, String... templates) throws IOException {
         Path copy = Files.createTempDirectory(scratch, "chart");
-        for (String file :
-                List.of("Chart.yaml", "values.yaml", "templates/_helpers.tpl", "templates/tests/mesh.yaml")) {
+        for (String file : Stream.concat(
+                        Stream.of("Chart.yaml", "values.yaml", "templates/_helpers.tpl"), Stream.of(templates))
+                .toList()) {
             Files.createDirectories(copy.resolve(file).getParent());
             Files.writeString(
-                    copy.resolve(file), Files.readString(FOLDER.resolve(file)).replace("helm.sh/hook", "hook"));
+                    copy.resolve(file), Files.readString(FOLDER.resolve(file)).replace(text, replacement));
         }
-        return only(objects(template(new Helm(copy)).set("replicas", replicas).call()), "Pod");
+        return new Helm(copy);
     }
 
     /** Parses rendered manifests; a key that occurs twice in one mapping is an error. */

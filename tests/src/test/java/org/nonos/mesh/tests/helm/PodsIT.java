@@ -30,6 +30,7 @@ import org.nonos.mesh.tests.acceptance.TestMesh;
 import org.nonos.mesh.tests.acceptance.Typed;
 import org.nonos.mesh.tests.acceptance.Uses;
 import org.nonos.mesh.tests.cluster.DockerHere;
+import org.nonos.mesh.tests.cluster.MirroredShare;
 
 /** The pods that the chart renders, run by podman. Probes, {@code fsGroup} and policies are {@link ChartRenderingTest}'s. */
 @Tag("containers")
@@ -67,6 +68,7 @@ class PodsIT {
                         .capsule()
                         .capsuleId();
                 await().atMost(LIMIT).ignoreExceptions().until(() -> fetched(second, capsule));
+                MirroredShare.check(first, second);
                 identity = second.send(NodeApi.status()).onionAddress();
             }
 
@@ -98,8 +100,10 @@ class PodsIT {
     }
 
     private void playNode(Podman podman, int node) throws IOException {
-        List<Map<String, Object>> objects =
-                MeshChart.objects(MeshChart.template().set("replicas", NODES).call());
+        List<Map<String, Object>> objects = MeshChart.objects(MeshChart.template()
+                .set("replicas", NODES)
+                .set("mirror.quota", MirroredShare.QUOTA)
+                .call());
         play(podman, at(only(objects, "StatefulSet"), "spec", "template", "spec"), name(node), node);
     }
 
