@@ -111,3 +111,27 @@ groups:
         annotations:
           summary: "The heap of {{ $labels.service }} of node {{ $labels.node }} is {{ $value | humanizePercentage }} full."
           remedy: "Give it more memory (mem_limit in compose, resources in the chart). Every table of a node is bounded; see its limits in the configuration reference."
+
+      - alert: MeshZoneUnavailable
+        expr: sum by (node) (mesh_gateway_zones{state="unavailable"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Nobody serves a zone that node {{ $labels.node }} has shared."
+          remedy: "mesh zone list names it and mesh zone show says why. Add a mirror with mesh mirror use, or share it again."
+
+      - alert: MeshMirrorNearlyFull
+        expr: sum by (node) (mesh_gateway_mirror_used_bytes) > 0.9 * (sum by (node) (mesh_gateway_mirror_quota_bytes) > 0)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} has promised more than nine tenths of its mirror quotas."
+          remedy: "A full mirror refuses new zones and versions, and keeps what it has. mesh mirror list shows which quota to raise."
+
+      - alert: MeshZoneChunksDamaged
+        expr: sum by (node) (increase(mesh_gateway_zone_events_total{event="chunk-damaged"}[1h])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} has found damaged chunks of zones on its disk."
+          remedy: "Check the disk that holds the gateway's data folder."

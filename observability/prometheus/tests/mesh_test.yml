@@ -242,3 +242,63 @@ tests:
             exp_annotations:
               summary: "Node a has 512MiB left where it stores chunks."
               remedy: "Give the volume more room. With none left the node refuses new capsules and keeps what it has acknowledged."
+
+  - name: a zone that nobody serves
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_zones{node="a",state="unavailable"}'
+        values: '1x30'
+      - series: 'mesh_gateway_zones{node="b",state="unavailable"}'
+        values: '1 1 0x30'
+      - series: 'mesh_gateway_zones{node="b",state="local"}'
+        values: '3x30'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MeshZoneUnavailable
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a}
+            exp_annotations:
+              summary: "Nobody serves a zone that node a has shared."
+              remedy: "mesh zone list names it and mesh zone show says why. Add a mirror with mesh mirror use, or share it again."
+
+  - name: a mirror that is nearly full, one with room and one that was closed
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_mirror_used_bytes{node="a"}'
+        values: '95x30'
+      - series: 'mesh_gateway_mirror_quota_bytes{node="a"}'
+        values: '100x30'
+      - series: 'mesh_gateway_mirror_used_bytes{node="b"}'
+        values: '85x30'
+      - series: 'mesh_gateway_mirror_quota_bytes{node="b"}'
+        values: '100x30'
+      - series: 'mesh_gateway_mirror_used_bytes{node="c"}'
+        values: '50x30'
+      - series: 'mesh_gateway_mirror_quota_bytes{node="c"}'
+        values: '0x30'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MeshMirrorNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a}
+            exp_annotations:
+              summary: "Node a has promised more than nine tenths of its mirror quotas."
+              remedy: "A full mirror refuses new zones and versions, and keeps what it has. mesh mirror list shows which quota to raise."
+
+  - name: damaged chunks of zones
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_zone_events_total{node="a",event="chunk-damaged"}'
+        values: '0 1x30'
+      - series: 'mesh_gateway_zone_events_total{node="b",event="chunk-damaged"}'
+        values: '4x30'
+      - series: 'mesh_gateway_zone_events_total{node="b",event="chunk-served"}'
+        values: '0+9x30'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MeshZoneChunksDamaged
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a}
+            exp_annotations:
+              summary: "Node a has found damaged chunks of zones on its disk."
+              remedy: "Check the disk that holds the gateway's data folder."
