@@ -1,9 +1,8 @@
-package org.nonos.mesh.gateway.service.web;
+package org.nonos.mesh.gateway.service.call;
 
 import io.grpc.Status;
 import java.util.Optional;
 import org.nonos.mesh.admin.ErrorCodes;
-import org.nonos.mesh.gateway.service.call.CallFailure;
 
 /** The state layer's refusal of a capsule on the deny list. */
 public final class DeniedCapsule {
