@@ -103,13 +103,12 @@ final class ShareCommand implements Callable<Integer> {
         try {
             if (dryRun) {
                 preview();
-            } else {
-                share(options);
+                return ExitCode.OK;
             }
+            return share(options);
         } catch (CtlFailure e) {
             throw SharedFiles.reworded(e);
         }
-        return ExitCode.OK;
     }
 
     /** Checked here as well as by the node, since the files are read before it is asked. */
@@ -145,7 +144,7 @@ final class ShareCommand implements Callable<Integer> {
         }
     }
 
-    private void share(ShareOptions options) throws IOException, InterruptedException {
+    private int share(ShareOptions options) throws IOException, InterruptedException {
         try (NodeClient client = node.connect()) {
             // First, so that a node that cannot invite shares nothing.
             Optional<LinkInvitation> invitation = invite ? Optional.of(new LinkInvitation(client)) : Optional.empty();
@@ -160,6 +159,7 @@ final class ShareCommand implements Callable<Integer> {
             }
             report(zone);
             invitation.ifPresent(it -> it.explain(zone, System.err));
+            return zone.state().equals("unavailable") ? ExitCode.TRY_LATER : ExitCode.OK;
         }
     }
 

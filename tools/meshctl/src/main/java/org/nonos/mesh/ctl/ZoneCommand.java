@@ -175,7 +175,9 @@ final class ZoneCommand {
             description = "Replaces a zone's working key, as after a theft; the address stays.")
     int rotate(
             @Mixin NodeOptions node,
-            @Parameters(paramLabel = "ZONE", description = ZONE + "; with a new name, this node takes the zone over")
+            @Parameters(
+                            paramLabel = "ZONE",
+                            description = ZONE + "; with a new name and --adopt, this node takes the zone over")
                     String zone,
             @Option(
                             names = "--root",

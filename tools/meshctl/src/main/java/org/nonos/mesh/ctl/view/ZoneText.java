@@ -35,6 +35,7 @@ public final class ZoneText {
                 (copies == 1 ? "1 copy on a mirror" : copies + " copies on mirrors") + " " + until
                         + "; this node may go offline";
             case "local" -> "no mirror has a copy, so the link works only while this node runs, and " + until;
+            case "unavailable" -> "stored on this node, but nobody serves it, so the link does not work yet";
             case "labels" -> "no files; the labels last " + until;
             case "placing" -> "being copied to mirrors; lasts " + until;
             case "expired" -> "expired on " + time(zone.expiresAtMillis());
