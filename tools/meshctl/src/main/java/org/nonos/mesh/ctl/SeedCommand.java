@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.MirroredZoneJson;
 import org.nonos.mesh.admin.zone.ReadApi;
@@ -61,6 +62,7 @@ final class SeedCommand implements Callable<Integer> {
                 throw new CtlFailure(ExitCode.USAGE, "--quota applies only when you begin to seed a zone");
             }
             if (stop) {
+                capsuleId.ifPresent(id -> unpin(client, id));
                 return node.change(
                         "no longer seeded; this node's copy is deleted",
                         capsuleId.map(CapsuleApi::remove).orElseGet(() -> MirrorApi.stopSeeding(text)));
@@ -81,6 +83,17 @@ final class SeedCommand implements Callable<Integer> {
         }
         ReadJson read = client.send(ReadApi.open(target.text(), false, false));
         return read.kind().equals("capsule") ? Optional.ofNullable(read.target()) : Optional.empty();
+    }
+
+    private static void unpin(NodeClient client, String id) {
+        if (client.send(CapsuleApi.show(id))
+                .publisher()
+                .equals(client.send(NodeApi.status()).onionAddress())) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "this node published the capsule, and may have the only copy; mesh capsule unpin and remove delete it");
+        }
+        client.send(CapsuleApi.unpin(id));
     }
 
     private void seedCapsule(NodeClient client, String id) {

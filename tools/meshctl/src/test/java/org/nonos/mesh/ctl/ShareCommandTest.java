@@ -138,6 +138,25 @@ class ShareCommandTest extends WithFakeZone {
     }
 
     @Test
+    void stoppingUnpinsAndDeletesACapsuleUnlessThisNodePublishedIt() {
+        String id = "ab".repeat(32);
+        String path = "capsules/" + id;
+        node.on("GET status", 200, "{\"onionAddress\":\"me\"}")
+                .once("GET " + path, 200, "{\"publisher\":\"me\"}")
+                .on("GET " + path, 200, "{\"publisher\":\"other\"}")
+                .on("DELETE " + path + "/pin", 204, "")
+                .on("DELETE " + path, 204, "");
+
+        assertFails(mesh("seed", id, "--stop"), 1, "only copy");
+        done(mesh("seed", id, "--stop"));
+
+        assertThat(node.calls())
+                .filteredOn(call -> call.method().equals("DELETE"))
+                .extracting(FakeNode.Call::target)
+                .containsExactly(path + "/pin", path);
+    }
+
+    @Test
     void seedingWaitsForTheCopyAndReportsAFailure() {
         node.on("POST seeds", 201, "{\"zoneId\":\"z\",\"state\":\"fetching\"}")
                 .once("GET mirror/zones/z", 200, "{\"failure\":\"no holder\"}")

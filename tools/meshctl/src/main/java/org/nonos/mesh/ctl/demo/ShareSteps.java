@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -13,7 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
@@ -155,11 +156,23 @@ final class ShareSteps {
                 ReadApi.names())) {
             search.accept(node.client().exchange(list.page(200, "")).json().toString());
         }
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path file : paths.filter(Files::isRegularFile).toList()) {
-                search.accept(file + Files.readString(file, ISO_8859_1));
-            }
-        }
+        readAll(folder, search);
         return found.size();
+    }
+
+    private static void readAll(Path path, Consumer<String> search) throws IOException {
+        try {
+            if (Files.isRegularFile(path)) {
+                search.accept(path + Files.readString(path, ISO_8859_1));
+            } else if (Files.isDirectory(path)) {
+                try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
+                    for (Path child : children) {
+                        readAll(child, search);
+                    }
+                }
+            }
+        } catch (NoSuchFileException e) {
+            // The running node has deleted it meanwhile.
+        }
     }
 }
