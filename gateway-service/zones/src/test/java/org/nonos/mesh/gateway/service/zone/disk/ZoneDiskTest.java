@@ -1,0 +1,64 @@
+package org.nonos.mesh.gateway.service.zone.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
+import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+
+class ZoneDiskTest {
+    private static final Bytes32 A = Hashes.sha256(new byte[] {1});
+    private static final Bytes32 B = Hashes.sha256(new byte[] {2});
+    private static final RowFormat<String> TEXT = new RowFormat<>((text, out) -> out.text(text), in -> in.text(100));
+    private static final PackChunk CHUNK = new PackChunk(new byte[PackChunk.BYTES]);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void rowsAreEncryptedAndBoundToTheirKey() throws IOException {
+        FileTables tables = new FileTables(folder, A.toArray(), new SecureRandom());
+        tables.open("t", TEXT).put(A, "the marker");
+        Path moved = Files.copy(folder.resolve("t/" + A.hex()), folder.resolve("t/" + B.hex()));
+        assertThat(Files.readString(moved, StandardCharsets.ISO_8859_1)).doesNotContain("marker");
+        assertThat(tables.open("t", TEXT).values()).containsExactly("the marker");
+        assertThat(tables.hasDamage()).isTrue();
+    }
+
+    @Test
+    void aTruncatedPackKeepsItsOtherChunksReadable() throws IOException {
+        FilePackStore store = new FilePackStore(folder, () -> {});
+        Stream.of(1, 0, 0, 1).forEach(index -> store.append(A, new ChunkId(B, index), CHUNK, 2));
+        assertThat(store.has(A, B)).isTrue();
+        try (FileChannel file =
+                FileChannel.open(folder.resolve(A.hex() + "-" + B.hex() + "-2"), StandardOpenOption.WRITE)) {
+            file.truncate(100_000);
+        }
+        assertThat(store.read(A, new ChunkId(B, 1))).isEmpty();
+        assertThat(store.read(A, new ChunkId(B, 0))).isPresent();
+        assertThat(store.has(A, B)).isFalse();
+    }
+
+    @Test
+    void theCacheStaysWithinItsSizeAndDoesNotEvictWhatIsBeingRead() {
+        new FileChunkCache(folder, 2L * PackChunk.BYTES).put(new ChunkId(A, 0), CHUNK, List.of(A));
+        FileChunkCache cache = new FileChunkCache(folder, 2L * PackChunk.BYTES);
+        assertThat(cache.get(new ChunkId(A, 0))).isPresent();
+        IntStream.range(0, 3).forEach(index -> cache.put(new ChunkId(B, index), CHUNK, List.of(B)));
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder(B.hex() + "-0", B.hex() + "-1");
+    }
+}

@@ -1,0 +1,91 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+
+/**
+ * Ninety days without the owner, in hourly steps. Directories and mirrors are home machines: online 70 % of the time, absent for 8
+ * hours on average, and replaced by an empty newcomer after 120 days on average.
+ */
+class AvailabilityTest {
+    private static final int ZONES = Integer.getInteger("zone.count", 12);
+    private static final int MACHINES = 4 * ZONES;
+    private static final long SEED = Long.getLong("zone.seed", 1);
+    private static final double ONLINE = 0.7;
+    private static final double RETURNS_PER_HOUR = 1.0 / 8;
+    private static final double DIES_PER_HOUR = 1.0 / (120 * 24);
+
+    @Test
+    void withRepairZonesAreReadableInDays80To90() {
+        assertThat(readableShare(true)).isGreaterThanOrEqualTo(0.99);
+    }
+
+    /** Each of five copies is then online with probability 0.7 · e^(−85/120). */
+    @Test
+    void withoutRepairTheyAreNot() {
+        double expected = 1 - Math.pow(1 - ONLINE * Math.exp(-85.0 / 120), 5);
+        assertThat(readableShare(false)).isLessThan(0.99).isCloseTo(expected, within(0.6 / Math.sqrt(ZONES)));
+    }
+
+    private static double readableShare(boolean repair) {
+        ZoneLimits limits = new ZoneLimits(1L << 30, 4_096, 32, 64, repair);
+        Random churn = new Random(SEED);
+        try (VirtualMesh mesh = new VirtualMesh(Optional.empty(), SEED)) {
+            List<VirtualNode> machines = Stream.generate(() -> mesh.add(limits))
+                    .limit(MACHINES)
+                    .collect(Collectors.toCollection(ArrayList::new));
+            machines.forEach(it -> it.online = churn.nextDouble() < ONLINE);
+            VirtualNode owner = mesh.add();
+            List<String> links = IntStream.range(0, ZONES)
+                    .mapToObj(i -> owner.share("zone" + i, mesh.bytes(100)))
+                    .toList();
+            mesh.nodes.remove(owner.id);
+            long reads = 0;
+            long readable = 0;
+            for (int hour = 1; hour < 90 * 24; hour++) {
+                machines.replaceAll(it -> {
+                    it.online ^= churn.nextDouble() < RETURNS_PER_HOUR * (it.online ? (1 - ONLINE) / ONLINE : 1);
+                    return churn.nextDouble() < DIES_PER_HOUR && mesh.nodes.remove(it.id) != null
+                            ? mesh.add(limits)
+                            : it;
+                });
+                mesh.advance(Intervals.HOUR);
+                if (hour >= 80 * 24) {
+                    // Not listed in the mesh, and without any memory: a first-time reader.
+                    owner.restart();
+                    reads += links.size();
+                    readable +=
+                            links.stream().filter(link -> canRead(owner, link)).count();
+                }
+            }
+            double copies = links.stream()
+                    .mapToLong(link ->
+                            machines.stream().filter(it -> it.holds(link)).count())
+                    .average()
+                    .orElseThrow();
+            System.out.printf(
+                    "seed %d, repair %b: %d of %d reads succeed; %.1f copies at the end%n",
+                    SEED, repair, readable, reads, copies);
+            return (double) readable / reads;
+        }
+    }
+
+    private static boolean canRead(VirtualNode reader, String link) {
+        try {
+            return reader.get(link).length == 100;
+        } catch (ZoneFailure e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.nonos.mesh.gateway.zone.message.ReplyCodec;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.remote.BytePipe;
+import org.nonos.mesh.protocol.wire.ByteReader;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+
+/** Gives a server these messages, and collects its replies. */
+final class ScriptedPipe implements BytePipe {
+    final List<ZoneReply> replies = new ArrayList<>();
+
+    private final ByteReader in;
+    private final Runnable beforeEnd;
+
+    /** @param beforeEnd runs after the last reply, while the stream is still open */
+    ScriptedPipe(List<byte[]> messages, Runnable beforeEnd) {
+        ByteWriter all = new ByteWriter();
+        messages.forEach(it -> all.u32(it.length).bytes(it));
+        this.in = new ByteReader(all.toArray());
+        this.beforeEnd = beforeEnd;
+    }
+
+    @Override
+    public byte[] readExactly(int count) throws IOException {
+        if (in.remaining() == 0) {
+            beforeEnd.run();
+            throw new EOFException();
+        }
+        return in.bytes(count);
+    }
+
+    @Override
+    public void write(byte[] bytes) {
+        replies.add(ReplyCodec.decode(Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length))
+                .asOptional()
+                .orElseThrow());
+    }
+
+    @Override
+    public void close() {}
+}

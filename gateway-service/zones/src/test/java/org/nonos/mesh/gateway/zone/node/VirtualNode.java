@@ -1,0 +1,242 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
+import org.nonos.mesh.gateway.zone.message.Ticket;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.mirror.Grant;
+import org.nonos.mesh.gateway.zone.owner.HiddenServices;
+import org.nonos.mesh.gateway.zone.owner.OwnedZone;
+import org.nonos.mesh.gateway.zone.owner.ShareRequest;
+import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
+import org.nonos.mesh.gateway.zone.reader.ReadTable;
+import org.nonos.mesh.gateway.zone.remote.ZoneNode;
+import org.nonos.mesh.gateway.zone.remote.ZoneServer;
+import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.ZoneEntry;
+import org.nonos.mesh.zone.ZoneLink;
+
+/** One node of a {@link VirtualMesh}, with what a user does on it. */
+final class VirtualNode implements HiddenServices {
+    private static final Set<String> WRITES = Set.of("put", "remove", "append", "commit", "retain", "close");
+
+    /** The end of a process: nothing that it does afterwards reaches the disk. */
+    static final class Killed extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    final NodeId id;
+    final Map<ServiceAddress, ZoneServer> services = new ConcurrentHashMap<>();
+    final VirtualNetwork network;
+    NodeRoles roles;
+    ZoneContext context;
+    ZoneStorage storage;
+    volatile boolean online;
+    volatile int partition;
+    volatile UnaryOperator<ZoneReply> tamper = UnaryOperator.identity();
+
+    long lastSeenMillis;
+    int writesUntilKilled;
+
+    private final VirtualMesh mesh;
+    private final IdentityKey key;
+    private final ZoneLimits limits;
+    private final long bornMillis;
+    private final Map<ZoneEvent, Long> events = new ConcurrentHashMap<>();
+
+    VirtualNode(VirtualMesh mesh, IdentityKey key, ZoneLimits limits) {
+        this.mesh = mesh;
+        this.key = key;
+        this.id = key.nodeId();
+        this.limits = limits;
+        this.bornMillis = mesh.clock.get();
+        this.network = new VirtualNetwork(mesh, this);
+    }
+
+    /** With nothing but what is on its disk. */
+    void restart() {
+        online = true;
+        writesUntilKilled = Integer.MAX_VALUE;
+        services.clear();
+        context = new ZoneContext(
+                key,
+                VirtualMesh.REALM,
+                mesh.clock::get,
+                mesh.clock::get,
+                mesh.random,
+                Runnable::run,
+                event -> events.merge(event, 1L, Long::sum),
+                0);
+        storage = mesh.folder.isEmpty()
+                ? MemoryStorage.create()
+                : mortal(ZoneDisk.open(folder(), key, 1L << 30, new SecureRandom(), () -> {})
+                        .storage());
+        roles = NodeRoles.open(context, network, this, storage, limits);
+        roles.ownerUpkeep().start();
+    }
+
+    private ZoneStorage mortal(ZoneStorage disk) {
+        return new ZoneStorage(
+                mortal(RowTable.Source.class, disk.keys()),
+                mortal(RowTable.Source.class, disk.records()),
+                mortal(PackStore.class, disk.ownPacks()),
+                mortal(PackStore.class, disk.mirroredPacks()),
+                disk.cache());
+    }
+
+    private <T> T mortal(Class<T> type, Object real) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                    if (WRITES.contains(method.getName()) && --writesUntilKilled < 0) {
+                        online = false;
+                        throw new Killed();
+                    }
+                    try {
+                        Object result = method.invoke(real, arguments);
+                        return result instanceof RowTable || result instanceof PackStore.Draft
+                                ? mortal(method.getReturnType(), result)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
+    }
+
+    Path folder() {
+        return mesh.folder.orElseThrow().resolve(id.shortName());
+    }
+
+    ZoneNode listing() {
+        return new ZoneNode(id, "", true, roles.mirror().grants().open().quotaBytes() > 0, bornMillis);
+    }
+
+    long count(ZoneEvent event) {
+        return events.getOrDefault(event, 0L);
+    }
+
+    Grant invite(VirtualNode friend, long quotaBytes) {
+        Ticket ticket = roles.mirror().grants().invite(quotaBytes, "");
+        friend.roles.useMirror(ticket);
+        return roles.mirror().grants().ofTicket(ticket.secret()).orElseThrow();
+    }
+
+    /** Returns the link of a folder with the one file {@code f}; an empty name makes a plain share. */
+    String share(String name, byte[] content) {
+        return share(name, new TreeMap<>(Map.of("f", content)));
+    }
+
+    /** A path that ends in a slash is a folder. */
+    String share(String name, SortedMap<String, byte[]> files) {
+        try {
+            Bytes32 zone = roles.owner()
+                    .share(
+                            new ShareRequest(
+                                    Petname.parse(name).asOptional(), Optional.empty(), Optional.empty(), false, false),
+                            sink -> {
+                                for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                                    ZoneEntry.Kind kind =
+                                            file.getKey().endsWith("/") ? ZoneEntry.Kind.FOLDER : ZoneEntry.Kind.FILE;
+                                    sink.add(
+                                            new ZoneEntry(
+                                                    file.getKey().replaceAll("/$", ""), kind, file.getValue().length),
+                                            new ByteArrayInputStream(file.getValue()));
+                                }
+                            });
+            return ZoneLink.to(roles.owned().require(zone).address()).secretText();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void setLabel(String zone, String label, String target) {
+        roles.owner()
+                .setLabel(
+                        roles.owner().target(Optional.of(roles.ownName(zone))),
+                        new Label(label),
+                        Optional.of(roles.typed().target(target)));
+    }
+
+    OwnedZone owned(String target) {
+        return roles.typed().requireOwned(target);
+    }
+
+    ZoneStatus status(String target) {
+        return roles.ownerUpkeep().statuses().of(owned(target).hash());
+    }
+
+    boolean holds(String link) {
+        return roles.mirror()
+                .find(roles.typed().zone(link))
+                .filter(it -> it.isActive() && roles.mirror().missingBytes(it) == 0)
+                .isPresent();
+    }
+
+    ReadTable.Read open(String target) {
+        ZoneLink link = roles.resolver().linkOf(target);
+        return roles.reads().open(roles.resolver().find(link, false), link.path(), false);
+    }
+
+    /** All files, joined. */
+    byte[] get(String target) {
+        return get(open(target), 0, 0);
+    }
+
+    byte[] get(ReadTable.Read read, int from, long offset) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        roles.reads()
+                .download(
+                        read,
+                        reader -> read.selection()
+                                .orElseThrow()
+                                .copy(
+                                        reader,
+                                        from,
+                                        offset,
+                                        (entry, content) -> all.write(content.readNBytes((int) entry.bytes()))));
+        return all.toByteArray();
+    }
+
+    @Override
+    public ServiceAddress addressOf(Bytes32 zone) {
+        return ServiceAddress.of(Hashes.sha256(id.toArray(), zone.toArray()));
+    }
+
+    @Override
+    public void start(Bytes32 zone, ZoneServer server) {
+        services.put(addressOf(zone), server);
+    }
+
+    @Override
+    public void stop(Bytes32 zone) {
+        services.remove(addressOf(zone));
+    }
+
+    @Override
+    public boolean awaitReachable(Bytes32 zone) {
+        return true;
+    }
+}

@@ -1,0 +1,70 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.MirrorClient;
+
+/** An owner, a mirror that has invited nobody yet, and a reader, each with a real folder. */
+abstract class WithMesh {
+    static final int MB = 1_000_000;
+    static final byte[] FIRST = {1};
+    static final byte[] SECOND = {2};
+    static final byte[] THIRD = {3};
+
+    @TempDir
+    Path temp;
+
+    VirtualMesh mesh;
+    VirtualNode owner;
+    VirtualNode mirror;
+    VirtualNode reader;
+
+    @BeforeEach
+    void start() {
+        mesh = new VirtualMesh(Optional.of(temp), 1);
+        owner = mesh.add();
+        mirror = mesh.add();
+        reader = mesh.add();
+    }
+
+    @AfterEach
+    void stop() {
+        mesh.close();
+    }
+
+    static void assertFails(ZoneFailure.Reason reason, Runnable work) {
+        assertThatThrownBy(work::run)
+                .isInstanceOfSatisfying(
+                        ZoneFailure.class,
+                        e -> assertThat(e.reason()).as(e.sentence()).isEqualTo(reason));
+    }
+
+    static ZoneReply corrupt(ZoneReply reply) {
+        if (reply instanceof ZoneReply.Chunk(PackChunk chunk)) {
+            chunk.bytes()[PackChunk.PROOF_BYTES] ^= 1;
+        }
+        return reply;
+    }
+
+    /** As anybody who has the head and its packs could. */
+    MirrorClient.Result upload(String link, VirtualNode to) {
+        return new MirrorClient(
+                        owner.context,
+                        owner.network,
+                        Isolation.PUBLIC,
+                        owner.storage.ownPacks(),
+                        owner.owned(link).head())
+                .keep(to.id, ZoneRequest.Mode.UPLOAD, new byte[0], (_, _) -> {});
+    }
+}
