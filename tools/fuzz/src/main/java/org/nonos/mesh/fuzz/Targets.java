@@ -11,6 +11,7 @@ public final class Targets {
                     RecordTargets.all(),
                     CapsuleTargets.all(),
                     ZoneTargets.all(),
+                    MirrorTargets.all(),
                     AirTargets.all(),
                     AddressTargets.all(),
                     OnionTargets.all(),

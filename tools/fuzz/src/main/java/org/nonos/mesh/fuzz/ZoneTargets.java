@@ -25,7 +25,7 @@ import org.nonos.mesh.zone.ZoneVersion;
 final class ZoneTargets {
 
     /** Key generation and two hybrid signatures in the JDK, whose ML-DSA allocates its matrices each time. */
-    private static final Bound HYBRID = new Bound(8 << 20, 32);
+    static final Bound HYBRID = new Bound(8 << 20, 32);
     /** A text is copied by each step that cleans it, and may have several links with invitations. */
     private static final Bound PASTED = new Bound(64 * 1_024, 256);
 
