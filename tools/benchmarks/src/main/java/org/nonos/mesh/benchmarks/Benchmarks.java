@@ -9,6 +9,7 @@ import org.nonos.mesh.benchmarks.groth16.BesideSnarkjs;
 import org.nonos.mesh.benchmarks.micro.Micro;
 import org.nonos.mesh.benchmarks.node.CircuitBuild;
 import org.nonos.mesh.benchmarks.node.LegLoss;
+import org.nonos.mesh.benchmarks.node.Sharing;
 import org.nonos.mesh.benchmarks.node.StartUp;
 import org.nonos.mesh.benchmarks.node.Transfer;
 import org.nonos.mesh.benchmarks.onion.FareCost;
@@ -31,6 +32,7 @@ public final class Benchmarks implements Callable<Integer> {
 
     private static final Set<String> NAMES = Set.of(
             "transfer",
+            "share",
             "legs",
             "circuits",
             "held",
@@ -55,16 +57,20 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "transfer, legs, circuits, held, startup, onion, flood, groth16, micro, or all of these; rotation,"
-                            + " reconcile, records, runs, fountain, fares")
+                            + " reconcile, records, runs, fountain, fares, share")
     Set<String> names = Set.of();
 
     @Option(
             names = "--megabytes",
             defaultValue = "64",
-            description = "size of a capsule in transfer and legs and of the first download in onion (default: 64)")
+            description =
+                    "size of a capsule in transfer, share and legs and of the first download in onion (default: 64)")
     long megabytes = 64;
 
-    @Option(names = "--runs", defaultValue = "5", description = "runs of transfer, legs and startup (default: 5)")
+    @Option(
+            names = "--runs",
+            defaultValue = "5",
+            description = "runs of transfer, share, legs and startup (default: 5)")
     int runs = 5;
 
     @Option(
@@ -134,6 +140,9 @@ public final class Benchmarks implements Callable<Integer> {
         }
         if (all || names.contains("flood")) {
             tables.append(Flood.run(system).markdown());
+        }
+        if (names.contains("share")) {
+            tables.append(Sharing.run(megabytes * 1_000_000, runs).markdown());
         }
         if (names.contains("rotation")) {
             tables.append(Rotation.run(minutes).markdown());

@@ -18,6 +18,10 @@ public final class Jars {
         return runnable(root().resolve("node"));
     }
 
+    public static Path launcher() {
+        return root().resolve("mesh");
+    }
+
     public static Path service(Layer layer) {
         return runnable(root().resolve(layer.id() + "-service"));
     }

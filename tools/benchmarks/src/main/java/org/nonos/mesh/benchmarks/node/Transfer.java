@@ -82,7 +82,7 @@ public final class Transfer {
         requireSame(hash, fetcher, id);
     }
 
-    private static boolean knows(DemoNode node, String id) {
+    static boolean knows(DemoNode node, String id) {
         for (JsonNode capsule : node.client().get("capsules?limit=200").path("items")) {
             if (capsule.path("capsuleId").asString("").equals(id)) {
                 return true;
@@ -122,7 +122,7 @@ public final class Transfer {
         return id;
     }
 
-    private static String writeRandom(Path file, long bytes, int seed) throws IOException {
+    static String writeRandom(Path file, long bytes, int seed) throws IOException {
         Random random = new Random(seed);
         MessageDigest digest = Hashes.newSha256();
         byte[] block = new byte[1 << 16];
@@ -150,7 +150,7 @@ public final class Transfer {
         }
     }
 
-    private static double seconds(long sinceNanos) {
+    static double seconds(long sinceNanos) {
         return (System.nanoTime() - sinceNanos) / 1e9;
     }
 
