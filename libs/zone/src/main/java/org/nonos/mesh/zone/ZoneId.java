@@ -11,10 +11,12 @@ public final class ZoneId {
     public static final int BYTES = 20;
 
     private final byte[] bytes;
+    private final Bytes32 hash;
 
     /** Takes the first {@link #BYTES} bytes. */
     ZoneId(byte[] source) {
         this.bytes = Arrays.copyOf(source, BYTES);
+        this.hash = Hashes.domain("zone-hash", bytes);
     }
 
     public static Decoded<ZoneId> decode(byte[] bytes) {
@@ -25,7 +27,7 @@ public final class ZoneId {
 
     /** Names the zone in stores and deny lists. Unlike the id, it allows no lookup. */
     public Bytes32 hash() {
-        return Hashes.domain("zone-hash", bytes);
+        return hash;
     }
 
     public byte[] toArray() {

@@ -30,14 +30,14 @@ public final class Schedule {
         dueMillis.merge(zone, context.steadyMillis() + delayMillis, Math::min);
     }
 
-    /** About the usual delay after a success; after failures, one that doubles up to an hour. */
+    /** About the usual delay after a success; after failures, one that doubles up to that. */
     public synchronized long delayAfter(Bytes32 zone, boolean success, long usualMillis) {
         if (success) {
             backoffMillis.remove(zone);
             return context.jitter(usualMillis);
         }
         return context.jitter(
-                backoffMillis.merge(zone, FIRST_RETRY_MILLIS, (last, _) -> Math.min(2 * last, Intervals.HOUR)));
+                backoffMillis.merge(zone, FIRST_RETRY_MILLIS, (last, _) -> Math.min(2 * last, usualMillis)));
     }
 
     /** @param visit returns the delay until the next one */

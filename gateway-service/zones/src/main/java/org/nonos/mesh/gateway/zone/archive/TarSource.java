@@ -31,7 +31,7 @@ public record TarSource(InputStream archive, Function<String, SecretScanner> sca
         SecretScanner names = scanners.apply("");
         long contentEnd = 0;
         for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-            String path = entry.getName().replaceAll("^\\./|/$", "");
+            String path = entry.getName().replaceAll("^\\./|/\\z", "");
             if (!path.isEmpty() || !entry.isDirectory()) {
                 byte[] line = (path + "\n").getBytes(UTF_8);
                 names.update(line, 0, line.length);

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -168,10 +169,14 @@ public final class HeadDirectory {
         ZoneHead head = answers.above(listing.get().head()).orElse(listing.get().head());
         put(head, List.of());
         List<NodeId> lacking = answers.lacking(head);
-        return schedule.delayAfter(
-                zone,
-                client.put(head, listing.get().holders(), lacking, List.of()).containsAll(lacking),
-                Intervals.DAY);
+        Set<NodeId> stored = client.put(
+                head,
+                listing.get().holders(),
+                lacking.stream().filter(answers.reached()::contains).toList(),
+                List.of());
+        boolean mostHaveIt =
+                2 * (lacking.size() - stored.size()) < answers.directories().size();
+        return schedule.delayAfter(zone, mostHaveIt, Intervals.DAY);
     }
 
     private synchronized Optional<Listing> unlessObsolete(Bytes32 zone) {

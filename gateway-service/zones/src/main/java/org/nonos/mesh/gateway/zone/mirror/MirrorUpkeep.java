@@ -94,7 +94,7 @@ public final class MirrorUpkeep {
         if (mirrored.serves(store.packs())) {
             attempt(zone, () -> maintain(mirrored, answers.get()));
         }
-        boolean heard = answers.get().byNode().keySet().stream().anyMatch(node -> !node.equals(context.self()));
+        boolean heard = answers.get().reached().stream().anyMatch(node -> !node.equals(context.self()));
         long delayMillis = schedule.delayAfter(
                 zone, heard && store.missingBytes(mirrored) == 0 && !failures.containsKey(zone), Intervals.HOUR);
         long leftMillis = mirrored.highest().expiresAtMillis() - context.nowMillis();
@@ -184,6 +184,7 @@ public final class MirrorUpkeep {
         Predicate<Holder> own = HolderRecords.validFor(head, context.nowMillis() + Intervals.DAY)
                 .and(it -> it.holder().equals(context.self()));
         List<NodeId> lacking = answers.directories().stream()
+                .filter(answers.reached()::contains)
                 .filter(node -> !answers.answered(
                         node,
                         it -> it.head().equals(head) && it.holders().stream().anyMatch(own)))

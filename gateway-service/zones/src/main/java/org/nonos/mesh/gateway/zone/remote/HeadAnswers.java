@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +17,8 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.zone.ZoneHead;
 
 /** What a lookup found. Every head is of the zone and realm that were asked for. */
-public record HeadAnswers(ZoneContext context, List<NodeId> directories, Map<NodeId, NodeAnswer> byNode) {
+public record HeadAnswers(
+        ZoneContext context, List<NodeId> directories, Set<NodeId> reached, Map<NodeId, NodeAnswer> byNode) {
 
     /** @param holds whether the node says that it has the head's packs */
     public record NodeAnswer(ZoneHead head, boolean holds, List<Holder> holders) {}

@@ -48,7 +48,8 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
             Optional<ZoneHead> known,
             Collection<NodeId> knownMirrors,
             Predicate<HeadAnswers.NodeAnswer> counts) {
-        HeadAnswers answers = new HeadAnswers(context, network.ring().directories(zone), new LinkedHashMap<>());
+        HeadAnswers answers =
+                new HeadAnswers(context, network.ring().directories(zone), new HashSet<>(), new LinkedHashMap<>());
         Set<NodeId> mirrors = new LinkedHashSet<>(knownMirrors);
         ParallelRequest request = send(
                 new ZoneRequest.GetHead(zone, known.map(ZoneHead::hash).orElse(Bytes32.ZERO)),
@@ -63,6 +64,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 break;
             }
             NodeId node = next.get().node();
+            next.get().reply().ifPresent(_ -> answers.reached().add(node));
             next.get().reply().flatMap(reply -> answerOf(reply, zone, known)).ifPresent(answer -> {
                 answers.byNode().put(node, answer);
                 if (counts.test(answer)) {

@@ -28,17 +28,19 @@ class AvailabilityTest {
 
     @Test
     void withRepairZonesAreReadableInDays80To90() {
-        assertThat(readableShare(true)).isGreaterThanOrEqualTo(0.99);
+        assertThat(simulate(true).readable()).isGreaterThanOrEqualTo(0.99);
     }
 
-    /** Each of five copies is then online with probability 0.7 · e^(−85/120). */
     @Test
     void withoutRepairTheyAreNot() {
-        double expected = 1 - Math.pow(1 - ONLINE * Math.exp(-85.0 / 120), 5);
-        assertThat(readableShare(false)).isLessThan(0.99).isCloseTo(expected, within(0.6 / Math.sqrt(ZONES)));
+        Outcome outcome = simulate(false);
+        assertThat(outcome.readable()).isLessThan(0.99).isCloseTo(outcome.expected(), within(0.05));
     }
 
-    private static double readableShare(boolean repair) {
+    /** @param expected the mean of 1 − 0.3^k, where k copies have survived */
+    private record Outcome(double readable, double expected) {}
+
+    private static Outcome simulate(boolean repair) {
         ZoneLimits limits = new ZoneLimits(1L << 30, 4_096, 32, 64, repair);
         Random churn = new Random(SEED);
         try (VirtualMesh mesh = new VirtualMesh(Optional.empty(), SEED)) {
@@ -51,8 +53,9 @@ class AvailabilityTest {
                     .mapToObj(i -> owner.share("zone" + i, mesh.bytes(100)))
                     .toList();
             mesh.nodes.remove(owner.id);
-            long reads = 0;
+
             long readable = 0;
+            List<Long> copies = new ArrayList<>();
             for (int hour = 1; hour < 90 * 24; hour++) {
                 machines.replaceAll(it -> {
                     it.online ^= churn.nextDouble() < RETURNS_PER_HOUR * (it.online ? (1 - ONLINE) / ONLINE : 1);
@@ -64,20 +67,19 @@ class AvailabilityTest {
                 if (hour >= 80 * 24) {
                     // Not listed in the mesh, and without any memory: a first-time reader.
                     owner.restart();
-                    reads += links.size();
+                    links.forEach(link -> copies.add(
+                            machines.stream().filter(it -> it.holds(link)).count()));
                     readable +=
                             links.stream().filter(link -> canRead(owner, link)).count();
                 }
             }
-            double copies = links.stream()
-                    .mapToLong(link ->
-                            machines.stream().filter(it -> it.holds(link)).count())
-                    .average()
-                    .orElseThrow();
             System.out.printf(
-                    "seed %d, repair %b: %d of %d reads succeed; %.1f copies at the end%n",
-                    SEED, repair, readable, reads, copies);
-            return (double) readable / reads;
+                    "seed %d, repair %b: %d of %d reads succeed, with %.1f copies on average%n",
+                    SEED, repair, readable, copies.size(), copies.stream().collect(Collectors.averagingLong(k -> k)));
+            return new Outcome(
+                    (double) readable / copies.size(),
+                    copies.stream()
+                            .collect(Collectors.averagingDouble(k -> 1 - Math.pow(1 - ONLINE, k.doubleValue()))));
         }
     }
 

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.node;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.nonos.mesh.gateway.zone.remote.ZoneRing;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** The zone roles of several nodes in virtual time. A request is a method call, so there are no circuits and no delays. */
 final class VirtualMesh implements AutoCloseable {
@@ -25,6 +27,9 @@ final class VirtualMesh implements AutoCloseable {
     final Random random;
     final AtomicLong clock = new AtomicLong(1_780_000_000_000L);
     final Map<NodeId, VirtualNode> nodes = new LinkedHashMap<>();
+
+    /** By link, which is slow to parse. */
+    final Map<String, Bytes32> hashes = new HashMap<>();
 
     /** Empty for a mesh without disks, which also skips the codecs. */
     final Optional<Path> folder;

@@ -190,7 +190,7 @@ final class VirtualNode implements HiddenServices {
 
     boolean holds(String link) {
         return roles.mirror()
-                .find(roles.typed().zone(link))
+                .find(mesh.hashes.computeIfAbsent(link, roles.typed()::zone))
                 .filter(it -> it.isActive() && roles.mirror().missingBytes(it) == 0)
                 .isPresent();
     }
