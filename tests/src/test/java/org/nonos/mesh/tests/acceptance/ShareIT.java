@@ -133,6 +133,7 @@ class ShareIT {
         owner.kill();
         Files.move(owner.folder(), work.resolve("lost"));
         typed(owner, "restore", work.resolve("keys")).done();
+        Files.copy(work.resolve("lost/gateway/admin-token"), owner.folder().resolve("gateway/admin-token"));
         restart(owner);
         Files.writeString(folder.resolve("new"), MARKER);
         assertThat(typed(owner, "share", folder, "--as", "photos").done()).isEqualTo(link);

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param zoneId {@code zone:} and a hash, which gives no access
  * @param name null for a plain share, which is not renewed
  * @param version {@code EPOCH.REVISION}
- * @param state {@code placing}, {@code mirrored}, {@code local} (readable only while this node runs), {@code labels} (no files),
- *     {@code unavailable}, {@code expired} or {@code withdrawn}
+ * @param state placing, mirrored, local (readable only while this node runs), labels (no files),
+ *     unavailable, expired or withdrawn
  * @param entries files and folders
  * @param addedBytes what the last version added to the stored packs
  * @param retainedBytes deleted content that readers can still decrypt

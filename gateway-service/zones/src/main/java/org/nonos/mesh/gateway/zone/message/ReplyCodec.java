@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.message;
 
+import java.util.List;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -15,6 +16,16 @@ public final class ReplyCodec {
     private static final int QUOTA = 134;
     private static final int REFUSED = 255;
 
+    /** By their number on the wire. */
+    private static final List<ZoneReply.Refusal> REFUSALS = List.of(
+            ZoneReply.Refusal.NOT_UNDERSTOOD,
+            ZoneReply.Refusal.NOT_HELD,
+            ZoneReply.Refusal.NO_CONSENT,
+            ZoneReply.Refusal.FULL,
+            ZoneReply.Refusal.OUTDATED,
+            ZoneReply.Refusal.BUSY,
+            ZoneReply.Refusal.INVALID);
+
     private ReplyCodec() {}
 
     public static byte[] encode(ZoneReply reply) {
@@ -28,7 +39,7 @@ public final class ReplyCodec {
             case ZoneReply.Stored it -> Fields.writeList(out.u8(STORED), it.chunks(), count -> out.u32(count));
             case ZoneReply.Chunk it -> out.u8(CHUNK).bytes(it.chunk().bytes());
             case ZoneReply.Quota it -> out.u8(QUOTA).u63(it.quotaBytes()).u63(it.usedBytes());
-            case ZoneReply.Refusal it -> out.u8(REFUSED).u8(it.ordinal());
+            case ZoneReply.Refusal it -> out.u8(REFUSED).u8(REFUSALS.indexOf(it));
         }
         return out.toArray();
     }
@@ -52,7 +63,7 @@ public final class ReplyCodec {
                 new ZoneReply.Stored(Fields.readList(
                         in, RequestCodec.MAX_PACKS, () -> Fields.readCount(in, PackChunk.MAX_PER_PACK)));
             case QUOTA -> new ZoneReply.Quota(in.u63(), in.u63());
-            case REFUSED -> ZoneReply.Refusal.values()[below(in, ZoneReply.Refusal.values().length)];
+            case REFUSED -> REFUSALS.get(below(in, REFUSALS.size()));
             default -> {
                 in.fail(RequestCodec.UNKNOWN_TYPE, "no such reply");
                 yield ZoneReply.Refusal.NOT_UNDERSTOOD;

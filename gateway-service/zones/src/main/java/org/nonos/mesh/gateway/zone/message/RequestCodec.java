@@ -26,6 +26,10 @@ public final class RequestCodec {
     private static final int GET_CHUNK = 5;
     private static final int CHECK_TICKET = 6;
 
+    /** By their number on the wire. */
+    private static final List<ZoneRequest.Mode> MODES =
+            List.of(ZoneRequest.Mode.UPLOAD, ZoneRequest.Mode.FETCH, ZoneRequest.Mode.TEMPORARY);
+
     private RequestCodec() {}
 
     /** Whether decoding takes milliseconds. */
@@ -41,7 +45,10 @@ public final class RequestCodec {
             case ZoneRequest.PutHead it ->
                 Fields.writeRecords(out.u8(PUT_HEAD).bytes(it.head().encode()), it.holders(), Holder::encode);
             case ZoneRequest.Keep it -> {
-                out.u8(KEEP).bytes(it.head().encode()).u8(it.mode().ordinal()).var(it.ticket());
+                out.u8(KEEP)
+                        .bytes(it.head().encode())
+                        .u8(MODES.indexOf(it.mode()))
+                        .var(it.ticket());
                 Fields.writeRecords(out, it.manifests(), Manifest::encode);
             }
             case ZoneRequest.PutChunk it ->
@@ -74,11 +81,11 @@ public final class RequestCodec {
         int mode = in.u8();
         byte[] ticket = in.var(Ticket.SECRET_BYTES);
         List<Manifest> manifests = Fields.readRecords(in, head.packs().size(), Manifest.MAX_BYTES, Manifest::decode);
-        boolean valid = mode < ZoneRequest.Mode.values().length
+        boolean valid = mode < MODES.size()
                 && manifests.stream().map(Manifest::capsuleId).toList().equals(head.packs())
                 && manifests.stream().allMatch(it -> it.description().layout().chunks() <= PackChunk.MAX_PER_PACK);
         return valid
-                ? Decoded.ok(new ZoneRequest.Keep(head, ZoneRequest.Mode.values()[mode], ticket, manifests))
+                ? Decoded.ok(new ZoneRequest.Keep(head, MODES.get(mode), ticket, manifests))
                 : Decoded.refused("bad-keep", "the mode is unknown, or the manifests are not those of the packs");
     }
 

@@ -24,7 +24,7 @@ public sealed interface ZoneReply {
 
     record Quota(long quotaBytes, long usedBytes) implements ZoneReply {}
 
-    /** The ordinal is on the wire. */
+    /** The stream stays open. */
     enum Refusal implements ZoneReply {
         NOT_UNDERSTOOD,
         NOT_HELD,

@@ -31,7 +31,7 @@ public sealed interface ZoneRequest {
 
     record CheckTicket(byte[] ticket) implements ZoneRequest {}
 
-    /** How the packs reach the mirror. The ordinal is on the wire. */
+    /** How the packs reach the mirror. */
     enum Mode {
         UPLOAD,
         /** The mirror fetches them from others. */

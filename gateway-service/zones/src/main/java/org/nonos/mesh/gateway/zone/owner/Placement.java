@@ -61,11 +61,15 @@ final class Placement {
     }
 
     private boolean ask(NodeId node, MirrorClient.Progress progress) {
-        switch (client.keep(
+        MirrorClient.Result result = client.keep(
                 node,
                 holders.size() < UPLOADS ? ZoneRequest.Mode.UPLOAD : ZoneRequest.Mode.FETCH,
                 tickets.secretFor(node),
-                progress)) {
+                progress);
+        // The owner leaves on the strength of this answer, so it is checked.
+        boolean unproven = result == MirrorClient.Result.COMPLETE
+                && client.audit(node, client.context().random().nextLong()) != MirrorClient.Verdict.PASSED;
+        switch (unproven ? MirrorClient.Result.UNREACHABLE : result) {
             case COMPLETE -> holders.add(node);
             case FETCHING -> fetching.add(node);
             case FULL -> warn(node, "is full; withdraw something, or ask its operator for a larger quota");

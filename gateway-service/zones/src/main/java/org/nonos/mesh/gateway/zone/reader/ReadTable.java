@@ -136,6 +136,12 @@ public final class ReadTable {
             download.run(new ZoneReader(zone.content().files().orElseThrow(Selection::noSuchFile), source));
         } catch (ZoneException e) {
             throw ZoneFailure.of(e.code(), String.valueOf(e.getMessage()), ZoneFailure.Reason.MALFORMED);
+        } catch (ZoneFailure e) {
+            throw e.reason() == ZoneFailure.Reason.UNREACHABLE && !zone.head().isLive(context.nowMillis())
+                    ? new ZoneFailure(
+                            ZoneFailure.Reason.EXPIRED,
+                            "The link has expired, and this node has not kept its files; ask its owner to share them again.")
+                    : e;
         } catch (IOException outputFailed) {
             throw new UncheckedIOException(outputFailed);
         } finally {

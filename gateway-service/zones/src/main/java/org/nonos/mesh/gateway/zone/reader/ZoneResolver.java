@@ -104,6 +104,7 @@ public final class ZoneResolver {
                 .map(Destination.Mirror::new)
                 .collect(Collectors.toCollection(ArrayList::new));
         content.service()
+                .filter(_ -> head.isLive(context.nowMillis()))
                 .ifPresent(service -> holders.add(
                         answers.holding(head).isEmpty() ? 0 : holders.size(), new Destination.Owner(service)));
         return new FoundZone(head, content, selector.isConfirmed(), holders);

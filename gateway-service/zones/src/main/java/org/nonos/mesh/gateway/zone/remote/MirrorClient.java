@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -28,6 +29,9 @@ public record MirrorClient(
 
     /** Circuits end after ten minutes, so an upload reconnects for as long as it gets further. */
     private static final int MAX_ROUNDS_WITHOUT_PROGRESS = 3;
+
+    /** 16 kB/s: a mirror cannot hold an upload up for longer by answering slowly. */
+    private static final long MAX_MILLIS_PER_CHUNK = 4 * Intervals.SECOND;
 
     /** How a mirror answered the request to store. */
     public enum Result {
@@ -94,6 +98,7 @@ public record MirrorClient(
                         .mapToObj(index -> new ChunkId(head.packs().get(i), index)))
                 .iterator();
         long sent = rest.doneChunks();
+        long deadlineMillis = context.steadyMillis() + Intervals.MINUTE;
         for (long done = sent; done < rest.totalChunks(); done++) {
             for (; sent < done + WINDOW && chunks.hasNext(); sent++) {
                 ChunkId id = chunks.next();
@@ -104,6 +109,10 @@ public record MirrorClient(
             if (!(reply instanceof ZoneReply.Done)) {
                 return resultOf(reply);
             }
+            if (context.steadyMillis() > deadlineMillis) {
+                return Result.UNREACHABLE;
+            }
+            deadlineMillis += MAX_MILLIS_PER_CHUNK;
             progress.sent((done + 1) * PackChunk.BYTES, rest.totalChunks() * PackChunk.BYTES);
         }
         return Result.COMPLETE;

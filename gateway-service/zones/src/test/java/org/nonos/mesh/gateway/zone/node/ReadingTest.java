@@ -170,6 +170,23 @@ class ReadingTest extends WithMesh {
     }
 
     @Test
+    void aMirrorThatOnlyClaimsToHaveTheFilesIsNotCounted() {
+        mirror.invite(owner, MB);
+        mirror.tamper = reply -> reply instanceof ZoneReply.Stored ? new ZoneReply.Stored(List.of(1)) : reply;
+        assertThat(owner.status(owner.share("", FIRST)).state()).isEqualTo(ZoneStatus.State.LOCAL);
+    }
+
+    @Test
+    void aMirrorThatTricklesItsAnswersIsGivenUp() {
+        mirror.invite(owner, 10 * MB);
+        mirror.tamper = reply -> {
+            mesh.clock.addAndGet(25 * Intervals.SECOND);
+            return reply;
+        };
+        assertThat(owner.status(owner.share("", mesh.bytes(MB))).state()).isEqualTo(ZoneStatus.State.LOCAL);
+    }
+
+    @Test
     void anotherLegTakesOverFromAMirrorThatStalls() {
         mirror.invite(owner, MB);
         String link = owner.share("", FIRST);

@@ -70,7 +70,7 @@ final class ChunkSlots {
 
     private static int crc(ByteBuffer slot, int offset, int length) {
         CRC32C crc = new CRC32C();
-        crc.update(slot.array(), offset, length);
+        crc.update(slot.slice(offset, length));
         return (int) crc.getValue();
     }
 }
