@@ -18,6 +18,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,9 @@ import org.nonos.mesh.protocol.wire.Decoded;
 class OnionServicesTest {
 
     private static final int NODES = 5;
+
+    /** For the client of many connections, whose time depends on the machine. */
+    private static final Map<String, Object> NO_TIMEOUTS = Map.of("mesh.gateway.service-limits.reach-millis", "300000");
 
     @TempDir
     static Path temp;
@@ -69,7 +75,7 @@ class OnionServicesTest {
 
     @BeforeAll
     void start() throws IOException {
-        echo = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
+        echo = new ServerSocket(0, 256, InetAddress.ofLiteral("127.0.0.1"));
         Thread.ofVirtual().start(this::echo);
         for (int i = 0; i < NODES; i++) {
             routing[i] = new FakeRouting();
@@ -78,7 +84,7 @@ class OnionServicesTest {
             // Only the host is asked over REST.
             node[i] = i == 1
                     ? new TestGateway(data, Map.of(), routing[i].asService(), discovery)
-                    : TestGateway.withoutHttp(data, Map.of(), routing[i].asService(), discovery);
+                    : TestGateway.withoutHttp(data, i == 3 ? NO_TIMEOUTS : Map.of(), routing[i].asService(), discovery);
             routing[i].attach(node[i]);
         }
         for (int a = 0; a < NODES; a++) {
@@ -193,6 +199,32 @@ class OnionServicesTest {
             assertThat(connect(socket, service.address(), 80))
                     .as("its introduction points have gone")
                     .isIn(4, 6);
+        }
+    }
+
+    @Test
+    void twoHundredConnectionsAreOpenAtOnce() throws Exception {
+        ExposeHandler.View service = expose(4, List.of());
+        List<Socket> sockets = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<Integer>> replies = new ArrayList<>();
+            for (int i = 0; i < 200; i++) {
+                Socket socket = socks(3);
+                socket.setSoTimeout(310_000);
+                sockets.add(socket);
+                replies.add(threads.submit(() -> connect(socket, service.address(), 80)));
+            }
+            for (Future<Integer> reply : replies) {
+                assertThat(reply.get()).isZero();
+            }
+            for (Socket socket : sockets) {
+                EchoCheck.assertEchoes(socket, 1_000, 1_000);
+            }
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+            services(4).remove(service.service().id());
         }
     }
 

@@ -1,42 +1,50 @@
 package org.nonos.mesh.rendezvous;
 
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.onion.cell.EndReason;
-import org.nonos.mesh.onion.handshake.Envelope;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.onionservice.DescriptorContent;
-import org.nonos.mesh.protocol.onionservice.IntroductionPoint;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
- * The client's way to onion services: what led to the service a moment ago, or else a search for its descriptor; then a
- * rendezvous.
+ * The client's way to onion services. Connections of one isolation token to one service form a queue: the first finds the way,
+ * and the others follow it, a bounded number at a time.
  */
 public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
 
     /** Connections that are being made; more are refused. */
     static final int MAX_CONNECTING = 4_096;
 
+    /** Of one queue at a time: half of what a service answers at once. */
+    static final int MAX_PARALLEL = IntroductionHandler.MAX_JOINING / 2;
+
+    /** The same for a service of an earlier release, which gives no ticket. */
+    private static final int MAX_PARALLEL_WITHOUT_TICKET = 16;
+
     private static final int MAX_REMEMBERED = 256;
-    private static final long REMEMBERED_MICROS = 5 * 60_000_000L;
 
     private final RequestTable<ClientEffect> requests = new RequestTable<>(effect -> effect);
-    private final Set<Connecting> connecting = new LinkedHashSet<>();
+    private final Map<Destination, ConnectQueue> queues = new LinkedHashMap<>();
     private final Map<Destination, Approach> remembered = new BoundedMap<>(MAX_REMEMBERED);
     private final DirectoryView nodes;
     private final RandomGenerator random;
+    private int connecting;
 
     private record Destination(String isolation, Bytes32 service) {}
 
-    private record Approach(List<IntroductionPoint> points, NodeId rendezvousPoint, long untilMicros) {}
+    private record Waiting(ClientInput.Connect wanted, long untilMicros) {}
 
     /**
      * @param realmTag what all nodes of the realm share
@@ -52,97 +60,108 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
         switch (input) {
             case StreamEvent event -> requests.take(event, now, out);
             case ClientInput.Connect wanted
-            when connecting.size() >= MAX_CONNECTING ->
+            when connecting >= MAX_CONNECTING ->
                 out.add(new ClientEffect.Concluded(
                         wanted.ask(),
                         new RequestFailure(
                                 EndReason.RESOURCE_LIMIT, "this node is making as many connections as it may")));
-            case ClientInput.Connect wanted -> new Connecting(wanted, now).begin(now, out);
+            case ClientInput.Connect wanted ->
+                queues.computeIfAbsent(
+                                new Destination(
+                                        wanted.isolation(), wanted.address().key()),
+                                ConnectQueue::new)
+                        .add(wanted, now, out);
             case ReachableNodes(List<NodeId> others) -> nodes.know(others);
+            case ClientInput.NonRelays(Set<NodeId> ids) -> nodes.knowNonRelays(ids);
             case ClientInput.Tick() -> {
                 requests.expire(now, out);
-                connecting.forEach(one -> one.search.tick(now, out));
+                List.copyOf(queues.values()).forEach(queue -> queue.tick(now, out));
             }
         }
     }
 
     @Override
     public long idleMillis(Clocks now) {
-        return connecting.isEmpty() ? RelayCore.IDLE_MILLIS : 0;
+        return queues.isEmpty() ? RelayCore.IDLE_MILLIS : 0;
     }
 
-    /** Not one that introduces, while there are others. */
-    private NodeId rendezvousPoint(List<IntroductionPoint> points) {
-        List<NodeId> free = nodes.all();
-        free.removeAll(points.stream().map(IntroductionPoint::node).toList());
-        List<NodeId> from = free.isEmpty() ? nodes.all() : free;
-        return from.get(random.nextInt(from.size()));
-    }
+    private final class ConnectQueue implements Connector.Listener {
 
-    private final class Connecting {
-        private final ClientInput.Connect wanted;
         private final Destination destination;
-        private final long untilMicros;
-        private final DescriptorSearch search;
+        private final Queue<Waiting> waiting = new ArrayDeque<>();
+        private final Set<Connector> active = new LinkedHashSet<>();
+        private long movingUntilMicros = Long.MIN_VALUE;
 
-        Connecting(ClientInput.Connect wanted, Clocks now) {
-            this.wanted = wanted;
-            this.destination =
-                    new Destination(wanted.isolation(), wanted.address().key());
-            this.untilMicros = now.steadyMicros() + 1_000 * wanted.patienceMillis();
-            this.search =
-                    new DescriptorSearch(wanted, untilMicros, requests, nodes, random, this::found, this::conclude);
+        ConnectQueue(Destination destination) {
+            this.destination = destination;
         }
 
-        void begin(Clocks now, Effects<ClientEffect> out) {
-            connecting.add(this);
-            Approach known = remembered.get(destination);
-            if (known == null || now.steadyMicros() >= known.untilMicros()) {
-                search.begin(now, out);
-            } else {
-                attempt(known, this::lookAgain, now, out);
+        void add(ClientInput.Connect wanted, Clocks now, Effects<ClientEffect> out) {
+            connecting++;
+            waiting.add(new Waiting(wanted, now.steadyMicros() + 1_000 * wanted.patienceMillis()));
+            advance(now, out);
+        }
+
+        void tick(Clocks now, Effects<ClientEffect> out) {
+            expire(now, out);
+            // While a backlog moves, delays come from load, and fallbacks would add to it.
+            if (waiting.isEmpty() || now.steadyMicros() >= movingUntilMicros) {
+                List.copyOf(active).forEach(connector -> connector.tick(now, out));
             }
         }
 
-        /** The service may have moved to other introduction points. */
-        private void lookAgain(RequestFailure failure, Clocks now, Effects<ClientEffect> out) {
-            remembered.remove(destination);
-            if (now.steadyMicros() < untilMicros) {
-                search.begin(now, out);
-            } else {
-                conclude(failure, now, out);
+        private void expire(Clocks now, Effects<ClientEffect> out) {
+            failWaiting(one -> now.steadyMicros() >= one.untilMicros(), RequestFailure.TIMEOUT, out);
+        }
+
+        private void failWaiting(Predicate<Waiting> which, RequestFailure failure, Effects<ClientEffect> out) {
+            waiting.stream().filter(which).forEach(one -> answer(one.wanted(), failure, out));
+            waiting.removeIf(which);
+        }
+
+        private void advance(Clocks now, Effects<ClientEffect> out) {
+            Optional<Approach> known = Optional.ofNullable(remembered.get(destination))
+                    .filter(it -> now.steadyMicros() < it.untilMicros());
+            int limit = known.map(it -> it.ticket().isPresent() ? MAX_PARALLEL : MAX_PARALLEL_WITHOUT_TICKET)
+                    .orElse(1);
+            while (active.size() < limit && !waiting.isEmpty()) {
+                Waiting next = waiting.remove();
+                Connector connector = new Connector(next.wanted(), next.untilMicros(), requests, nodes, random, this);
+                active.add(connector);
+                connector.begin(known, now, out);
+            }
+            if (active.isEmpty()) {
+                queues.remove(destination);
             }
         }
 
-        private void found(DescriptorContent content, Clocks now, Effects<ClientEffect> out) {
-            List<IntroductionPoint> points = content.points();
-            if (content.handshake() != Envelope.HYBRID || points.isEmpty()) {
-                search.ledNowhere(RequestFailure.of("the service speaks no handshake that this node knows"), now, out);
-            } else {
-                Approach fresh = new Approach(points, rendezvousPoint(points), now.steadyMicros() + REMEMBERED_MICROS);
-                attempt(fresh, search::ledNowhere, now, out);
+        @Override
+        public void worked(Approach approach) {
+            remembered.put(destination, approach);
+        }
+
+        @Override
+        public void doubted(Approach approach) {
+            remembered.remove(destination, approach);
+        }
+
+        @Override
+        public void concluded(Connector connector, ConnectResult result, Clocks now, Effects<ClientEffect> out) {
+            active.remove(connector);
+            if (result instanceof ConnectResult.Connected) {
+                movingUntilMicros = now.steadyMicros() + 2 * RendezvousAttempt.POINT_MICROS;
             }
+            answer(connector.wanted(), result, out);
+            // Those that waited for this search would only repeat it.
+            if (result instanceof RequestFailure failure && failure.reason() != EndReason.TIMEOUT && active.isEmpty()) {
+                failWaiting(_ -> true, failure, out);
+            }
+            expire(now, out);
+            advance(now, out);
         }
 
-        private void attempt(
-                Approach approach,
-                Continuation<RequestFailure, ClientEffect> failed,
-                Clocks now,
-                Effects<ClientEffect> out) {
-            Continuation<ConnectResult, ClientEffect> done = (result, then, effects) -> {
-                if (result instanceof RequestFailure failure) {
-                    failed.resume(failure, then, effects);
-                } else {
-                    remembered.put(destination, approach);
-                    conclude(result, then, effects);
-                }
-            };
-            new RendezvousAttempt(wanted, untilMicros, approach.points(), requests, random, done)
-                    .begin(approach.rendezvousPoint(), now, out);
-        }
-
-        private void conclude(ConnectResult result, Clocks now, Effects<ClientEffect> out) {
-            connecting.remove(this);
+        private void answer(ClientInput.Connect wanted, ConnectResult result, Effects<ClientEffect> out) {
+            connecting--;
             out.add(new ClientEffect.Concluded(wanted.ask(), result));
         }
     }

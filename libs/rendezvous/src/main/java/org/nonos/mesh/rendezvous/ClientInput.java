@@ -7,7 +7,8 @@ import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.onionservice.ClientKey;
 
 /** What {@link ClientCore} hears. */
-public sealed interface ClientInput permits ClientInput.Connect, ClientInput.Tick, ReachableNodes, StreamEvent {
+public sealed interface ClientInput
+        permits ClientInput.Connect, ClientInput.NonRelays, ClientInput.Tick, ReachableNodes, StreamEvent {
 
     /**
      * Make one rendezvous with a service.
@@ -33,6 +34,9 @@ public sealed interface ClientInput permits ClientInput.Connect, ClientInput.Tic
             return isolation + "/" + stage + "/" + address.text();
         }
     }
+
+    /** @param nodes that do not offer to relay, and so are no rendezvous points; this node may be one */
+    record NonRelays(Set<NodeId> nodes) implements ClientInput {}
 
     /** A few times a second. */
     record Tick() implements ClientInput {}

@@ -1,8 +1,8 @@
 package org.nonos.mesh.rendezvous;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,8 +31,11 @@ final class DescriptorPublisher {
     private final RandomGenerator random;
     private final PublicationTable table = new PublicationTable();
     private final Map<ServicePeriod, ServiceDescriptor> made = new HashMap<>();
-    private final List<RequestTable<HostEffect>.Request> uploads = new ArrayList<>();
+    private final Map<Target, RequestTable<HostEffect>.Request> uploads = new LinkedHashMap<>();
+    private final UploadFailures failures = new UploadFailures();
     private int directories;
+
+    private record Target(ServicePeriod period, NodeId directory) {}
 
     DescriptorPublisher(
             ExposedService service,
@@ -47,17 +50,21 @@ final class DescriptorPublisher {
         this.random = random;
     }
 
-    /** Tells the directories that have not heard. Not while it {@link #isUploading}. */
+    /** Tells the directories that have not heard. */
     void publish(List<IntroductionPoint> points, Clocks now, Effects<HostEffect> out) {
         if (table.renew(Set.copyOf(points.stream().map(IntroductionPoint::key).toList()), now.wallMillis())) {
             made.clear();
+            close(out);
+            failures.endBackoff();
         }
         List<ServicePeriod> periods = ServicePeriod.around(now.wallMillis());
         made.keySet().retainAll(periods);
         for (ServicePeriod period : periods) {
             ServiceDescriptor descriptor = made.computeIfAbsent(period, absent -> descriptor(absent, points, now));
-            for (NodeId directory : table.due(period, nodes.directories(descriptor.blindedKey(), period))) {
-                upload(period, descriptor, directory, now, out);
+            List<NodeId> targets = failures.targets(nodes.directories(descriptor.blindedKey(), period), now);
+            for (NodeId directory : table.due(period, targets)) {
+                uploads.computeIfAbsent(
+                        new Target(period, directory), _ -> upload(period, descriptor, directory, now, out));
             }
         }
         settle(now);
@@ -80,36 +87,34 @@ final class DescriptorPublisher {
         }
     }
 
-    private void upload(
+    private RequestTable<HostEffect>.Request upload(
             ServicePeriod period, ServiceDescriptor descriptor, NodeId directory, Clocks now, Effects<HostEffect> out) {
         String isolation = "publish/" + service.id() + "/" + period.number() + "/" + descriptor.revision();
-        uploads.add(requests.send(
+        return requests.send(
                 new StreamRoute(directory, isolation),
                 new ServiceRequest.Publish(descriptor.encoded()),
                 now.steadyMicros() + UPLOAD_MICROS,
                 (upload, then, effects) -> {
                     upload.close(effects);
+                    failures.succeeded(directory);
                     table.taken(period, directory, descriptor.revision());
                     settle(then);
                 },
                 (failure, then, effects) -> {
                     effects.add(new HostEffect.Setback("a descriptor was not taken by " + directory, failure));
+                    failures.failed(directory, then);
                     settle(then);
                 },
                 now,
-                out));
+                out);
     }
 
-    /** The count moves once all have answered: the previous descriptor serves meanwhile. */
+    /** The count moves once all have answered or failed before: the previous descriptor serves meanwhile. */
     private void settle(Clocks now) {
-        uploads.removeIf(upload -> !upload.isOpen());
-        if (uploads.isEmpty()) {
+        uploads.values().removeIf(upload -> !upload.isOpen());
+        if (uploads.keySet().stream().map(Target::directory).allMatch(failures::contains)) {
             directories = table.kept(ServicePeriod.at(now.wallMillis()));
         }
-    }
-
-    boolean isUploading() {
-        return !uploads.isEmpty();
     }
 
     /** Those that have the present period's descriptor. */
@@ -118,6 +123,7 @@ final class DescriptorPublisher {
     }
 
     void close(Effects<HostEffect> out) {
-        uploads.forEach(upload -> upload.close(out));
+        uploads.values().forEach(upload -> upload.close(out));
+        uploads.clear();
     }
 }

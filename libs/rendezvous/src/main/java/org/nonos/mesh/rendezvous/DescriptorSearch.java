@@ -1,8 +1,10 @@
 package org.nonos.mesh.rendezvous;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.cell.EndReason;
@@ -11,6 +13,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.onionservice.BlindedKey;
 import org.nonos.mesh.protocol.onionservice.DescriptorContent;
+import org.nonos.mesh.protocol.onionservice.DescriptorRing;
 import org.nonos.mesh.protocol.onionservice.ServiceDescriptor;
 import org.nonos.mesh.protocol.onionservice.ServicePeriod;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -38,6 +41,7 @@ final class DescriptorSearch {
     private final Continuation<DescriptorContent, ClientEffect> found;
     private final Continuation<RequestFailure, ClientEffect> failed;
     private final List<Lookup> unasked = new ArrayList<>();
+    private final Queue<Lookup> substitutes = new ArrayDeque<>();
     private final List<RequestTable<ClientEffect>.Request> fetches = new ArrayList<>();
     private long widenAtMicros;
     private long triedRevision;
@@ -71,7 +75,8 @@ final class DescriptorSearch {
             return;
         }
         for (NodeId directory : nodes.directories(blindedKey, period)) {
-            unasked.add(new Lookup(directory, blindedKey));
+            (unasked.size() < DescriptorRing.DIRECTORIES ? unasked : substitutes)
+                    .add(new Lookup(directory, blindedKey));
         }
         Collections.shuffle(unasked, random);
         askOthers(now, out);
@@ -100,9 +105,17 @@ final class DescriptorSearch {
                 new ServiceRequest.Fetch(lookup.blindedKey()),
                 Math.min(untilMicros, now.steadyMicros() + FETCH_MICROS),
                 (request, then, effects) -> expectDescriptor(request, lookup.blindedKey(), effects),
-                (failure, then, effects) -> askOthers(then, effects),
+                this::fetchFailed,
                 now,
                 out));
+    }
+
+    /** A directory that cannot be reached has a substitute, which is asked after the others. */
+    private void fetchFailed(RequestFailure failure, Clocks now, Effects<ClientEffect> out) {
+        if (failure.reason() != EndReason.NO_SERVICE && !substitutes.isEmpty()) {
+            unasked.addFirst(substitutes.remove());
+        }
+        askOthers(now, out);
     }
 
     private void expectDescriptor(
@@ -155,9 +168,14 @@ final class DescriptorSearch {
         failed.resume(lastTry == null ? failure : lastTry, now, out);
     }
 
-    private void stopAsking(Effects<ClientEffect> out) {
+    boolean isRunning() {
+        return !fetches.isEmpty();
+    }
+
+    void stopAsking(Effects<ClientEffect> out) {
         fetches.forEach(fetch -> fetch.close(out));
         fetches.clear();
         unasked.clear();
+        substitutes.clear();
     }
 }

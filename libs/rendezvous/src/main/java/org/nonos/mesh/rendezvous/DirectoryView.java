@@ -1,8 +1,10 @@
 package org.nonos.mesh.rendezvous;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.onionservice.DescriptorRing;
@@ -18,6 +20,7 @@ final class DirectoryView {
     private final byte[] realmTag;
     private final Map<NodeId, List<NodeId>> placed = new BoundedMap<>(MAX_PLACED);
     private List<NodeId> others = List.of();
+    private Set<NodeId> nonRelays = Set.of();
 
     DirectoryView(NodeId self, byte[] realmTag) {
         this.self = self;
@@ -38,12 +41,32 @@ final class DirectoryView {
         return all;
     }
 
+    void knowNonRelays(Set<NodeId> present) {
+        nonRelays = Set.copyOf(present);
+    }
+
+    /** Leaves out the non-relays, then those tried, then those that introduce: each group unless nobody would be left. */
+    List<NodeId> rendezvousCandidates(List<NodeId> tried, List<NodeId> introducing) {
+        List<NodeId> candidates = all();
+        for (Collection<NodeId> unwanted : List.of(nonRelays, tried, introducing)) {
+            if (!unwanted.containsAll(candidates)) {
+                candidates.removeAll(unwanted);
+            }
+        }
+        return candidates;
+    }
+
     int size() {
         return others.size() + 1;
     }
 
-    /** This node may be one. Remembered by the key, which serves one period, as finding them hashes every node. */
+    /**
+     * The directories, followed by as many substitutes; this node may be one. Remembered by the key, which serves one period, as
+     * finding them hashes every node.
+     */
     List<NodeId> directories(NodeId blindedKey, ServicePeriod period) {
-        return placed.computeIfAbsent(blindedKey, key -> new DescriptorRing(realmTag, period).directories(key, all()));
+        return placed.computeIfAbsent(
+                blindedKey,
+                key -> new DescriptorRing(realmTag, period).nearest(key, all(), 2 * DescriptorRing.DIRECTORIES));
     }
 }

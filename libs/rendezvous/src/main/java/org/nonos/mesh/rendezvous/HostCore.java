@@ -51,7 +51,7 @@ public final class HostCore implements LayerCore<HostInput, HostEffect> {
         services.values().forEach(service -> service.tellReachability(out));
     }
 
-    /** No two streams to introduction points or rendezvous points share a circuit. */
+    /** No two streams to introduction points share a circuit. */
     private StreamRoute newCircuitTo(NodeId node) {
         return new StreamRoute(node, "host/" + ++lastCircuit);
     }

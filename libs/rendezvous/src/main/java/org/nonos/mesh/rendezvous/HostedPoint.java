@@ -16,6 +16,9 @@ final class HostedPoint {
 
     private static final long ESTABLISH_MICROS = 20_000_000;
 
+    /** After this, the service turns to the next point while this one may still answer. */
+    private static final long OVERDUE_MICROS = 4_000_000;
+
     /** Circuits without a cell are closed after five minutes, and all after ten. */
     private static final long RENEW_MICROS = 4 * 60_000_000L;
 
@@ -29,6 +32,7 @@ final class HostedPoint {
     private RequestTable<HostEffect>.@Nullable Request establishing;
     private RequestTable<HostEffect>.@Nullable Request established;
     private long renewAtMicros;
+    private long overdueAtMicros;
 
     /** @param settled told once for each {@link #establish}, whatever came of it */
     HostedPoint(
@@ -55,6 +59,7 @@ final class HostedPoint {
 
     /** Also renews: the old stream serves until the new one does, and the keys stay, so no client notices. */
     void establish(StreamRoute route, Clocks now, Effects<HostEffect> out) {
+        overdueAtMicros = now.steadyMicros() + OVERDUE_MICROS;
         establishing = requests.send(
                 route,
                 new ServiceRequest.Establish(key.nodeId()),
@@ -111,6 +116,11 @@ final class HostedPoint {
 
     boolean isEstablishing() {
         return establishing != null;
+    }
+
+    /** Being established, and not overdue. */
+    boolean isAwaited(Clocks now) {
+        return isEstablishing() && now.steadyMicros() < overdueAtMicros;
     }
 
     boolean stands() {

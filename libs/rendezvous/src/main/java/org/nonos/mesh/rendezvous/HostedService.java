@@ -15,7 +15,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 
 /**
  * Keeps one service reachable, in rounds: renews the introduction points that are old, adds those that are missing, one at a
- * time, and then publishes them.
+ * time, and then publishes them. A point that is overdue does not hold up the round.
  */
 final class HostedService {
 
@@ -52,8 +52,7 @@ final class HostedService {
         this.newCircuit = newCircuit;
         this.random = random;
         this.publisher = new DescriptorPublisher(service, key, requests, nodes, random);
-        this.introductions =
-                new IntroductionHandler(service, ServiceKeys.address(key), requests, newCircuit, random, now);
+        this.introductions = new IntroductionHandler(service, ServiceKeys.address(key), requests, random, now);
         // What a node without services knows of others may be old: news of them gets a moment to arrive.
         this.nextRoundMicros = now.steadyMicros() + ROUND_MICROS;
     }
@@ -64,18 +63,18 @@ final class HostedService {
         }
     }
 
-    /** Unless one is under way. */
+    /** Continues the round that is under way, if there is one. */
     void beginRound(Clocks now, Effects<HostEffect> out) {
-        if (!publisher.isUploading() && points.stream().noneMatch(HostedPoint::isEstablishing)) {
+        if (points.stream().noneMatch(HostedPoint::isEstablishing)) {
             asked.clear();
             retireEarlyPoint(now, out);
-            proceed(now, out);
         }
+        proceed(now, out);
     }
 
     /** Points drawn while few nodes were known are this node and its first peers. One a round is closed, so the others serve. */
     private void retireEarlyPoint(Clocks now, Effects<HostEffect> out) {
-        if (points.stream().filter(HostedPoint::stands).count() == POINTS) {
+        if (standing().size() == POINTS) {
             points.stream()
                     .filter(point -> point.isOld(now) && 2 * point.drawnAmong() <= nodes.size())
                     .findFirst()
@@ -85,21 +84,37 @@ final class HostedService {
 
     private void proceed(Clocks now, Effects<HostEffect> out) {
         nextRoundMicros = now.steadyMicros() + ROUND_MICROS;
-        points.removeIf(point -> !point.stands());
-        Optional<HostedPoint> next = points.stream()
+        dropUnneededPoints(out);
+        if (points.stream().anyMatch(point -> point.isAwaited(now))) {
+            return;
+        }
+        Optional<HostedPoint> next = standing().stream()
                 .filter(point -> point.isOld(now) && !asked.contains(point.node()))
                 .findFirst()
                 .or(this::addPoint);
         if (next.isPresent()) {
             asked.add(next.get().node());
             next.get().establish(newCircuit.apply(next.get().node()), now, out);
-        } else if (!points.isEmpty()) {
-            publisher.publish(points.stream().map(HostedPoint::published).toList(), now, out);
+        } else if (!standing().isEmpty()) {
+            publisher.publish(standing().stream().map(HostedPoint::published).toList(), now, out);
         }
     }
 
+    private List<HostedPoint> standing() {
+        return points.stream().filter(HostedPoint::stands).toList();
+    }
+
+    private void dropUnneededPoints(Effects<HostEffect> out) {
+        boolean complete = standing().size() >= POINTS;
+        List<HostedPoint> unneeded = points.stream()
+                .filter(point -> !point.stands() && (complete || !point.isEstablishing()))
+                .toList();
+        unneeded.forEach(point -> point.close(out));
+        points.removeAll(unneeded);
+    }
+
     private Optional<HostedPoint> addPoint() {
-        if (points.size() >= POINTS) {
+        if (standing().size() >= POINTS) {
             return Optional.empty();
         }
         List<NodeId> candidates = nodes.all();
@@ -114,8 +129,9 @@ final class HostedService {
     }
 
     void tellReachability(Effects<HostEffect> out) {
-        int standing = (int) points.stream().filter(HostedPoint::stands).count();
-        HostEffect.Reachability present = new HostEffect.Reachability(id, standing, publisher.directories());
+
+        HostEffect.Reachability present =
+                new HostEffect.Reachability(id, standing().size(), publisher.directories());
         if (!present.equals(told)) {
             told = present;
             out.add(present);

@@ -13,6 +13,8 @@ import org.nonos.mesh.protocol.wire.Hashes;
  */
 public record Introduction(NodeId rendezvous, Bytes32 cookie, long minute, int port) {
 
+    static final int BYTES = 71;
+
     private static final int VERSION = 1;
     private static final long MINUTE_MILLIS = 60_000;
 
@@ -25,7 +27,7 @@ public record Introduction(NodeId rendezvous, Bytes32 cookie, long minute, int p
     }
 
     public byte[] encode() {
-        return new ByteWriter(71)
+        return new ByteWriter(BYTES)
                 .u8(VERSION)
                 .bytes(rendezvous.toArray())
                 .bytes32(cookie)

@@ -3,26 +3,26 @@ package org.nonos.mesh.rendezvous;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.onion.handshake.ReplayFilter;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
-import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.rendezvous.HostEffect.Purpose;
 
 /** Answers one service's introductions: the second half of the handshake, brought to the client's rendezvous point. */
 final class IntroductionHandler {
 
-    /** Rendezvous under way. Each costs a circuit; introductions beyond it are dropped unread. */
-    static final int MAX_JOINING = 32;
+    /** Rendezvous under way. Each may cost a circuit; introductions beyond it are dropped unread. */
+    static final int MAX_JOINING = 64;
 
-    /** In ten minutes. */
-    private static final int MAX_INTRODUCTIONS = 3_000;
+    /** In ten minutes: 100 a second. */
+    private static final int MAX_INTRODUCTIONS = 60_000;
 
     private static final long JOIN_MICROS = 25_000_000;
     private static final int MAC_BYTES = 32;
@@ -30,7 +30,7 @@ final class IntroductionHandler {
     private final ExposedService service;
     private final List<byte[]> verification;
     private final RequestTable<HostEffect> requests;
-    private final Function<NodeId, StreamRoute> newCircuit;
+    private final RandomGenerator random;
     private final CircuitHandshake handshake;
     private final ReplayFilter replays;
     private final List<RequestTable<HostEffect>.Request> joining = new ArrayList<>();
@@ -39,13 +39,12 @@ final class IntroductionHandler {
             ExposedService service,
             ServiceAddress address,
             RequestTable<HostEffect> requests,
-            Function<NodeId, StreamRoute> newCircuit,
             RandomGenerator random,
             Clocks now) {
         this.service = service;
         this.verification = List.of(Introduction.verification(address.key()));
         this.requests = requests;
-        this.newCircuit = newCircuit;
+        this.random = random;
         this.handshake = new CircuitHandshake(random::nextBytes);
         // The points' keys are as young as the filter: nothing can have been made for them before.
         this.replays = new ReplayFilter(MAX_INTRODUCTIONS, random, now.wallMillis() - 2 * ReplayFilter.FRESH_MILLIS);
@@ -60,28 +59,43 @@ final class IntroductionHandler {
         if (joining.size() >= MAX_JOINING) {
             return;
         }
+        byte[] drawn = new byte[Bytes32.LENGTH];
+        random.nextBytes(drawn);
+        Bytes32 newTicket = Bytes32.of(drawn);
         Decoded<CircuitHandshake.Answer> answered = handshake.answer(
-                request, keys, verification, message -> admit(request, message, now), RecordKeys.SECRET_BYTES);
+                request,
+                keys,
+                verification,
+                message -> admit(request, message, newTicket, now),
+                RecordKeys.SECRET_BYTES);
         if (answered instanceof Decoded.Ok<CircuitHandshake.Answer>(CircuitHandshake.Answer answer)
-                && Introduction.decode(answer.message())
-                        instanceof Decoded.Ok<Introduction>(Introduction introduction)) {
-            join(introduction, answer, now, out);
+                && TicketedIntroduction.decode(answer.message())
+                        instanceof Decoded.Ok<TicketedIntroduction>(var message)) {
+            join(message.introduction(), message.ticket().orElse(newTicket), answer, now, out);
         }
     }
 
-    /** Fresh, and never seen. The request has authenticated, so it ends in its MAC. */
-    private Decoded<byte[]> admit(byte[] request, byte[] message, Clocks now) {
+    /** Fresh, and never seen: then the reply is the client's ticket. The request has authenticated, so it ends in its MAC. */
+    private Decoded<byte[]> admit(byte[] request, byte[] message, Bytes32 newTicket, Clocks now) {
         byte[] mac = Arrays.copyOfRange(request, request.length - MAC_BYTES, request.length);
-        return Introduction.decode(message)
-                .then(introduction ->
-                        replays.check(mac, introduction.madeAtMillis(), now.wallMillis()) == ReplayFilter.Verdict.FRESH
-                                ? Decoded.ok(new byte[0])
-                                : Decoded.refused("introduction-not-fresh", "replayed, old, or one too many"));
+        return TicketedIntroduction.decode(message)
+                .then(it -> replays.check(mac, it.introduction().madeAtMillis(), now.wallMillis())
+                                == ReplayFilter.Verdict.FRESH
+                        ? Decoded.ok(it.ticket().orElse(newTicket).toArray())
+                        : Decoded.refused("introduction-not-fresh", "replayed, old, or one too many"));
     }
 
-    private void join(Introduction introduction, CircuitHandshake.Answer answer, Clocks now, Effects<HostEffect> out) {
+    private void join(
+            Introduction introduction,
+            Bytes32 ticket,
+            CircuitHandshake.Answer answer,
+            Clocks now,
+            Effects<HostEffect> out) {
+        // With the service's id, or a ticket would show that two services have one host.
+        String isolation = "join/" + service.id() + "/"
+                + Hashes.domain("service-ticket", ticket.toArray()).hex();
         joining.add(requests.send(
-                newCircuit.apply(introduction.rendezvous()),
+                new StreamRoute(introduction.rendezvous(), isolation),
                 new ServiceRequest.Join(introduction.cookie()),
                 now.steadyMicros() + JOIN_MICROS,
                 (joined, then, effects) -> {

@@ -20,7 +20,7 @@ import org.nonos.mesh.rendezvous.ServiceRequest.Introduce;
 final class IntroductionTable {
 
     /** Introductions that wait for room on one service's stream, so that a slow service holds up few. */
-    static final int MAX_WAITING = 16;
+    static final int MAX_WAITING = IntroductionHandler.MAX_JOINING;
 
     static final int CHALLENGE_BYTES = 32;
 

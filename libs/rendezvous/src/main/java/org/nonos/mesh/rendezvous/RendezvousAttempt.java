@@ -1,131 +1,212 @@
 package org.nonos.mesh.rendezvous;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.CircuitHandshake.Finished;
 import org.nonos.mesh.onion.handshake.CircuitHandshake.Pending;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
-import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.onionservice.IntroductionPoint;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * One rendezvous, as its client makes it: waits at the rendezvous point, tries the introduction points in random order until one
- * passes its introduction on, and finishes the handshake with whoever comes.
+ * One rendezvous, as its client makes it: waits at the rendezvous point, introduces itself, and finishes the handshake with
+ * whoever comes. The next introduction point is asked whenever one fails or takes long. All introductions name one cookie, so
+ * the service joins once.
  */
 final class RendezvousAttempt {
+
+    /** For a point to answer, the circuit to it included. */
+    static final long POINT_MICROS = 3_000_000;
+
+    /** For the service to come once an introduction is passed on. After twice that, the rendezvous is overdue. */
+    private static final long SERVICE_MICROS = 4_000_000;
 
     private static final int MAX_REPLY_BYTES = 4_096;
 
     private final ClientInput.Connect wanted;
     private final long untilMicros;
-    private final List<IntroductionPoint> untried;
+    private final Approach approach;
     private final RequestTable<ClientEffect> requests;
     private final RandomGenerator random;
-    private final Continuation<ConnectResult, ClientEffect> done;
-    private RequestTable<ClientEffect>.@Nullable Request introducing;
+    private final Listener listener;
+    private final Introduction introduction;
+    private final RequestTable<ClientEffect>.Request awaiting;
+    private final Queue<IntroductionPoint> untried;
+    private final List<Sent> sent = new ArrayList<>();
+    private Stage stage = Stage.AWAITING;
+    private long nextIntroductionMicros = RequestTable.NEVER;
+    private long overdueAtMicros;
+    private boolean overdue;
 
-    /** The stream to the rendezvous point, and what leads the service to it. */
-    private record Awaiting(RequestTable<ClientEffect>.Request request, Introduction introduction) {}
+    enum Stage {
+        /** The rendezvous point has not answered. */
+        AWAITING,
+        /** No introduction point has passed the introduction on. */
+        INTRODUCING,
+        INTRODUCED
+    }
 
-    /** @param done told once */
+    /** Never called from the constructor, nor after {@link #close}. */
+    interface Listener {
+        void pointAnswered(Effects<ClientEffect> out);
+
+        /** At most once for each stage. The attempt goes on. */
+        void overdue(RendezvousAttempt attempt, Clocks now, Effects<ClientEffect> out);
+
+        void failed(RendezvousAttempt attempt, RequestFailure failure, Clocks now, Effects<ClientEffect> out);
+
+        void connected(ConnectResult.Connected result, Approach by, Clocks now, Effects<ClientEffect> out);
+    }
+
+    private record Sent(IntroductionPoint point, Pending handshake, RequestTable<ClientEffect>.Request request) {}
+
+    /** Begins at once. */
     RendezvousAttempt(
             ClientInput.Connect wanted,
             long untilMicros,
-            List<IntroductionPoint> points,
+            Approach approach,
             RequestTable<ClientEffect> requests,
             RandomGenerator random,
-            Continuation<ConnectResult, ClientEffect> done) {
+            Listener listener,
+            Clocks now,
+            Effects<ClientEffect> out) {
         this.wanted = wanted;
         this.untilMicros = untilMicros;
-        this.untried = new ArrayList<>(points);
+        this.approach = approach;
         this.requests = requests;
         this.random = random;
-        this.done = done;
-    }
-
-    void begin(NodeId rendezvousPoint, Clocks now, Effects<ClientEffect> out) {
+        this.listener = listener;
+        this.untried = new ArrayDeque<>(approach.points());
+        this.overdueAtMicros = now.steadyMicros() + POINT_MICROS;
         byte[] cookie = new byte[Bytes32.LENGTH];
         random.nextBytes(cookie);
-        Introduction introduction =
-                Introduction.at(rendezvousPoint, Bytes32.of(cookie), wanted.port(), now.wallMillis());
-        requests.send(
-                new StreamRoute(rendezvousPoint, wanted.isolationFor("rendezvous"), wanted.avoid()),
+        this.introduction =
+                Introduction.at(approach.rendezvousPoint(), Bytes32.of(cookie), wanted.port(), now.wallMillis());
+        this.awaiting = requests.send(
+                new StreamRoute(approach.rendezvousPoint(), wanted.isolationFor("rendezvous"), wanted.avoid()),
                 new ServiceRequest.Await(introduction.cookie()),
                 untilMicros,
-                (request, then, effects) -> {
-                    // The introduction has the same deadline, and says better what was late.
-                    request.until(RequestTable.NEVER);
-                    RequestFailure none = RequestFailure.of("the service names no introduction point");
-                    introduce(new Awaiting(request, introduction), none, then, effects);
-                },
+                this::accepted,
                 this::failed,
                 now,
                 out);
     }
 
-    private void introduce(Awaiting awaiting, RequestFailure last, Clocks now, Effects<ClientEffect> out) {
-        boolean late = now.steadyMicros() >= untilMicros;
-        while (!late && !untried.isEmpty()) {
-            IntroductionPoint point = untried.remove(random.nextInt(untried.size()));
+    Approach approach() {
+        return approach;
+    }
+
+    Stage stage() {
+        return stage;
+    }
+
+    boolean isOverdue() {
+        return overdue;
+    }
+
+    void tick(Clocks now, Effects<ClientEffect> out) {
+        if (now.steadyMicros() >= nextIntroductionMicros) {
+            introduce(now, out);
+        }
+        if (!overdue && now.steadyMicros() >= overdueAtMicros) {
+            overdue = true;
+            listener.overdue(this, now, out);
+        }
+    }
+
+    private void enter(Stage next, long dueMicros) {
+        stage = next;
+        overdue = false;
+        overdueAtMicros = dueMicros;
+    }
+
+    private void accepted(RequestTable<ClientEffect>.Request request, Clocks now, Effects<ClientEffect> out) {
+        // The introduction has the same deadline, and says better what was late.
+        request.until(RequestTable.NEVER);
+        enter(Stage.INTRODUCING, now.steadyMicros() + untried.size() * POINT_MICROS);
+        listener.pointAnswered(out);
+        introduceOrFail(RequestFailure.of("the service names no introduction point"), now, out);
+    }
+
+    private void introduceOrFail(RequestFailure last, Clocks now, Effects<ClientEffect> out) {
+        if (stage == Stage.INTRODUCED) {
+            return;
+        }
+        introduce(now, out);
+        if (sent.stream().noneMatch(one -> one.request().isOpen())) {
+            boolean late = now.steadyMicros() >= untilMicros || last.reason() == EndReason.TIMEOUT;
+            String sentence = "no introduction point passes on to the service: " + last.sentence();
+            awaiting.fail(new RequestFailure(late ? EndReason.TIMEOUT : EndReason.FAILED, sentence), now, out);
+        }
+    }
+
+    /** At the next point that has a valid key, if there is one. */
+    private void introduce(Clocks now, Effects<ClientEffect> out) {
+        nextIntroductionMicros = now.steadyMicros() + POINT_MICROS;
+        while (now.steadyMicros() < untilMicros && !untried.isEmpty()) {
+            IntroductionPoint point = untried.remove();
             Decoded<Pending> begun = new CircuitHandshake(random::nextBytes)
                     .begin(
                             point.key(),
                             point.handshakeKey(),
-                            awaiting.introduction().encode(),
+                            new TicketedIntroduction(introduction, approach.ticket()).encode(),
                             Introduction.verification(wanted.address().key()));
             if (begun instanceof Decoded.Ok<Pending>(Pending pending)) {
-                introduceAt(point, pending, awaiting, now, out);
+                RequestTable<ClientEffect>.Request request = requests.send(
+                        new StreamRoute(point.node(), wanted.isolationFor("introduce")),
+                        new ServiceRequest.Introduce(point.key(), pending.request()),
+                        untilMicros,
+                        this::passedOn,
+                        this::introduceOrFail,
+                        now,
+                        out);
+                sent.add(new Sent(point, pending, request));
                 return;
             }
         }
-        EndReason reason = late || last.reason() == EndReason.TIMEOUT ? EndReason.TIMEOUT : EndReason.FAILED;
-        String sentence = "no introduction point passes on to the service: " + last.sentence();
-        awaiting.request().fail(new RequestFailure(reason, sentence), now, out);
     }
 
-    private void introduceAt(
-            IntroductionPoint point, Pending pending, Awaiting awaiting, Clocks now, Effects<ClientEffect> out) {
-        introducing = requests.send(
-                new StreamRoute(point.node(), wanted.isolationFor("introduce")),
-                new ServiceRequest.Introduce(point.key(), pending.request()),
-                untilMicros,
-                (passedOn, then, effects) -> {
-                    passedOn.close(effects);
-                    expectService(awaiting.request(), pending, effects);
-                },
-                (failure, then, effects) -> introduce(awaiting, failure, then, effects),
-                now,
-                out);
+    private void passedOn(RequestTable<ClientEffect>.Request request, Clocks now, Effects<ClientEffect> out) {
+        request.close(out);
+        nextIntroductionMicros = now.steadyMicros() + SERVICE_MICROS;
+        if (stage == Stage.INTRODUCING) {
+            enter(Stage.INTRODUCED, now.steadyMicros() + 2 * SERVICE_MICROS);
+            awaiting.until(untilMicros);
+            awaiting.expectFrame(MAX_REPLY_BYTES, this::finish, out);
+        }
     }
 
-    private void expectService(RequestTable<ClientEffect>.Request request, Pending pending, Effects<ClientEffect> out) {
-        request.until(untilMicros);
-        request.expectFrame(
-                MAX_REPLY_BYTES,
-                (reply, now, effects) -> {
-                    if (pending.finish(reply, RecordKeys.SECRET_BYTES)
-                            instanceof Decoded.Ok<Finished>(Finished agreed)) {
-                        RecordKeys keys = RecordKeys.ofClient(agreed.keyMaterial());
-                        done.resume(new ConnectResult.Connected(request.release(), keys), now, effects);
-                    } else {
-                        String sentence = "who came to the rendezvous was not the service";
-                        request.fail(new RequestFailure(EndReason.PROTOCOL, sentence), now, effects);
-                    }
-                },
-                out);
+    private void finish(byte[] reply, Clocks now, Effects<ClientEffect> out) {
+        for (Sent one : sent) {
+            if (one.handshake().finish(reply, RecordKeys.SECRET_BYTES)
+                    instanceof Decoded.Ok<Finished>(Finished agreed)) {
+                listener.connected(
+                        new ConnectResult.Connected(awaiting.release(), RecordKeys.ofClient(agreed.keyMaterial())),
+                        approach.confirmed(one.point(), TicketedIntroduction.ticketIn(agreed.message())),
+                        now,
+                        out);
+                return;
+            }
+        }
+        awaiting.fail(
+                new RequestFailure(EndReason.PROTOCOL, "who came to the rendezvous was not the service"), now, out);
     }
 
     private void failed(RequestFailure failure, Clocks now, Effects<ClientEffect> out) {
-        if (introducing != null) {
-            introducing.close(out);
-        }
-        done.resume(failure, now, out);
+        close(out);
+        listener.failed(this, failure, now, out);
+    }
+
+    /** Leaves a connected stream open. */
+    void close(Effects<ClientEffect> out) {
+        awaiting.close(out);
+        sent.forEach(one -> one.request().close(out));
     }
 }

@@ -154,7 +154,7 @@ final class RequestTable<E> {
         }
         for (Request request : List.copyOf(requests.values())) {
             if (now.steadyMicros() >= request.untilMicros) {
-                request.fail(new RequestFailure(EndReason.TIMEOUT, "no answer in time"), now, out);
+                request.fail(RequestFailure.TIMEOUT, now, out);
             }
         }
         dueMicros = requests.values().stream()

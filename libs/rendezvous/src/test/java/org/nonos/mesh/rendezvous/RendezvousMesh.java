@@ -145,7 +145,7 @@ final class RendezvousMesh {
             identity = new IdentityKey(seed);
             id = identity.nodeId();
             SimulatedProcess process = machine.start();
-            RelayCore relayCore = new RelayCore(id, REALM, new RelayCore.Limits(64, 64, 64), random);
+            RelayCore relayCore = new RelayCore(id, REALM, new RelayCore.Limits(64, 64, 4_096), random);
             relay = new Role<>(relayCore, process, event -> event, new RelayInput.Tick(), this::relayed);
             host = new Role<>(
                     new HostCore(id, REALM, random), process, event -> event, new HostInput.Tick(), this::hosted);

@@ -296,6 +296,8 @@ class RendezvousMeshTest {
             mesh.lost = sent -> stage.isInstance(sent.request());
             assertFails(EndReason.TIMEOUT, "no answer in time");
             assertThat(tookMillis).isGreaterThanOrEqualTo(PATIENCE_MILLIS);
+            // The service was called again until the end.
+            mesh.time.passMillis(PATIENCE_MILLIS);
             assertThat(server.host.streamsHeld()).isEqualTo(3);
         }
     }
@@ -333,10 +335,11 @@ class RendezvousMeshTest {
         mesh.sent.clear();
         mesh.lost = sent -> sent.request() instanceof Join;
         for (int i = 0; i <= IntroductionHandler.MAX_JOINING; i++) {
-            beginToConnect(80, "program", Set.of());
+            beginToConnect(80, "program" + i, Set.of());
         }
-        mesh.time.passMillis(MINUTE);
+        mesh.time.passMillis(20_000);
         assertThat(mesh.sent(Join.class)).hasSize(IntroductionHandler.MAX_JOINING);
+        mesh.time.passMillis(MINUTE);
         mesh.lost = sent -> false;
         results.clear();
         assertConnects();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.gateway.identity.SealedSeed;
 import org.nonos.mesh.gateway.portmap.Mapping;
 import org.nonos.mesh.gateway.portmap.PortControl;
@@ -28,6 +29,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rendezvous.Introduction;
 import org.nonos.mesh.rendezvous.SealedRecords;
 import org.nonos.mesh.rendezvous.ServiceRequest;
+import org.nonos.mesh.rendezvous.TicketedIntroduction;
 
 /** What comes over links, from programs by SOCKS, to onion services, and from the key file. */
 final class GatewayTargets {
@@ -59,10 +61,17 @@ final class GatewayTargets {
                         HexFormat.of().parseHex("0080000000000001cb007101" + "00820000000000019e3f9e3f00001c20"));
     }
 
-    private static Target<Introduction> introduction() {
-        return Target.of("introduction", 80, Introduction::decode, "Introduction.decode")
-                .holding(Oracle.canonical(Introduction::encode))
-                .seededWith(Introduction.at(Samples.OTHER, Samples.hash(111), 80, Samples.TIME)
+    private static Target<TicketedIntroduction> introduction() {
+        return Target.of(
+                        "introduction",
+                        112,
+                        TicketedIntroduction::decode,
+                        "Introduction.decode",
+                        "TicketedIntroduction.decode")
+                .holding(Oracle.canonical(TicketedIntroduction::encode))
+                .seededWith(new TicketedIntroduction(
+                                Introduction.at(Samples.OTHER, Samples.hash(111), 80, Samples.TIME),
+                                Optional.of(Samples.hash(112)))
                         .encode());
     }
 

@@ -32,6 +32,7 @@ public final class BondedStream {
     private final LegSuccession succession;
     private boolean over;
     private int lastHeardOn;
+    private boolean hasHeard;
 
     /**
      * @param opener brings the legs, the first of them unasked; the other end serves, and can ask for them only
@@ -102,6 +103,7 @@ public final class BondedStream {
                 if (leg != null) {
                     leg.heard(nowMicros);
                     lastHeardOn = number;
+                    hasHeard = true;
                     heard(leg, message, nowMicros);
                 }
             }
@@ -215,7 +217,7 @@ public final class BondedStream {
             tell();
             overWhenDone();
         }
-        if (succession.hasFailed(nowMicros)) {
+        if (succession.hasFailed(hasHeard, nowMicros)) {
             breakOff(EndReason.TIMEOUT, "no circuit could take the place of the one that broke");
         }
     }

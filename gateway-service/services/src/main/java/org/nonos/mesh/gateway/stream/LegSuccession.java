@@ -14,6 +14,9 @@ final class LegSuccession {
 
     private static final int MOST_DOUBLINGS = 4;
 
+    /** An opener that has never spoken has most likely given up, or has connected at another rendezvous point. */
+    private static final long UNCONFIRMED_REVIVE_MILLIS = 30_000;
+
     private final boolean opener;
     private final StreamLimits limits;
     private final StreamTally tally;
@@ -160,7 +163,9 @@ final class LegSuccession {
     }
 
     /** Whether the stream has been without a leg for as long as it may. */
-    boolean hasFailed(long nowMicros) {
-        return legs.isEmpty() && nowMicros - legsGoneAtMicros >= limits.reviveMillis() * 1_000L;
+    boolean hasFailed(boolean hasHeard, long nowMicros) {
+        long reviveMillis =
+                opener || hasHeard ? limits.reviveMillis() : Math.min(limits.reviveMillis(), UNCONFIRMED_REVIVE_MILLIS);
+        return legs.isEmpty() && nowMicros - legsGoneAtMicros >= reviveMillis * 1_000L;
     }
 }

@@ -268,4 +268,17 @@ class BondedStreamTest {
         }
         assertThat(bond.ends[TestBond.SERVER].stream.legs()).isEqualTo(StreamLimits.MAX_LEGS);
     }
+
+    @Test
+    void aServerWaitsHalfAMinuteForAnOpenerThatHasNeverSpoken() {
+        for (boolean spoken : new boolean[] {false, true}) {
+            TestBond bond = new TestBond(1, StreamLimits.defaults(), StreamLimits.LEAST_WINDOW_BYTES);
+            bond.legDelayMicros = -1;
+            TestBond.Wire leg = bond.leg(5_000, 20);
+            bond.pass(spoken ? 100_000 : 0);
+            leg.die();
+            bond.pass(31_000_000);
+            assertThat(bond.ends[TestBond.SERVER].stream.over()).isEqualTo(!spoken);
+        }
+    }
 }

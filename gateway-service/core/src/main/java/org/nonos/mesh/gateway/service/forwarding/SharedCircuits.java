@@ -3,12 +3,9 @@ package org.nonos.mesh.gateway.service.forwarding;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -43,12 +40,14 @@ public final class SharedCircuits {
     private final SharedCircuitLimits limits;
     private final int maxStreams;
     private final LongSupplier clock;
-    private final Map<Key, Share> current = new HashMap<>();
-    private final Set<Share> all = new HashSet<>();
+    private final List<Share> all = new ArrayList<>();
+    private long lastShare;
 
     private record Key(NodeId destination, CircuitPurpose purpose, String isolation) {}
 
     private static final class Share {
+        final Key key;
+        final long number;
         final CompletableFuture<Circuit> circuit = new CompletableFuture<>();
         int streams;
         boolean asked;
@@ -57,6 +56,11 @@ public final class SharedCircuits {
         boolean silent;
 
         long idleSinceNanos = System.nanoTime();
+
+        Share(Key key, long number) {
+            this.key = key;
+            this.number = number;
+        }
 
         /** Not from routing's soft end on: what begins then would have to move at once. */
         boolean old() {
@@ -101,8 +105,10 @@ public final class SharedCircuits {
             long deadlineNanos)
             throws StreamFailure {
         Key key = new Key(destination, purpose, isolation);
+        long lastBefore = lastShare();
         for (int attempt = 0; ; attempt++) {
-            Share share = take(key);
+            // Other circuits that stood before may have died with the first.
+            Share share = take(key, attempt == 0 ? 0 : lastBefore);
             try {
                 Circuit circuit = circuit(share, key, avoid, deadlineNanos);
                 MeshStream stream = MeshStream.open(
@@ -112,31 +118,37 @@ public final class SharedCircuits {
                     return stream;
                 } catch (StreamFailure e) {
                     // Whatever the reason: a circuit on which a stream could not be opened serves nobody else.
-                    breakOff(key, share);
+                    breakOff(share);
                     stream.fail(EndReason.FAILED);
                     if (attempt > 0 || System.nanoTime() >= deadlineNanos) {
                         throw e;
                     }
                 }
             } catch (NoCircuit e) {
-                breakOff(key, share);
+                breakOff(share);
                 giveBack(share, EndReason.FAILED);
                 throw e.failure;
             }
         }
     }
 
-    /** The share, with this stream counted in it; the first to see a new one asks routing for its circuit. */
-    private synchronized Share take(Key key) throws StreamFailure {
-        Share share = current.get(key);
-        boolean usable = share != null && !share.broken && share.streams < maxStreams && !share.old();
-        if (share == null || !usable) {
+    private synchronized long lastShare() {
+        return lastShare;
+    }
+
+    /** A share with room, with this stream counted in it; the first to see a new one asks routing for its circuit. */
+    private synchronized Share take(Key key, long newerThan) throws StreamFailure {
+        Share share = all.stream()
+                .filter(it -> it.number > newerThan && it.key.equals(key))
+                .filter(it -> !it.broken && it.streams < maxStreams && !it.old())
+                .findFirst()
+                .orElse(null);
+        if (share == null) {
             if (all.size() >= limits.maxSharedCircuits() && !evictIdle()) {
                 throw new StreamFailure(EndReason.RESOURCE_LIMIT, "this node holds as many circuits as it may");
             }
-            share = new Share();
+            share = new Share(key, ++lastShare);
             all.add(share);
-            current.put(key, share);
         }
         share.streams++;
         return share;
@@ -146,10 +158,7 @@ public final class SharedCircuits {
         Optional<Share> oldest = all.stream()
                 .filter(share -> share.streams == 0)
                 .min(Comparator.comparingLong(share -> share.idleSinceNanos));
-        oldest.ifPresent(share -> {
-            current.values().remove(share);
-            release(share);
-        });
+        oldest.ifPresent(this::release);
         return oldest.isPresent();
     }
 
@@ -230,9 +239,8 @@ public final class SharedCircuits {
                 path.isEmpty() ? path : path.subList(0, path.size() - 1));
     }
 
-    private synchronized void breakOff(Key key, Share share) {
+    private synchronized void breakOff(Share share) {
         share.broken = true;
-        current.remove(key, share);
     }
 
     /**
@@ -243,11 +251,10 @@ public final class SharedCircuits {
         if (reason == EndReason.TIMEOUT) {
             share.broken = true;
             share.silent = true;
-            current.values().remove(share);
         }
         share.streams--;
         share.idleSinceNanos = System.nanoTime();
-        if (share.streams == 0 && (share.broken || !current.containsValue(share))) {
+        if (share.streams == 0 && share.broken) {
             release(share);
         }
     }
@@ -256,10 +263,9 @@ public final class SharedCircuits {
     public synchronized void sweep() {
         long now = System.nanoTime();
         long idleNanos = TimeUnit.MILLISECONDS.toNanos(limits.sharedCircuitIdleMillis());
-        for (Iterator<Share> shares = current.values().iterator(); shares.hasNext(); ) {
-            Share share = shares.next();
+        for (Share share : List.copyOf(all)) {
             if (share.streams == 0 && (share.old() || now - share.idleSinceNanos >= idleNanos)) {
-                shares.remove();
+
                 release(share);
             }
         }
