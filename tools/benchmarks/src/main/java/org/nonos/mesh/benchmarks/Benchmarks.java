@@ -8,6 +8,7 @@ import org.nonos.mesh.benchmarks.flood.Flood;
 import org.nonos.mesh.benchmarks.groth16.BesideSnarkjs;
 import org.nonos.mesh.benchmarks.micro.Micro;
 import org.nonos.mesh.benchmarks.node.CircuitBuild;
+import org.nonos.mesh.benchmarks.node.LargeShares;
 import org.nonos.mesh.benchmarks.node.LegLoss;
 import org.nonos.mesh.benchmarks.node.Sharing;
 import org.nonos.mesh.benchmarks.node.StartUp;
@@ -33,6 +34,7 @@ public final class Benchmarks implements Callable<Integer> {
     private static final Set<String> NAMES = Set.of(
             "transfer",
             "share",
+            "large-shares",
             "legs",
             "circuits",
             "held",
@@ -57,7 +59,7 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "transfer, legs, circuits, held, startup, onion, flood, groth16, micro, or all of these; rotation,"
-                            + " reconcile, records, runs, fountain, fares, share")
+                            + " reconcile, records, runs, fountain, fares, share, large-shares")
     Set<String> names = Set.of();
 
     @Option(
@@ -143,6 +145,9 @@ public final class Benchmarks implements Callable<Integer> {
         }
         if (names.contains("share")) {
             tables.append(Sharing.run(megabytes * 1_000_000, runs).markdown());
+        }
+        if (names.contains("large-shares")) {
+            tables.append(LargeShares.run().markdown());
         }
         if (names.contains("rotation")) {
             tables.append(Rotation.run(minutes).markdown());

@@ -20,6 +20,11 @@ public final class ProcessFigures {
         return field(Path.of("/proc", String.valueOf(pid), "status"), "VmRSS:");
     }
 
+    /** The highest {@link #residentBytes} since the process began. */
+    public static long peakResidentBytes(long pid) {
+        return field(Path.of("/proc", String.valueOf(pid), "status"), "VmHWM:");
+    }
+
     /** Proportional memory: shared pages count by their share, so that processes can be added up. */
     public static long proportionalBytes(long pid) {
         return field(Path.of("/proc", String.valueOf(pid), "smaps_rollup"), "Pss:");

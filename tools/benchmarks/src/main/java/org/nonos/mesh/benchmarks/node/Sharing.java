@@ -1,7 +1,5 @@
 package org.nonos.mesh.benchmarks.node;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
-import org.nonos.mesh.benchmarks.Jars;
 import org.nonos.mesh.benchmarks.Report;
 import org.nonos.mesh.benchmarks.Samples;
 import org.nonos.mesh.ctl.demo.DemoMesh;
@@ -122,18 +119,8 @@ public final class Sharing {
         return seconds;
     }
 
-    /** Returns the first line of the output. */
     private String mesh(int node, String... words) throws IOException, InterruptedException {
-        Path log = sent.resolveSibling("errors");
-        ProcessBuilder command = new ProcessBuilder(Jars.launcher().toString()).redirectError(log.toFile());
-        command.command().addAll(List.of(words));
-        command.environment().put("MESH_DATA_DIR", mesh.node(node).folder().toString());
-        Process process = command.start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IllegalStateException("mesh " + words[0] + " failed: " + Files.readString(log));
-        }
-        return output.lines().findFirst().orElse("");
+        return MeshCommand.run(mesh.node(node), words);
     }
 
     private static String format(String pattern, double value) {
