@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.radio;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.DeniedCapsule;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.feature.InvitationFilter;
@@ -75,6 +77,22 @@ public final class CargoClient {
                         discovery().invite(Empty.getDefaultInstance()).getUri()));
             default -> capsule(Params.id(what, "capsule"));
         };
+    }
+
+    /** @param what a {@link #name}; false also while the state layer is away */
+    boolean isDenied(String what) {
+        if (what.equals(RECORDS) || what.equals(INVITATION)) {
+            return false;
+        }
+        try {
+            state().capsule(CapsuleRequest.newBuilder()
+                    .setCapsuleId(Params.id(what, "capsule"))
+                    .setRefuseDenied(true)
+                    .build());
+            return false;
+        } catch (StatusRuntimeException e) {
+            return DeniedCapsule.in(e).isPresent();
+        }
     }
 
     /** Its own, and those of whom it has heard last. */

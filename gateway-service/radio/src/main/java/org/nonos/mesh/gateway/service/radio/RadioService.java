@@ -185,6 +185,14 @@ public final class RadioService implements SmartLifecycle, RadioPort.Station, Fi
             receiver.expire(now().steadyMillis(), this::carryOut);
             compareClocks();
         }
+        broadcasting().stream().filter(cargo::isDenied).forEach(this::endBroadcast);
+    }
+
+    private synchronized List<String> broadcasting() {
+        return transmitters()
+                .flatMap(it -> it.broadcasts().stream())
+                .map(Transmitter.Broadcast::what)
+                .toList();
     }
 
     private void compareClocks() {
