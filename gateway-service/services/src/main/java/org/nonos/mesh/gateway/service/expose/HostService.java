@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.expose;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
@@ -22,19 +23,16 @@ import org.slf4j.LoggerFactory;
 /** The shell of {@link HostCore}: this node's own onion services. */
 final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
 
-    /** In place of a target port. */
-    static final int IN_PROCESS = 0;
-
     private static final Logger LOG = LoggerFactory.getLogger(HostService.class);
 
     private final StreamDialer dialer;
     private final LocalTarget targets;
     private final CoreStreams streams;
-    private final Map<String, Consumer<ByteStream>> handlers = new ConcurrentHashMap<>();
     private final LayerLoop<HostInput, HostEffect> loop;
     private final Map<String, Hosted> hosted = new ConcurrentHashMap<>();
 
-    private record Hosted(String address, Reachability reachability) {}
+    /** @param handler takes the streams of a feature's service, which has no target port */
+    private record Hosted(String address, Reachability reachability, Optional<Consumer<ByteStream>> handler) {}
 
     HostService(HostCore core, CoreRunner runner, StreamDialer dialer, LocalTarget targets) {
         this.dialer = dialer;
@@ -47,18 +45,14 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
         loop.tellSurely(input);
     }
 
-    void expose(ExposedService service, IdentityKey key) {
-        hosted.put(service.id(), new Hosted(ServiceKeys.address(key).text(), new Reachability(service.id(), 0, 0)));
+    void expose(ExposedService service, IdentityKey key, Optional<Consumer<ByteStream>> handler) {
+        hosted.put(
+                service.id(),
+                new Hosted(ServiceKeys.address(key).text(), new Reachability(service.id(), 0, 0), handler));
         tell(new HostInput.Expose(service, key));
     }
 
-    void expose(ExposedService service, IdentityKey key, Consumer<ByteStream> handler) {
-        handlers.put(service.id(), handler);
-        expose(service, key);
-    }
-
     void withdraw(String id) {
-        handlers.remove(id);
         hosted.remove(id);
         tell(new HostInput.Withdraw(id));
     }
@@ -80,8 +74,8 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
 
     boolean needsIntroductionPoints() {
         return hosted.values().stream()
+                .filter(it -> it.handler().isEmpty())
                 .map(Hosted::reachability)
-                .filter(it -> !handlers.containsKey(it.id()))
                 .anyMatch(Reachability::needsIntroductionPoints);
     }
 
@@ -93,7 +87,8 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
             // On a thread of its own: it lasts as long as the connection.
             case HostEffect.Serve it ->
                 streams.release(it.stream()).thenAccept(stream -> CoreStream.THREADS.execute(() -> serve(stream, it)));
-            case Reachability it -> hosted.computeIfPresent(it.id(), (id, old) -> new Hosted(old.address(), it));
+            case Reachability it ->
+                hosted.computeIfPresent(it.id(), (id, old) -> new Hosted(old.address(), it, old.handler()));
             case HostEffect.Setback it ->
                 LOG.debug("{}: {}", it.what(), it.why().sentence());
         }
@@ -101,11 +96,16 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
 
     private void serve(FramedStream stream, HostEffect.Serve client) {
         SealedStream sealed = new SealedStream(stream, client.keys());
-        ExposedService service = client.service();
-        if (service.targetPort() == IN_PROCESS) {
-            handlers.getOrDefault(service.id(), LocalTarget::refuse).accept(sealed);
-            return;
+        Hosted entry = hosted.get(client.service().id());
+        if (entry == null) {
+            LocalTarget.refuse(sealed);
+        } else {
+            entry.handler().ifPresentOrElse(handler -> handler.accept(sealed), () -> forward(sealed, client));
         }
+    }
+
+    private void forward(SealedStream sealed, HostEffect.Serve client) {
+        ExposedService service = client.service();
         switch (client.purpose()) {
             case CONNECTION -> targets.open(sealed, service.id(), service.targetPort());
             case FURTHER_LEG -> targets.join(sealed, service.id());

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.expose;
 import io.netty.channel.EventLoop;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
@@ -77,13 +78,13 @@ public final class OnionServices implements AutoCloseable {
     /** A service at the node's own address needs none of this. */
     void host(ExposedService service) {
         if (!service.atNode()) {
-            host.expose(service, ServiceKeys.ofService(identity, service));
+            host.expose(service, ServiceKeys.ofService(identity, service), Optional.empty());
         }
     }
 
     /** Hosts a service of a feature until {@link #remove}. The handler gets each rendezvous as a plain stream, on a virtual thread. */
     public void host(String id, Consumer<ByteStream> handler) {
-        host.expose(inProcess(id), ServiceKeys.ofService(identity, inProcess(id)), handler);
+        host.expose(inProcess(id), ServiceKeys.ofService(identity, inProcess(id)), Optional.of(handler));
         nodes.refreshNow();
     }
 
@@ -99,7 +100,7 @@ public final class OnionServices implements AutoCloseable {
     }
 
     private static ExposedService inProcess(String id) {
-        return new ExposedService(id, false, FEATURE_PORT, HostService.IN_PROCESS, List.of());
+        return new ExposedService(id, false, FEATURE_PORT, /* targetPort= */ 0, List.of());
     }
 
     /** Connections that exist go on. */
