@@ -9,13 +9,13 @@ import java.nio.file.attribute.FileTime;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.Intervals;
-import org.nonos.mesh.gateway.zone.reader.Selection;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.zone.ZoneEntry;
 
 /** Writes a POSIX archive. Zones have no times or owners, so all entries get the same. */
-public final class TarSink implements Selection.Sink {
+public final class TarSink implements EntrySink {
     private static final int FILE_MODE = 0644;
     private static final int EXECUTABLE_MODE = 0755;
 

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.FileSource;
 import org.nonos.mesh.protocol.secret.SecretScanner;
@@ -26,7 +27,7 @@ public record TarSource(InputStream archive, Function<String, SecretScanner> sca
     private static final int OWNER_EXECUTE = 0100;
 
     @Override
-    public void writeTo(Sink sink) throws IOException {
+    public void writeTo(EntrySink sink) throws IOException {
         TarArchiveInputStream tar = new TarArchiveInputStream(archive, UTF_8.name());
         SecretScanner names = scanners.apply("");
         long contentEnd = 0;
@@ -47,7 +48,7 @@ public record TarSource(InputStream archive, Function<String, SecretScanner> sca
         archive.transferTo(OutputStream.nullOutputStream());
     }
 
-    private void add(String path, TarArchiveEntry entry, InputStream tar, Sink sink) throws IOException {
+    private void add(String path, TarArchiveEntry entry, InputStream tar, EntrySink sink) throws IOException {
         byte type = entry.getLinkFlag();
         if (!entry.isCheckSumOK()
                 || !(entry.isDirectory() || type == TarConstants.LF_NORMAL || type == TarConstants.LF_OLDNORM)) {

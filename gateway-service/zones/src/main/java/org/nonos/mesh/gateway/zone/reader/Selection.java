@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.nonos.mesh.zone.ZoneReader;
@@ -17,12 +18,6 @@ import org.nonos.mesh.zone.ZoneReader;
  * @param entries 1 for a file; otherwise all that the folder contains
  */
 public record Selection(String path, Optional<ZoneEntry> file, int entries, long bytes) {
-
-    /** Takes entries with paths relative to the selection, and must read exactly their bytes. */
-    @FunctionalInterface
-    public interface Sink {
-        void add(ZoneEntry entry, InputStream content) throws IOException;
-    }
 
     static Selection of(ZoneReader reader, String path) throws IOException {
         if (path.isEmpty() && !reader.isSingleFile()) {
@@ -49,8 +44,8 @@ public record Selection(String path, Optional<ZoneEntry> file, int entries, long
                 "The zone has no such file or folder; check the path, where capitals matter.");
     }
 
-    /** Leaves out the first {@code from} entries, and {@code offset} bytes of the next. */
-    public void copy(ZoneReader reader, int from, long offset, Sink sink) throws IOException {
+    /** Leaves out the first {@code from} entries, and {@code offset} bytes of the next. Paths are relative to the selection. */
+    public void copy(ZoneReader reader, int from, long offset, EntrySink sink) throws IOException {
         int prefixChars = file.isPresent() || path.isEmpty() ? path.lastIndexOf('/') + 1 : path.length() + 1;
         ZoneReader.Visitor copier = new ZoneReader.Visitor() {
             private int index;
