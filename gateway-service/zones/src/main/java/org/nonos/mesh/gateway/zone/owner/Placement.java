@@ -1,7 +1,9 @@
 package org.nonos.mesh.gateway.zone.owner;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +21,8 @@ final class Placement {
 
     /** Each costs a timeout. */
     private static final int MAX_UNREACHABLE_OPEN = 4;
+
+    private static final int MAX_PROBED = 16;
 
     final Set<NodeId> holders;
     final List<String> warnings = new ArrayList<>();
@@ -49,13 +53,20 @@ final class Placement {
                                 .sum()
                         <= QuotaLedger.MAX_OPEN_CHUNKS;
         int placed = 0;
-        for (NodeId node : tickets.candidates(head.zone(), head.mirrors())) {
+        Deque<NodeId> candidates = new ArrayDeque<>(tickets.candidates(head.zone(), head.mirrors()));
+        candidates.removeAll(excluded);
+        while (placed < wanted && !candidates.isEmpty()) {
+            NodeId node = candidates.remove();
+            int unreachableBefore = unreachableOpen;
             boolean usable = tickets.isInvitedBy(node) || (asksOpen && unreachableOpen < MAX_UNREACHABLE_OPEN);
-            if (placed < wanted
-                    && usable
-                    && !excluded.contains(node)
-                    && (holders.contains(node) || ask(node, progress))) {
+            if (usable && (holders.contains(node) || ask(node, progress))) {
                 placed++;
+            } else if (unreachableBefore == 0 && unreachableOpen == 1) {
+                // Where one is offline, more are. Those come last, so that they share one timeout.
+                List<NodeId> silent =
+                        client.silentAmong(candidates.stream().limit(MAX_PROBED).toList());
+                candidates.removeAll(silent);
+                candidates.addAll(silent);
             }
         }
     }

@@ -1,12 +1,15 @@
 package org.nonos.mesh.gateway.zone.remote;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
@@ -32,6 +35,8 @@ public record MirrorClient(
 
     /** 16 kB/s: a mirror cannot hold an upload up for longer by answering slowly. */
     private static final long MAX_MILLIS_PER_CHUNK = 4 * Intervals.SECOND;
+
+    private static final long PROBE_MILLIS = 9 * Intervals.SECOND;
 
     /** How a mirror answered the request to store. */
     public enum Result {
@@ -87,6 +92,20 @@ public record MirrorClient(
             }
         }
         return Result.UNREACHABLE;
+    }
+
+    /** Asks all at once, with a request that names no zone. */
+    public List<NodeId> silentAmong(List<NodeId> mirrors) {
+        ParallelRequest request =
+                new ParallelRequest(context, network, isolation, new ZoneRequest.CheckTicket(new byte[0]));
+        request.ask(mirrors, Destination.Mirror::new);
+        List<NodeId> silent = new ArrayList<>(mirrors);
+        Stream.generate(() -> request.next(PROBE_MILLIS))
+                .takeWhile(Optional::isPresent)
+                .flatMap(Optional::stream)
+                .filter(it -> it.reply().isPresent())
+                .forEach(it -> silent.remove(it.node()));
+        return silent;
     }
 
     private record Remainder(List<Integer> from, List<Integer> to, long doneChunks, long totalChunks) {}

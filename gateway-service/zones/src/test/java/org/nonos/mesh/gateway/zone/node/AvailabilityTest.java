@@ -25,6 +25,8 @@ class AvailabilityTest {
     private static final double ONLINE = 0.7;
     private static final double RETURNS_PER_HOUR = 1.0 / 8;
     private static final double DIES_PER_HOUR = 1.0 / (120 * 24);
+    private static final double SURVIVES = Math.exp(-85 * 24 * DIES_PER_HOUR);
+    private static final int COPIES = 5;
 
     @Test
     void withRepairZonesAreReadableInDays80To90() {
@@ -34,11 +36,19 @@ class AvailabilityTest {
     @Test
     void withoutRepairTheyAreNot() {
         Outcome outcome = simulate(false);
-        assertThat(outcome.readable()).isLessThan(0.99).isCloseTo(outcome.expected(), within(0.05));
+        assertThat(outcome.copies()).as("a copy is lost only with its machine").isEqualTo(outcome.survivors());
+        assertThat(mean(outcome.copies())).isCloseTo(COPIES * SURVIVES, within(3 * outcome.deviation()));
+        double expected = outcome.survivors().stream()
+                .collect(Collectors.averagingDouble(k -> 1 - Math.pow(1 - ONLINE, k.doubleValue())));
+        assertThat(outcome.readable()).isLessThan(0.99).isCloseTo(expected, within(0.05));
     }
 
-    /** @param expected the mean of 1 − 0.3^k, where k copies have survived */
-    private record Outcome(double readable, double expected) {}
+    /**
+     * @param copies of the zone at each read
+     * @param survivors how many of the zone's first mirrors still existed at each read
+     * @param deviation the standard deviation of their mean between seeds
+     */
+    private record Outcome(double readable, List<Long> copies, List<Long> survivors, double deviation) {}
 
     private static Outcome simulate(boolean repair) {
         ZoneLimits limits = new ZoneLimits(1L << 30, 4_096, 32, 64, repair);
@@ -53,6 +63,12 @@ class AvailabilityTest {
                     .mapToObj(i -> owner.share("zone" + i, mesh.bytes(100)))
                     .toList();
             mesh.nodes.remove(owner.id);
+            mesh.advance(Intervals.MINUTE);
+            List<List<VirtualNode>> placed = links.stream()
+                    .map(link -> machines.stream().filter(it -> it.holds(link)).toList())
+                    .toList();
+            assertThat(placed.stream().map(List::size)).as("placed copies").containsOnly(COPIES);
+            List<Long> survivors = new ArrayList<>();
 
             long readable = 0;
             List<Long> copies = new ArrayList<>();
@@ -69,18 +85,33 @@ class AvailabilityTest {
                     owner.restart();
                     links.forEach(link -> copies.add(
                             machines.stream().filter(it -> it.holds(link)).count()));
+                    placed.forEach(first -> survivors.add(
+                            first.stream().filter(machines::contains).count()));
                     readable +=
                             links.stream().filter(link -> canRead(owner, link)).count();
                 }
             }
             System.out.printf(
                     "seed %d, repair %b: %d of %d reads succeed, with %.1f copies on average%n",
-                    SEED, repair, readable, copies.size(), copies.stream().collect(Collectors.averagingLong(k -> k)));
-            return new Outcome(
-                    (double) readable / copies.size(),
-                    copies.stream()
-                            .collect(Collectors.averagingDouble(k -> 1 - Math.pow(1 - ONLINE, k.doubleValue()))));
+                    SEED, repair, readable, copies.size(), mean(copies));
+            return new Outcome((double) readable / copies.size(), copies, survivors, deviation(placed));
         }
+    }
+
+    /** Zones are not independent: a machine takes all its copies with it. */
+    private static double deviation(List<List<VirtualNode>> placed) {
+        long squares = placed.stream()
+                .flatMap(List::stream)
+                .collect(Collectors.groupingBy(it -> it.id, Collectors.counting()))
+                .values()
+                .stream()
+                .mapToLong(held -> held * held)
+                .sum();
+        return Math.sqrt(SURVIVES * (1 - SURVIVES) * squares) / ZONES;
+    }
+
+    private static double mean(List<Long> counts) {
+        return counts.stream().collect(Collectors.averagingLong(k -> k));
     }
 
     private static boolean canRead(VirtualNode reader, String link) {

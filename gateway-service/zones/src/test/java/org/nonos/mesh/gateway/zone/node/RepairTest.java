@@ -45,6 +45,17 @@ class RepairTest extends WithMesh {
     }
 
     @Test
+    void fiveCopiesArePlacedWhileMostOpenMirrorsAreOffline() {
+        mesh.addOpenMirrors(9, 100 * MB).forEach(it -> it.online = false);
+        open.subList(5, 8).forEach(it -> it.online = false);
+
+        link = mesh.add().share("blog", SECOND);
+        mesh.advance(Intervals.MINUTE);
+
+        assertThat(holders()).containsExactly(0, 1, 2, 3, 4);
+    }
+
+    @Test
     void aSilentMirrorIsReplacedAfter72HoursWhateverVolunteersThereAre() {
         assertThat(upload(link, open.get(7))).isEqualTo(MirrorClient.Result.COMPLETE);
         open.getFirst().online = false;
