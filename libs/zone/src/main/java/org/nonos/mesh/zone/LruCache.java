@@ -24,6 +24,10 @@ final class LruCache<K, V> {
         return values.containsKey(key);
     }
 
+    void remove(K key) {
+        values.remove(key);
+    }
+
     V get(K key) throws IOException {
         V value = values.get(key);
         if (value == null) {

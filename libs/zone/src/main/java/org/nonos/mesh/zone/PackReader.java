@@ -11,6 +11,9 @@ final class PackReader {
     /** Reading in order alternates between packs, and should not fetch a chunk again at each return. */
     private static final int MAX_CACHED = Snapshot.MAX_PACKS;
 
+    /** A read in order keeps only so many chunks: more would outlive the young generation, and fill the heap with garbage. */
+    private static final int MAX_BEHIND = 4;
+
     private record ChunkId(int pack, int index) {}
 
     private final PackSource source;
@@ -75,6 +78,9 @@ final class PackReader {
 
     private byte[] decrypt(ChunkId id) throws IOException {
         Pack pack = Objects.requireNonNull(packs.get(id.pack()));
+        if (chunks.contains(new ChunkId(id.pack(), id.index() - 1))) {
+            chunks.remove(new ChunkId(id.pack(), id.index() - MAX_BEHIND));
+        }
         return ciphers.get(pack)
                 .decrypt(id.index(), source.chunk(pack.capsuleId(), id.index()))
                 .orElseThrow(() -> ZoneException.malformed("bad-chunk", "a chunk cannot be decrypted"));

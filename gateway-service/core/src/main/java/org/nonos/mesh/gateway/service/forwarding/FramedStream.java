@@ -29,6 +29,11 @@ public final class FramedStream implements ByteStream {
         return bytes;
     }
 
+    /** Whether the last read has left bytes over. */
+    public boolean hasUnread() {
+        return consumed < ahead.length;
+    }
+
     /** After a timeout, the bytes that were taken already can be read again. */
     private void refill(byte[] taken, int count, long deadlineNanos) throws StreamFailure {
         consumed = 0;

@@ -29,6 +29,11 @@ record TimedPipe(FramedStream stream, ScheduledExecutorService timer) implements
     }
 
     @Override
+    public boolean hasUnread() {
+        return stream.hasUnread();
+    }
+
+    @Override
     public void write(byte[] bytes) throws IOException {
         Future<?> timeout = timer.schedule(() -> stream.fail(EndReason.TIMEOUT), TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
         try {

@@ -3,8 +3,9 @@ package org.nonos.mesh.gateway.zone.owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.random.RandomGenerator;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.protocol.capsule.Coding;
@@ -18,18 +19,21 @@ import org.nonos.mesh.zone.PackSink;
 final class PackEncoder implements PackSink, AutoCloseable {
     private static final Coding CODING = Coding.FOUR_PLUS_TWO;
 
+    /** Hashing takes longer than all else that a writer does, so this many generations are hashed on other threads. */
+    private static final int MAX_HASHING = 4;
+
     private final PackStore store;
     private final Bytes32 zone;
-    private final RandomGenerator random;
+    private final ZoneContext context;
     private final List<byte[]> generation = new ArrayList<>();
-    private final List<List<Bytes32>> hashes = new ArrayList<>();
+    private final List<CompletableFuture<List<Bytes32>>> hashes = new ArrayList<>();
     private PackStore.@Nullable Draft draft;
     private long length;
 
-    PackEncoder(PackStore store, Bytes32 zone, RandomGenerator random) {
+    PackEncoder(PackStore store, Bytes32 zone, ZoneContext context) {
         this.store = store;
         this.zone = zone;
-        this.random = random;
+        this.context = context;
     }
 
     @Override
@@ -46,7 +50,12 @@ final class PackEncoder implements PackSink, AutoCloseable {
     }
 
     private void hashGeneration() {
-        hashes.add(ShardLayout.hashes(new ShardLayout(length, CODING).shards(hashes.size(), generation)));
+        int number = hashes.size();
+        if (number >= MAX_HASHING) {
+            hashes.get(number - MAX_HASHING).join();
+        }
+        List<byte[]> shards = new ShardLayout(length, CODING).shards(number, generation);
+        hashes.add(CompletableFuture.supplyAsync(() -> ShardLayout.hashes(shards), context.executor()));
         generation.clear();
     }
 
@@ -56,11 +65,14 @@ final class PackEncoder implements PackSink, AutoCloseable {
             hashGeneration();
         }
         ShardLayout layout = new ShardLayout(length, CODING);
-        ShardTree tree = new ShardTree(hashes.stream().map(ShardTree::leaf).toList());
-        Manifest manifest = PackSink.manifest(layout, tree.root(), random);
+        ShardTree tree = new ShardTree(hashes.stream()
+                .map(CompletableFuture::join)
+                .map(ShardTree::leaf)
+                .toList());
+        Manifest manifest = PackSink.manifest(layout, tree.root(), context.random());
         Objects.requireNonNull(draft).commit(manifest.capsuleId(), index -> {
             int number = index / CODING.dataShards();
-            List<Bytes32> neighbours = new ArrayList<>(hashes.get(number));
+            List<Bytes32> neighbours = new ArrayList<>(hashes.get(number).join());
             neighbours.remove(index % CODING.dataShards());
             return new PackChunk.Proof(layout.chunkLength(index), manifest.encode(), neighbours, tree.path(number))
                     .encode();

@@ -53,7 +53,7 @@ final class VersionWriter {
     }
 
     WrittenVersion write(ZoneContent before, ShareRequest request, FileSource source) throws IOException {
-        try (PackEncoder sink = new PackEncoder(packs, zone, context.random())) {
+        try (PackEncoder sink = new PackEncoder(packs, zone, context)) {
             ZoneWriter writer =
                     request.fresh() ? ZoneWriter.fresh(sink, context.random()) : reusing(before.files(), sink);
             source.writeTo((entry, content) -> {

@@ -11,6 +11,11 @@ public interface BytePipe extends AutoCloseable {
 
     byte[] readExactly(int count) throws IOException;
 
+    /** Whether bytes are known to have arrived that are not read yet. */
+    default boolean hasUnread() {
+        return false;
+    }
+
     void write(byte[] bytes) throws IOException;
 
     @Override

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -29,6 +30,9 @@ import org.nonos.mesh.zone.ZoneHead;
 public record MirrorClient(
         ZoneContext context, ZoneNetwork network, Isolation isolation, PackStore packs, ZoneHead head) {
     private static final int WINDOW = 48;
+
+    /** Chunks in one write: they leave no cell half empty, and the mirror confirms them together. */
+    private static final int BATCH = 4;
 
     /** Circuits end after ten minutes, so an upload reconnects for as long as it gets further. */
     private static final int MAX_ROUNDS_WITHOUT_PROGRESS = 3;
@@ -111,18 +115,21 @@ public record MirrorClient(
     private record Remainder(List<Integer> from, List<Integer> to, long doneChunks, long totalChunks) {}
 
     private Result upload(ZoneConnection connection, Remainder rest, Progress progress) throws IOException {
-        Iterator<ChunkId> chunks = IntStream.range(0, rest.to().size())
+        Iterator<List<ChunkId>> batches = IntStream.range(0, rest.to().size())
                 .boxed()
                 .flatMap(i -> IntStream.range(rest.from().get(i), rest.to().get(i))
                         .mapToObj(index -> new ChunkId(head.packs().get(i), index)))
+                .gather(Gatherers.windowFixed(BATCH))
                 .iterator();
         long sent = rest.doneChunks();
         long deadlineMillis = context.steadyMillis() + Intervals.MINUTE;
         for (long done = sent; done < rest.totalChunks(); done++) {
-            for (; sent < done + WINDOW && chunks.hasNext(); sent++) {
-                ChunkId id = chunks.next();
-                connection.send(List.of(new ZoneRequest.PutChunk(head.zone(), id, read(id))));
-                context.count(ZoneEvent.CHUNK_UPLOADED);
+            for (; sent + BATCH <= done + WINDOW && batches.hasNext(); sent += BATCH) {
+                List<ChunkId> batch = batches.next();
+                connection.send(batch.stream()
+                        .map(id -> new ZoneRequest.PutChunk(head.zone(), id, read(id)))
+                        .toList());
+                batch.forEach(_ -> context.count(ZoneEvent.CHUNK_UPLOADED));
             }
             ZoneReply reply = connection.receive();
             if (!(reply instanceof ZoneReply.Done)) {

@@ -13,7 +13,9 @@ public record WireConnection(BytePipe pipe) implements ZoneConnection {
 
     @Override
     public void send(List<? extends ZoneRequest> requests) throws IOException {
-        pipe.writeMessages(requests.stream().map(RequestCodec::encode).toList());
+        if (!requests.isEmpty()) {
+            pipe.writeMessages(requests.stream().map(RequestCodec::encode).toList());
+        }
     }
 
     @Override

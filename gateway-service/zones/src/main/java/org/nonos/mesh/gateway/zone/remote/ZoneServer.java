@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.remote;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -22,6 +23,7 @@ import org.nonos.mesh.zone.ZoneId;
 public final class ZoneServer {
     private static final int HEADS_PER_SECOND = 25;
     private static final int HEAD_BURST = 100;
+    private static final int MAX_JOINED_REPLIES = 4;
 
     private final ZoneContext context;
     private final Function<ZoneRequest, ZoneReply> handler;
@@ -54,7 +56,7 @@ public final class ZoneServer {
         try (pipe;
                 Session session = new Session()) {
             while (true) {
-                pipe.writeMessages(List.of(ReplyCodec.encode(session.answer(pipe.readMessage()))));
+                pipe.writeMessages(session.answerNext(pipe));
             }
         } catch (IOException e) {
             // Every stream ends this way, and its origin is unknown, so there is nobody to blame.
@@ -70,7 +72,18 @@ public final class ZoneServer {
     private final class Session implements AutoCloseable {
         private boolean reading;
 
-        ZoneReply answer(byte[] message) throws IOException {
+        /** Each write takes a whole cell, so a confirmation waits for the next one if that request has begun to arrive. */
+        List<byte[]> answerNext(BytePipe pipe) throws IOException {
+            List<byte[]> replies = new ArrayList<>();
+            ZoneReply reply;
+            do {
+                reply = answer(pipe.readMessage());
+                replies.add(ReplyCodec.encode(reply));
+            } while (reply instanceof ZoneReply.Done && replies.size() < MAX_JOINED_REPLIES && pipe.hasUnread());
+            return replies;
+        }
+
+        private ZoneReply answer(byte[] message) throws IOException {
             if (RequestCodec.carriesHead(message) && !mayVerifyHead()) {
                 return busy();
             }

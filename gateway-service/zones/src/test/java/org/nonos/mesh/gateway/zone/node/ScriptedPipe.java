@@ -3,7 +3,6 @@ package org.nonos.mesh.gateway.zone.node;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.nonos.mesh.gateway.zone.message.ReplyCodec;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
@@ -15,6 +14,7 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 final class ScriptedPipe implements BytePipe {
     final List<ZoneReply> replies = new ArrayList<>();
 
+    int writes;
     private final ByteReader in;
     private final Runnable beforeEnd;
 
@@ -36,10 +36,19 @@ final class ScriptedPipe implements BytePipe {
     }
 
     @Override
+    public boolean hasUnread() {
+        return in.remaining() > 0;
+    }
+
+    @Override
     public void write(byte[] bytes) {
-        replies.add(ReplyCodec.decode(Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length))
-                .asOptional()
-                .orElseThrow());
+        writes++;
+        ByteReader written = new ByteReader(bytes);
+        while (written.remaining() > 0) {
+            replies.add(ReplyCodec.decode(written.bytes((int) written.u32()))
+                    .asOptional()
+                    .orElseThrow());
+        }
     }
 
     @Override

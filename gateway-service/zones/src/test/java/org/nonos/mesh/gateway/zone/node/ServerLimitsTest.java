@@ -65,6 +65,18 @@ class ServerLimitsTest extends WithMesh {
     }
 
     @Test
+    void upToFourConfirmationsShareAWrite() {
+        byte[] put = RequestCodec.encode(
+                new ZoneRequest.PutHead(owner.owned(owner.share("", FIRST)).head(), List.of()));
+        ScriptedPipe pipe = new ScriptedPipe(Collections.nCopies(9, put), () -> {});
+
+        mirror.roles.server().serve(pipe);
+
+        assertThat(pipe.replies).hasSize(9).containsOnly(new ZoneReply.Done());
+        assertThat(pipe.writes).isEqualTo(3);
+    }
+
+    @Test
     void madeUpHoldersDoNotDisplaceAKnownNode() {
         OwnedZone zone = owner.owned(owner.share("", FIRST));
         Holder real = HolderRecords.sign(zone.head(), mesh.clock.get(), mirror.context.signer());

@@ -28,6 +28,9 @@ public final class FilePackStore implements PackStore {
     /** An upload is synced every 64 MiB, so that the last sync does not outlast the sender's timeout. */
     private static final int SYNC_CHUNKS = 1_024;
 
+    /** Free space is checked once in 1 MiB, which is far less than the reserve. */
+    private static final int ROOM_CHECK_CHUNKS = 16;
+
     private final ZoneFolder folder;
     private final Runnable damageSeen;
     private final Map<Bytes32, Map<Bytes32, PackFile>> byZone = new HashMap<>();
@@ -109,8 +112,8 @@ public final class FilePackStore implements PackStore {
         return folder.freeBytes();
     }
 
-    private FileChannel openToAppend(String name) throws IOException {
-        if (folder.freeBytes() == 0) {
+    private FileChannel openToAppend(String name, int index) throws IOException {
+        if (index % ROOM_CHECK_CHUNKS == 0 && folder.freeBytes() == 0) {
             throw folder.failure(StoreTrouble.FULL);
         }
         return folder.openToWrite(name);
@@ -143,7 +146,7 @@ public final class FilePackStore implements PackStore {
             if (deleted || index != stored) {
                 return;
             }
-            try (FileChannel file = openToAppend(name + ZoneFolder.PART)) {
+            try (FileChannel file = openToAppend(name + ZoneFolder.PART, index)) {
                 ChunkSlots.write(file, index, chunk);
                 if (index + 1 == chunks) {
                     commit(file, name + ZoneFolder.PART);
@@ -198,7 +201,7 @@ public final class FilePackStore implements PackStore {
 
         @Override
         public void append(byte[] content) {
-            try (FileChannel file = openToAppend(name)) {
+            try (FileChannel file = openToAppend(name, chunks)) {
                 ChunkSlots.writeContent(file, chunks++, content);
             } catch (IOException e) {
                 throw folder.failure(e);
