@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -36,10 +36,11 @@ public final class ChunkFetcher {
     private static final long TIMEOUT_MILLIS = Intervals.MINUTE;
     private static final long POLL_MILLIS = 200;
 
-    /** A chunk that was requested. */
+    /** A chunk that was requested. All who want it at the same time share one. */
     public static final class Pending {
         private final ChunkId id;
         private @Nullable PackChunk chunk;
+        private int users;
         private int legs;
         private long askedAtMillis;
 
@@ -54,9 +55,10 @@ public final class ChunkFetcher {
     private final ZoneId zone;
     private final HolderRanking holders;
     private final ChunkVerifier verifier = new ChunkVerifier();
-    private final SequencedSet<Pending> wanted = new LinkedHashSet<>();
+    private final SequencedMap<ChunkId, Pending> wanted = new LinkedHashMap<>();
     private int legs;
     private long fetchedBytes;
+    private long failures;
 
     /** @param holders best first */
     public ChunkFetcher(
@@ -69,24 +71,28 @@ public final class ChunkFetcher {
     }
 
     public synchronized Pending request(ChunkId id) {
-        Pending pending = new Pending(id);
-        wanted.add(pending);
+        Pending pending = wanted.computeIfAbsent(id, Pending::new);
+        pending.users++;
         if (wanted.size() % (WINDOW / 2) == 0) {
             notifyAll();
         }
         return pending;
     }
 
+    /** At most once for each request, and not after {@link #await}. */
     public synchronized void cancel(Pending pending) {
-        wanted.remove(pending);
+        if (--pending.users == 0) {
+            wanted.remove(pending.id, pending);
+        }
     }
 
-    /** @throws ZoneFailure when every holder has failed, or none has sent anything for a minute */
+    /** @throws ZoneFailure to all who wait, when every holder has failed, or none has sent anything for a minute */
     public synchronized PackChunk await(Pending pending) {
         if (pending.chunk == null && pending.legs == 0) {
-            wanted.addFirst(pending);
+            wanted.putFirst(pending.id, pending);
             notifyAll();
         }
+        long failuresBefore = failures;
         long progressAtMillis = context.steadyMillis();
         for (long seenBytes = fetchedBytes; pending.chunk == null; pause()) {
             if (seenBytes != fetchedBytes) {
@@ -94,9 +100,14 @@ public final class ChunkFetcher {
                 progressAtMillis = context.steadyMillis();
             }
             long stalledMillis = context.steadyMillis() - progressAtMillis;
-            if (stalledMillis > TIMEOUT_MILLIS || (legs == 0 && holders.isExhausted())) {
-                cancel(pending);
+            if (failures == failuresBefore
+                    && (stalledMillis > TIMEOUT_MILLIS || (legs == 0 && holders.isExhausted()))) {
+                failures++;
                 holders.forgetFailures();
+                notifyAll();
+            }
+            if (failures != failuresBefore) {
+                cancel(pending);
                 throw new ZoneFailure(
                         ZoneFailure.Reason.UNREACHABLE,
                         "The link is valid, but no node that has its files could be reached; try again when its owner or a mirror is online.");
@@ -150,7 +161,7 @@ public final class ChunkFetcher {
         while (inFlight.size() <= WINDOW / 2) {
             long now = context.steadyMillis();
             boolean mayHedge = inFlight.isEmpty();
-            for (Pending pending : wanted) {
+            for (Pending pending : wanted.values()) {
                 if (inFlight.size() < WINDOW
                         && (pending.legs == 0 || (mayHedge && now - pending.askedAtMillis >= HEDGE_MILLIS))) {
                     pending.legs++;
@@ -176,7 +187,7 @@ public final class ChunkFetcher {
         }
         Pending pending = inFlight.remove();
         pending.chunk = chunk;
-        wanted.remove(pending);
+        wanted.remove(pending.id, pending);
         holder.delivered();
         fetchedBytes += PackChunk.BYTES;
         context.count(ZoneEvent.CHUNK_FETCHED);

@@ -22,7 +22,9 @@ import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
+import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
+import org.nonos.mesh.gateway.zone.remote.ChunkFetcher;
 import org.nonos.mesh.gateway.zone.remote.Destination;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -155,6 +157,21 @@ class ReadingTest extends WithMesh {
         assertThat(reader.get(read, 3, 0)).isEmpty();
         assertFails(ZoneFailure.Reason.BAD_INPUT, () -> reader.get(read, 0, 3));
         assertFails(ZoneFailure.Reason.NO_SUCH_FILE, () -> reader.get(link + "/D"));
+    }
+
+    @Test
+    void aChunkThatSeveralWantIsFetchedOnceEvenIfOneCancels() {
+        String link = owner.share("", FIRST);
+        FoundZone zone = reader.roles.resolver().find(reader.roles.resolver().linkOf(link), false);
+        ChunkFetcher fetcher = new ChunkFetcher(
+                reader.context, reader.network, Isolation.PUBLIC, zone.head().zone(), zone.holders());
+        ChunkId id = new ChunkId(zone.head().packs().getFirst(), 0);
+        ChunkFetcher.Pending first = fetcher.request(id);
+        fetcher.cancel(fetcher.request(id));
+        ChunkFetcher.Pending third = fetcher.request(id);
+
+        assertThat(fetcher.await(first)).isSameAs(fetcher.await(third));
+        assertThat(reader.count(ZoneEvent.CHUNK_FETCHED)).isOne();
     }
 
     @Test

@@ -44,6 +44,9 @@ public final class FileChunkCache implements ChunkCache {
 
     @Override
     public synchronized void put(ChunkId id, PackChunk chunk, Collection<Bytes32> inUse) {
+        if (get(id).isPresent()) {
+            return;
+        }
         // On a disk that is nearly full, the cache leaves room for the download itself.
         while (!contains(id) && usedBytes() + PackChunk.BYTES > Math.min(capacityBytes, folder.freeBytes())) {
             Optional<Bytes32> oldest = byPack.keySet().stream()
