@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 /**
  * Lets nobody past without the token, except to health, metrics and the page's own files, which hold nothing of the
  * node. Refuses host names that are not this node's, so that a web site that points its name at this machine (DNS
- * rebinding) gets nowhere, and changes that another origin's page asks for.
+ * rebinding) gets nowhere, and the cookie when another origin's page made the request.
  */
 public final class AdminGuard implements WebFilter, Ordered {
 
@@ -33,13 +33,17 @@ public final class AdminGuard implements WebFilter, Ordered {
     private static final Set<HttpMethod> SAFE = Set.of(HttpMethod.GET, HttpMethod.HEAD);
     // Both name what is let through, since paths have other spellings: /%61pi is /api to the router.
     private static final Pattern OPEN = Pattern.compile("/(livez|readyz|actuator/(prometheus|health(/[a-z]+)?))");
-    private static final Pattern PAGE = Pattern.compile("/(login|[a-z]+\\.(html|js|css|svg|ico))?");
+    private static final Pattern PAGE = Pattern.compile("/(login|([a-z]+/)?[a-z-]+\\.(html|js|css|svg|ico))?"
+            + "|/(webjars|_static)/[a-z]+/\\d[\\d.]*/([a-z]+/){0,2}[a-z.]+\\.js");
+
+    /** Tells the page which token its cookie holds. */
+    private static final String ACCESS_HEADER = "X-Mesh-Access";
 
     /** No other origin's page can send it: a browser would ask first, and this node allows none. */
     private static final String OWN_PAGE_HEADER = "X-Mesh-Page";
 
     private static final String BEARER = "Bearer ";
-    private static final String CONTENT_POLICY = "default-src 'self'; style-src 'self' 'unsafe-inline';"
+    private static final String CONTENT_POLICY = "default-src 'self'; object-src 'none';"
             + " img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
 
     private final AdminToken token;
@@ -108,6 +112,7 @@ public final class AdminGuard implements WebFilter, Ordered {
             return unauthorised();
         }
         exchange.getAttributes().put(IS_ADMIN, token.matches(shown));
+        exchange.getResponse().getHeaders().set(ACCESS_HEADER, token.matches(shown) ? "admin" : "read-only");
         if (!token.matches(shown) && !onlyLooks(request)) {
             return new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
@@ -137,6 +142,11 @@ public final class AdminGuard implements WebFilter, Ordered {
     }
 
     private static boolean isForeign(ServerHttpRequest request) {
+        // Images and navigations send no Origin, and SameSite lets the cookie through from other ports of this host.
+        String site = request.getHeaders().getFirst("Sec-Fetch-Site");
+        if ("same-site".equals(site) || "cross-site".equals(site)) {
+            return true;
+        }
         String origin = request.getHeaders().getOrigin();
         if (origin == null || request.getHeaders().containsHeader(OWN_PAGE_HEADER) || onlyLooks(request)) {
             return false;
@@ -168,8 +178,11 @@ public final class AdminGuard implements WebFilter, Ordered {
         headers.set("X-Content-Type-Options", "nosniff");
         headers.set("Referrer-Policy", "no-referrer");
         headers.set("Content-Security-Policy", CONTENT_POLICY);
-        if (needsToken(path) || path.startsWith("/login")) {
-            headers.setCacheControl("no-store");
+        headers.set("Cross-Origin-Resource-Policy", "same-origin");
+        headers.set("Cross-Origin-Opener-Policy", "same-origin");
+        // The page's files too, or a browser would mix the modules of two releases.
+        headers.setCacheControl("no-store");
+        if (needsToken(path)) {
             // Or nginx holds events back, and writes capsules to its disk.
             headers.set("X-Accel-Buffering", "no");
         }
