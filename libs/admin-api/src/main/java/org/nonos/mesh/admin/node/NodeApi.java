@@ -34,6 +34,11 @@ public final class NodeApi {
         return Call.page(TrafficJson.class, "traffic");
     }
 
+    /** Encodes a link or ticket as a QR code. */
+    public static Call<QrCodeJson> qrCode(String text) {
+        return Call.post(QrCodeJson.class, "qr-codes").json(new NewQrCodeJson(text));
+    }
+
     /** Sets the log level of a layer, or of {@code all}, until the next start. */
     public static Call<NoContent> setLogLevel(String layer, String level) {
         return Call.put(NoContent.class, "log-levels/{layer}", layer).json(new LogLevelJson(level));

@@ -46,6 +46,25 @@ public final class ReadApi {
         return Call.get(Content.class, "reads/{id}/content", readId);
     }
 
+    /**
+     * The file, or the folder as a ZIP archive, as an attachment for a browser.
+     *
+     * @param name of the file or folder
+     */
+    public static Call<Content> download(String readId, String name) {
+        return Call.get(Content.class, "reads/{id}/download", readId).query("name", name, "files");
+    }
+
+    /** How far {@link #download} has come. */
+    public static Call<DownloadJson> progress(String readId) {
+        return Call.get(DownloadJson.class, "reads/{id}/progress", readId);
+    }
+
+    /** Breaks {@link #download} off, and refuses it for this read from now on. */
+    public static Call<NoContent> cancelDownload(String readId) {
+        return Call.delete("reads/{id}/download", readId);
+    }
+
     /** The petnames. */
     public static PagedList<NameJson> names() {
         return new PagedList<>(NameJson.class, "names");

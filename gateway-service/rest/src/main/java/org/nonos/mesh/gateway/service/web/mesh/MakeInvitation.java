@@ -1,8 +1,5 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
-import com.google.zxing.BarcodeFormat;
-import com.google.zxing.WriterException;
-import com.google.zxing.qrcode.QRCodeWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -35,18 +32,7 @@ final class MakeInvitation {
     Mono<InvitationJson> invite() {
         return layers.discovery(DiscoveryGrpc.DiscoveryStub::invite, Empty.getDefaultInstance(), LayerCalls.LONG)
                 .map(invitation -> invitations.inviting(invitation.getUri()))
-                .map(uri -> new InvitationJson(uri, warning(uri), qrCode(uri)));
-    }
-
-    private static @Nullable String qrCode(String uri) {
-        try {
-            return new QRCodeWriter()
-                    .encode(uri, BarcodeFormat.QR_CODE, 0, 0)
-                    .toString("1", "0")
-                    .strip();
-        } catch (WriterException tooLong) {
-            return null;
-        }
+                .map(uri -> new InvitationJson(uri, warning(uri), MakeQrCode.encode(uri)));
     }
 
     private static @Nullable String warning(String uri) {

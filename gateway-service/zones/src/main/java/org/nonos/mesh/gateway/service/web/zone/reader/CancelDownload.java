@@ -1,0 +1,20 @@
+package org.nonos.mesh.gateway.service.web.zone.reader;
+
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "breaks that download off, and refuses it for this read from now on")
+record CancelDownload(NodeRoles roles, DownloadTable downloads) {
+
+    @DeleteMapping("/reads/{id}/download")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> cancelDownload(@PathVariable String id) {
+        return ZoneCalls.run(() -> downloads.of(roles.reads().require(id)).cancel());
+    }
+}

@@ -1,0 +1,89 @@
+package org.nonos.mesh.gateway.service.web.zone.reader;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.InputStream;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.archive.ZipSink;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.reader.ReadTable;
+import org.nonos.mesh.gateway.zone.reader.Selection;
+import org.nonos.mesh.zone.ZoneEntry;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.server.HttpServerResponse;
+
+@ApiEndpoint(
+        summary = "the file, or the folder as a ZIP archive, as an attachment of that name; admin token only",
+        adminOnly = true)
+@Import(DownloadTable.class)
+record StartDownload(NodeRoles roles, DownloadTable downloads) {
+    private static final int BUFFER_BYTES = 64 * 1024;
+    private static final String INTERRUPTED = "The browser stopped the download, or lost its connection to the node.";
+
+    @GetMapping("/reads/{id}/download")
+    Mono<Void> startDownload(
+            @PathVariable String id, @RequestParam(defaultValue = "files") String name, ServerHttpResponse response) {
+        String safeName = name.replaceAll("[/\\\\:\\p{Cc}\\p{Cf}]|^[. ]+$", "_");
+        return ZoneCalls.call(() -> roles.reads().require(id)).flatMap(read -> send(read, safeName, response));
+    }
+
+    private Mono<Void> send(ReadTable.Read read, String name, ServerHttpResponse response) {
+        Selection selection = read.selection()
+                .orElseThrow(() ->
+                        CallFailure.notFound(ErrorCodes.NO_SUCH_FILE, "This zone has only labels; read one of them."));
+        DownloadProgress progress = downloads.of(read);
+        progress.start();
+        selection.file().ifPresent(file -> response.getHeaders().setContentLength(file.bytes()));
+        response.getHeaders()
+                .setContentDisposition(ContentDisposition.attachment()
+                        .filename(selection.file().isPresent() ? name : name + ".zip", UTF_8)
+                        .build());
+        Downloads.Body body = selection
+                .file()
+                .map(file -> file(file, progress))
+                .orElseGet(() -> zip(selection, name, read.zone().head().signedAtMillis(), progress));
+        return Downloads.send(roles.reads(), read, response, body)
+                .doOnError(e -> progress.fail(e instanceof CallFailure failure ? failure.detail() : INTERRUPTED))
+                .doFinally(_ -> progress.fail(INTERRUPTED))
+                .or(progress.whenCancelled().then(disconnect(response)));
+    }
+
+    private static Downloads.Body file(ZoneEntry file, DownloadProgress progress) {
+        return (reader, out) -> {
+            InputStream content = reader.read(file, 0, file.bytes());
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
+                out.write(buffer, 0, count);
+                progress.add(count);
+            }
+            progress.finish();
+        };
+    }
+
+    private static Downloads.Body zip(Selection folder, String name, long timeMillis, DownloadProgress progress) {
+        return (reader, out) -> {
+            ZipSink zip = new ZipSink(out, name, timeMillis, progress::add);
+            folder.copy(reader, 0, 0, zip);
+            zip.finish();
+            progress.finish();
+        };
+    }
+
+    /** Never completes: a response that ended normally would be saved as a whole file. */
+    private static Mono<Void> disconnect(ServerHttpResponse response) {
+        HttpServerResponse http = ServerHttpResponseDecorator.getNativeResponse(response);
+        return Mono.create(_ -> http.withConnection(connection -> {
+            var _ = connection.channel().close();
+        }));
+    }
+}

@@ -1,0 +1,73 @@
+package org.nonos.mesh.gateway.zone.archive;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.attribute.FileTime;
+import java.util.function.LongConsumer;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.nonos.mesh.gateway.zone.EntrySink;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.zone.ZoneEntry;
+
+/** Streams a ZIP archive of one folder, without compression or file modes. */
+public final class ZipSink implements EntrySink {
+    /** The central directory stays in memory until the end, and a peer chooses the paths. */
+    private static final long MAX_DIRECTORY_BYTES = 48L << 20;
+
+    private static final int ENTRY_OVERHEAD_BYTES = 256;
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private final ZipOutputStream zip;
+    private final String folder;
+    private final FileTime time;
+    private final LongConsumer progress;
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private long directoryBytes;
+
+    /**
+     * @param folder the name of the folder that holds all entries
+     * @param progress is told the length of each block of content
+     */
+    public ZipSink(OutputStream out, String folder, long timeMillis, LongConsumer progress) throws IOException {
+        this.zip = new ZipOutputStream(out);
+        this.folder = folder;
+        this.time = FileTime.fromMillis(timeMillis);
+        this.progress = progress;
+        // The method STORED would need each checksum before the content.
+        zip.setLevel(Deflater.NO_COMPRESSION);
+        begin("");
+    }
+
+    @Override
+    public void add(ZoneEntry entry, InputStream content) throws IOException {
+        begin(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
+        for (long left = entry.bytes(); left > 0; left -= buffer.length) {
+            int length = (int) Math.min(left, buffer.length);
+            if (content.readNBytes(buffer, 0, length) < length) {
+                throw new EOFException();
+            }
+            zip.write(buffer, 0, length);
+            progress.accept(length);
+        }
+    }
+
+    private void begin(String path) throws IOException {
+        String name = folder + "/" + path;
+        directoryBytes += ENTRY_OVERHEAD_BYTES + (long) Character.BYTES * name.length();
+        if (directoryBytes > MAX_DIRECTORY_BYTES) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_ROOM,
+                    "The folder has too many files for a ZIP archive; get one of its subfolders, or use mesh get.");
+        }
+        zip.putNextEntry(new ZipEntry(name).setLastModifiedTime(time));
+    }
+
+    /** Only after the last entry: the central directory says that the archive is complete. Closes the stream. */
+    public void finish() throws IOException {
+        zip.close();
+    }
+}
