@@ -82,6 +82,18 @@
       <artifactId>selenium-chrome-driver</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only for its axe.min.js. -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The clusters. -->
     <dependency>
       <groupId>org.testcontainers</groupId>
@@ -118,6 +130,8 @@
             <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
             <!-- These nodes live for minutes: the optimising compiler would take more time than it saves. -->
             <MESH_JAVA_OPTS>-XX:TieredStopAtLevel=1</MESH_JAVA_OPTS>
+            <!-- Tests and the browser write files with names beyond ASCII. -->
+            <LC_ALL>C.UTF-8</LC_ALL>
           </environmentVariables>
         </configuration>
         <executions>

@@ -1,6 +1,8 @@
 package org.nonos.mesh.tests.acceptance;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,7 +83,7 @@ final class Browser implements AutoCloseable {
                         "--disable-dev-shm-usage",
                         // The browser's own services reach nobody. Names that go to a SOCKS proxy are not resolved
                         // here.
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE *.localhost, EXCLUDE 127.0.0.1",
                         // Otherwise keys are dropped until a new page's first frame is on the screen.
                         "--allow-pre-commit-input",
                         "--window-size=1400,1000",
@@ -111,6 +113,66 @@ final class Browser implements AutoCloseable {
         return Objects.toString(((Map<?, ?>) answer.get("result")).get("value"), "");
     }
 
+    /** Like {@link #evaluate}, for a promise; fails if that is rejected. */
+    String resolve(String promise) {
+        return String.valueOf(driver.executeScript("return " + promise));
+    }
+
+    /** What axe-core finds wrong with the page as it is now; empty if nothing. */
+    String accessibilityViolations() throws IOException {
+        if (evaluate("typeof axe").equals("undefined")) {
+            try (InputStream axe = Objects.requireNonNull(Browser.class.getResourceAsStream("/axe.min.js"))) {
+                evaluate(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return resolve(
+                "axe.run().then(all => all.violations.map(it => `${it.id}: ${it.nodes.map(node => node.html)}`).join())");
+    }
+
+    /** As from a file manager onto the page. */
+    void drop(Path... paths) {
+        List<String> files = Stream.of(paths).map(Path::toString).toList();
+        Map<String, Object> data = Map.of("items", List.of(), "files", files, "dragOperationsMask", 1);
+        for (String type : List.of("dragEnter", "dragOver", "drop")) {
+            driver.executeCdpCommand("Input.dispatchDragEvent", Map.of("type", type, "x", 5, "y", 5, "data", data));
+        }
+    }
+
+    /** Into the field that has the focus. */
+    void paste(String text) {
+        driver.executeCdpCommand("Input.insertText", Map.of("text", text));
+    }
+
+    String clipboard() {
+        driver.setPermission("clipboard-read", "granted");
+        return resolve("navigator.clipboard.readText()");
+    }
+
+    void saveDownloadsIn(Path folder) {
+        driver.executeCdpCommand(
+                "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
+    }
+
+    /** @param bytesPerSecond -1 for no limit */
+    void limitUploads(int bytesPerSecond) {
+        driver.executeCdpCommand(
+                "Network.emulateNetworkConditions",
+                Map.of("offline", false, "latency", 0, "downloadThroughput", -1, "uploadThroughput", bytesPerSecond));
+    }
+
+    /** Closes this tab and goes on in another; false if there is none. */
+    boolean moveToOtherTab() {
+        String own = driver.getWindowHandle();
+        Optional<String> other = driver.getWindowHandles().stream()
+                .filter(tab -> !tab.equals(own))
+                .findFirst();
+        other.ifPresent(tab -> {
+            driver.close();
+            driver.switchTo().window(tab);
+        });
+        return other.isPresent();
+    }
+
     /** As in the file dialog of the input with this id. */
     void choose(String id, Path file) {
         driver.findElement(By.id(id)).sendKeys(file.toAbsolutePath().toString());
@@ -123,9 +185,14 @@ final class Browser implements AutoCloseable {
 
     /** As where the system prefers dark. */
     void darken() {
+        preferScheme("dark");
+    }
+
+    /** @param scheme light or dark */
+    void preferScheme(String scheme) {
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
-                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
     void resize(int width, int height) {

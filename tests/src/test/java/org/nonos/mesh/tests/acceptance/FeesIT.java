@@ -271,7 +271,7 @@ class FeesIT {
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium.");
         owe(neighbour, payeesCapsule);
         try (Browser browser = Browser.start(program, Files.createDirectory(profile.resolve("creditor")))) {
-            browser.open(neighbour.client().loginUrl());
+            browser.open(neighbour.client().loginUrl() + "#operator");
             press(browser, "#accounts button[aria-label='Bill " + address(payer).substring(0, 8) + "']");
             shows(browser, "document.querySelector('#bills button')?.textContent", "Mark paid…");
             BillJson bill = fees(neighbour).bills().getFirst();
@@ -300,7 +300,7 @@ class FeesIT {
 
     private static void showsTheBillToTheDebtor(String program, Path profile) throws Exception {
         try (Browser browser = Browser.start(program, profile)) {
-            browser.open(payer.client().loginUrl());
+            browser.open(payer.client().loginUrl() + "#operator");
             browser.darken();
             press(
                     browser,
@@ -316,13 +316,7 @@ class FeesIT {
     }
 
     private static void press(Browser browser, String selector) {
-        String button = "document.querySelector(\"" + selector + "\")";
-        shows(browser, "(" + button + "?.focus(), document.activeElement === " + button + ")", "true");
-        // A page that has not been painted yet gets no keys.
-        browser.evaluate("window.painted = false");
-        browser.evaluate("requestAnimationFrame(() => requestAnimationFrame(() => window.painted = true))");
-        shows(browser, "window.painted", "true");
-        browser.press("Enter");
+        new PageUser(browser).activate(PageUser.element(selector));
     }
 
     /** A bill of the payee that has reached the payer, and how things stood then. */

@@ -244,19 +244,27 @@ class OperatingIT {
                 "--ignore-certificate-errors")) {
             await("nginx listens").atMost(TestMesh.LIMIT).until(() -> Files.exists(folder.resolve("pid")));
             browser.open(second.client()
-                    .loginUrl()
-                    .replace(second.client().url().toString(), "https://localhost:" + port + "/mesh/"));
+                            .loginUrl()
+                            .replace(second.client().url().toString(), "https://localhost:" + port + "/mesh/")
+                    + "#operator");
             PageIT.shows(browser, "document.getElementById('events').textContent.includes('transfer-done')", "true");
             PageIT.shows(browser, "document.getElementById('storage').textContent.includes('of 1.00 MB')", "true");
-            browser.evaluate("document.querySelector('#invite button').focus()");
-            browser.press("Enter");
+            PageUser user = new PageUser(browser);
+            user.press("nav", "Friends");
+            user.press("#invite", "Create invitation");
             PageIT.shows(browser, "document.getElementById('details').open", "true");
+            PageIT.shows(browser, "document.querySelectorAll('#details .qr').length", "1");
             browser.screenshot(Path.of("target", "page-invitation.png"));
             assertThat(Typed.other("zbarimg", "-q", "--raw", "target/page-invitation.png")
                             .done())
                     .isEqualTo(browser.evaluate("document.querySelector('#details code').textContent"));
             browser.press("Escape");
-            browser.evaluate("document.querySelector('#peers button').click()");
+            user.press("nav", "Share");
+            browser.drop(Files.writeString(folder.resolve("proxied.txt"), "through the proxy"));
+            user.get(user.createLink());
+            assertThat(user.download(folder, "proxied.txt")).hasContent("through the proxy");
+            user.press("nav", "Operator");
+            user.press("#peers", "Why");
             PageIT.shows(browser, "document.getElementById('details').textContent.includes('Linked by')", "true");
             browser.press("Escape");
             browser.resize(390, 1_900);

@@ -40,7 +40,7 @@ class PageIT {
         DemoNode fetcher = mesh.node(3);
         String id = published(mesh, fetcher);
         try (Browser browser = Browser.start(program, profile)) {
-            browser.open(fetcher.client().loginUrl());
+            browser.open(fetcher.client().loginUrl() + "#operator");
             shows(browser, "document.querySelectorAll('svg .node').length", "5");
             shows(browser, "document.querySelectorAll('svg .edge').length >= 10", "true");
             shows(browser, "document.getElementById('self').textContent", TestMesh.address(fetcher));
@@ -78,6 +78,8 @@ class PageIT {
             drawsAThousandNodesApart(browser);
             shows(browser, "document.querySelector('#fares tr')?.cells[1].textContent", "739,101 units");
             drawsAMonthOfEarningsByTheDay(browser);
+            keepsTheFocusOnARowThatMoves(browser);
+            new PageUser(browser).review("operator");
             fitsATelephone(browser);
 
             assertThat(fetcher.client().send(CapsuleApi.show(id)).held()).isTrue();
@@ -93,10 +95,12 @@ class PageIT {
 
     private static void drawsAThousandNodesApart(Browser browser) {
         browser.evaluate("""
-                void import('./picture.js').then(({ draw }) => {
+                void Promise.all([import('./libraries.js'), import('./operator/picture.js')]).then(([{ h, render }, { Picture }]) => {
                   const nodes = Array.from({ length: 1000 }, (_, i) => ({ onionAddress: `n${i}`, self: !i, linked: i < 30 }));
-                  draw({ self: 'n0', nodes, circuits: [{ path: ['n29', 'n500', 'n999'], state: 'ready' }] });
-                  const marks = [...document.querySelectorAll('svg .node')];
+                  const circuits = [{ path: ['n29', 'n500', 'n999'], state: 'ready' }];
+                  const host = document.createElement('div');
+                  render(h(Picture, { topology: { self: 'n0', nodes, circuits, edges: [], transfers: [] } }), host);
+                  const marks = [...host.querySelectorAll('svg .node')];
                   const at = marks.map(mark => mark.transform.baseVal[0].matrix);
                   const apart = at.every((a, i) => at.slice(0, i).every(b => Math.hypot(a.e - b.e, a.f - b.f) > 60));
                   window.drawn = [marks.length, apart, marks.some(mark => mark.textContent.startsWith('n999'))].join();
@@ -107,14 +111,29 @@ class PageIT {
     /** Two hours of the last day make one bar, and relaying at a loss goes below the line with what is spent. */
     private static void drawsAMonthOfEarningsByTheDay(Browser browser) {
         browser.evaluate("""
-                void import('./fees.js').then(({ showEarnings }) => {
+                void Promise.all([import('./libraries.js'), import('./operator/earnings.js')]).then(([{ h, render }, { Earnings }]) => {
                   const hour = (ago, relaying, seeding, spentOnCircuits) =>
                     ({ fromMillis: Date.now() - ago * 3600000, relaying, seeding, proofs: 0, spentOnCircuits, spentOnProofs: 0 });
-                  showEarnings({ hours: [hour(710, -10, 0, 30), hour(5, 100, 0, 0), hour(1, 200, 50, 0)], total: hour(0, 0, 0, 0) });
-                  window.bars = ['relaying', 'seeding', 'spent'].map(name => document.getElementById(`fees-${name}`).getBBox())
+                  const host = document.body.appendChild(document.createElement('div'));
+                  render(h(Earnings, { hours: [hour(710, -10, 0, 30), hour(5, 100, 0, 0), hour(1, 200, 50, 0)], total: hour(0, 0, 0, 0) }), host);
+                  window.bars = ['relaying', 'seeding', 'spent'].map(name => host.querySelector(`#fees-${name}`).getBBox())
                     .map(box => [box.x, box.y, box.y + box.height].map(Math.floor).join(' ')).join();
+                  host.remove();
                 })""");
         shows(browser, "String(window.bars)", "0 -300 10,29 -350 -300,0 10 40");
+    }
+
+    private static void keepsTheFocusOnARowThatMoves(Browser browser) {
+        assertThat(browser.resolve("""
+                Promise.all([import('./libraries.js'), import('./ui/list.js')]).then(([{ h, render }, { List }]) => {
+                  const host = document.body.appendChild(document.createElement('div'));
+                  const show = items => render(h(List, { items: [...items], row: key => h('button', { key }, key) }), host);
+                  show('abcd');
+                  host.querySelector('button').focus();
+                  const focused = ['eabcd', 'bcdea', 'abcde'].map(items => (show(items), document.activeElement.textContent));
+                  host.remove();
+                  return focused.join();
+                })""")).isEqualTo("a,a,a");
     }
 
     /** Neither the page nor a table of its main column has to be scrolled sideways. */
@@ -146,14 +165,14 @@ class PageIT {
         browser.darken();
         browser.screenshot(Path.of("target", "page-ceremony-dark.png"));
         browser.press("Escape");
-        shows(browser, "document.getElementById('ceremony').open", "false");
+        shows(browser, "document.getElementById('ceremony')", "null");
         shows(browser, "document.activeElement === document.querySelector('#ceremonies button')", "true");
         browser.evaluate("document.querySelector('#receipts button').focus()");
         browser.press("Enter");
         shows(browser, "document.getElementById('receipt').open", "true");
         browser.screenshot(Path.of("target", "page-receipt-dark.png"));
         browser.press("Enter");
-        shows(browser, "document.getElementById('receipt').open", "false");
+        shows(browser, "document.getElementById('receipt')", "null");
         shows(browser, "document.activeElement === document.querySelector('#receipts button')", "true");
     }
 
@@ -165,7 +184,7 @@ class PageIT {
         NodeClient other = mesh.node(2).client();
         other.send(EventApi.send(new NewOperatorEventJson("<em>a</em>", text, null)));
         try (Browser browser = Browser.start(program, Files.createTempDirectory(profile, "operator"))) {
-            browser.open(mesh.node(1).client().loginUrl());
+            browser.open(mesh.node(1).client().loginUrl() + "#operator");
             shows(browser, "document.querySelector('#operator-events p')?.textContent", text);
             shows(browser, "document.querySelectorAll('em').length", "0");
 
@@ -184,11 +203,23 @@ class PageIT {
         String program = Browser.program().orElse("");
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
         try (Browser browser = Browser.start(program, Files.createTempDirectory(profile, "stranger"))) {
-            browser.open(mesh.node(1).client().url().toString());
-            shows(browser, "document.getElementById('login').open", "true");
+            browser.open(mesh.node(1).client().url() + "#operator");
+            shows(browser, "document.getElementById('login').checkVisibility()", "true");
             assertThat(browser.evaluate("document.querySelectorAll('svg .node').length"))
                     .isEqualTo("0");
             assertThat(browser.evaluate("document.body.innerText")).doesNotContain(".mesh");
+
+            PageUser user = new PageUser(browser);
+            user.review("login");
+            user.submit("[name=token]", "wrong");
+            user.sees("#login", "not this node's admin token");
+            user.submit(
+                    "[name=token]",
+                    Files.readString(mesh.node(1).folder().resolve("gateway/admin-token"))
+                            .strip());
+            user.sees("#self", TestMesh.address(mesh.node(1)));
+            assertThat(browser.evaluate("navigation.entries().map(entry => entry.url).join()"))
+                    .isEqualTo(mesh.node(1).client().url() + "#operator");
         }
     }
 

@@ -118,7 +118,7 @@ class PublishingIT {
         String program = Browser.program().orElse("");
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
         try (Browser browser = Browser.start(program, profile)) {
-            browser.open(node.client().loginUrl());
+            browser.open(node.client().loginUrl() + "#operator");
             PageIT.shows(browser, "document.getElementById('live').textContent", "live");
             PageIT.shows(browser, "document.body.innerText.includes('cannot be recalled')", "true");
 
@@ -140,8 +140,8 @@ class PublishingIT {
 
     private static String submit(Browser browser) {
         browser.evaluate("document.querySelector('#publish button').click()");
-        PageIT.shows(browser, "document.getElementById('published').textContent === 'publishing'", "false");
-        return browser.evaluate("document.getElementById('published').textContent");
+        PageIT.shows(browser, "document.querySelector('#publish button').ariaBusy", "false");
+        return browser.evaluate("document.querySelector('#publish p').textContent");
     }
 
     private static String head(String authorisation) {

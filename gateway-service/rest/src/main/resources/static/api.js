@@ -1,0 +1,88 @@
+// The node's REST API. Paths are relative, so that the page works below any path of a proxy.
+
+const ROOT = 'api/v1/';
+const PAGE_HEADER = 'X-Mesh-Page';
+const NO_ANSWER = 'The node does not answer. Check that it runs, and try again.';
+export const PAGE_ITEMS = 200;
+let admin = false;
+
+/** False with the read-only token. */
+export const isAdmin = () => admin;
+
+/** A refusal by the node, with the code of its problem document. */
+export class ApiError extends Error {
+  /**
+   * @param {number} status
+   * @param {{code?: string, detail?: string} | null} problem
+   */
+  constructor(status, problem) {
+    super(problem?.detail ?? `The node, or a proxy in front of it, answered with HTTP ${status}.`);
+    this.status = status;
+    this.code = problem?.code ?? '';
+  }
+}
+
+/** @param {string} path */
+export const apiUrl = path => ROOT + path;
+
+/**
+ * @param {string} method
+ * @param {string} path
+ * @param {object} [body]
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<any>} JSON, or text
+ */
+export async function send(method, path, body, signal) {
+  const headers = { [PAGE_HEADER]: '1', ...body && { 'Content-Type': 'application/json' } };
+  const answer = await fetch(apiUrl(path), { method, headers, body: JSON.stringify(body), signal }).catch(cause => {
+    throw signal?.aborted ? cause : new Error(NO_ANSWER, { cause });
+  });
+  const content = answer.headers.get('Content-Type')?.includes('json') ? await answer.json() : await answer.text();
+  if (!answer.ok) throw new ApiError(answer.status, content);
+  admin = answer.headers.get('X-Mesh-Access') !== 'read-only';
+  return content;
+}
+
+/** @param {string} path */
+export const get = path => send('GET', path);
+
+/**
+ * Follows a list's cursor until it has enough items.
+ * @template {keyof Api.Lists} Path
+ * @param {Path} path
+ * @returns {Promise<Api.Page<Api.Lists[Path]>>}
+ */
+export async function list(path, wanted = Infinity) {
+  const items = [];
+  /** @type {Api.Page<Api.Lists[Path]> & {nextCursor: string}} */
+  let page = { items: [], total: 0, nextCursor: '' };
+  do {
+    page = await get(`${path}?limit=${PAGE_ITEMS}&cursor=${encodeURIComponent(page.nextCursor)}`);
+    items.push(...page.items);
+  } while (page.nextCursor && items.length < wanted);
+  return { items, total: page.total };
+}
+
+/**
+ * Posts bytes with XMLHttpRequest, since fetch reports no progress.
+ * @param {string} path
+ * @param {Blob} body
+ * @param {{signal?: AbortSignal, onProgress?: (sentBytes: number) => void}} options
+ * @returns {Promise<any>}
+ */
+export function upload(path, body, { signal, onProgress } = {}) {
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
+    const request = new XMLHttpRequest();
+    request.open('POST', apiUrl(path));
+    request.setRequestHeader(PAGE_HEADER, '1');
+    request.setRequestHeader('Content-Type', 'application/octet-stream');
+    request.responseType = 'json';
+    request.upload.onprogress = event => onProgress?.(event.loaded);
+    request.onload = () => request.status < 300 ? resolve(request.response) : reject(new ApiError(request.status, request.response));
+    request.onerror = () => reject(new Error('The upload broke off. Check that the node runs and has room; for very many files, use the mesh command.'));
+    request.onabort = () => reject(signal?.reason);
+    signal?.addEventListener('abort', () => request.abort());
+    request.send(body);
+  });
+}

@@ -1,0 +1,62 @@
+// The page's frame. The URL's fragment names the view, and never holds anything else.
+
+import { ApiError, get } from './api.js';
+import { FriendsView } from './friends/friends-view.js';
+import { Health } from './health.js';
+import { html, render, useEffect, useLayoutEffect, useRef, useState } from './libraries.js';
+import { Login } from './login.js';
+import { MirrorsView } from './mirrors/mirrors-view.js';
+import { NamesView } from './names/names-view.js';
+import { OperatorView } from './operator/operator-view.js';
+import { usePoll } from './polling.js';
+import { ShareView } from './share/share-view.js';
+
+const VIEWS = [
+  { hash: '#share', title: 'Share', View: ShareView },
+  { hash: '#names', title: 'Names', View: NamesView },
+  { hash: '#mirrors', title: 'Mirrors', View: MirrorsView },
+  { hash: '#friends', title: 'Friends', View: FriendsView },
+  { hash: '#operator', title: 'Operator', View: OperatorView },
+];
+
+function useView() {
+  const [hash, setHash] = useState(location.hash);
+  useLayoutEffect(() => addEventListener('hashchange', () => setHash(location.hash)), []);
+  const view = VIEWS.find(each => each.hash === hash) ?? VIEWS[0];
+  useEffect(() => { document.title = `${view.title} · Sovereign Mesh`; }, [view]);
+  return view;
+}
+
+function useConnection() {
+  const status = useRef(/** @type {Api.Status | undefined} */ (undefined));
+  return usePoll(async () => {
+    try {
+      status.current = await get('status');
+      return { state: 'up', status: status.current };
+    } catch (error) {
+      return { state: error instanceof ApiError && error.status === 401 ? 'signed-out' : 'down', status: status.current };
+    }
+  }, 'status');
+}
+
+function App() {
+  const view = useView();
+  const { state, status } = useConnection() ?? {};
+  if (state === 'signed-out') return html`<${Login} />`;
+  const sharing = view.View === ShareView;
+  // The first view stays mounted, so that its upload and downloads go on behind the others.
+  return html`
+    <header>
+      <h1><img src="icon.svg" alt="" width="28" height="28" />Sovereign Mesh</h1>
+      <nav aria-label="Views">
+        ${VIEWS.map(each => html`<a href=${each.hash} aria-current=${each === view ? 'page' : null}>${each.title}</a>`)}
+      </nav>
+    </header>
+    <main>
+      <${Health} status=${status} down=${state === 'down'} />
+      <div hidden=${!sharing}>${status && html`<${ShareView} />`}</div>
+      ${status && !sharing && html`<${view.View} status=${status} />`}
+    </main>`;
+}
+
+render(html`<${App} />`, /** @type {HTMLElement} */ (document.getElementById('app')));

@@ -1,0 +1,42 @@
+// Numbers and times as people read them.
+
+const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
+const DAY_MILLIS = 86_400_000;
+
+/** @param {number} bytes */
+export function size(bytes) {
+  let unit = 0;
+  for (; bytes >= 999.5 && unit < UNITS.length - 1; unit++) bytes /= 1000;
+  const decimals = unit === 0 || bytes >= 100 ? 0 : bytes >= 10 ? 1 : 2;
+  return `${bytes.toFixed(decimals)} ${UNITS[unit]}`;
+}
+
+/** @param {number} number */
+export const count = number => (number || 0).toLocaleString('en');
+
+/**
+ * @param {number} number
+ * @param {string} one
+ */
+export const plural = (number, one, many = `${one}s`) => `${count(number)} ${number === 1 ? one : many}`;
+
+/** @param {{entries: number, bytes: number}} zone */
+export const contentSize = ({ entries, bytes }) => size(bytes) + (entries > 1 ? ` in ${count(entries)} files and folders` : '');
+
+/** @param {string} id of a node, capsule or zone */
+export const brief = id => id.replace('zone:', '').slice(0, 8);
+
+/** @param {number} millis */
+export const time = millis => new Date(millis).toLocaleTimeString();
+
+/**
+ * "4 March", with the time if it is near.
+ * @param {number} millis
+ */
+export function day(millis) {
+  const near = Math.abs(millis - Date.now()) < 2 * DAY_MILLIS;
+  return new Date(millis).toLocaleString('en-GB', { day: 'numeric', month: 'long', ...near && { hour: '2-digit', minute: '2-digit' } });
+}
+
+/** @param {number[]} numbers */
+export const sum = numbers => numbers.reduce((a, b) => a + b, 0);

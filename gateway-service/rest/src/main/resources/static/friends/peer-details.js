@@ -1,0 +1,30 @@
+import { get, send } from '../api.js';
+import { size } from '../format.js';
+import { html } from '../libraries.js';
+import { Action } from '../ui/action.js';
+import { closeDialog, showDialog } from '../ui/dialog.js';
+import { Facts } from '../ui/facts.js';
+
+/** @param {Api.Peer} peer */
+async function explain({ onionAddress: address, shortName, channel, bytesIn, bytesOut }) {
+  /** @type {[Api.Link, Api.Trust & {reasons: string[]}, Api.Page<{onionAddress: string}>]} */
+  const [link, trust, bans] = await Promise.all([get(`peers/${address}/link`), get(`trust/${address}`), get('bans')]);
+  const banned = bans.items.some(ban => ban.onionAddress === address);
+  showDialog(`Node ${shortName}`, html`
+    <${Facts} of=${{
+      address,
+      link: `${link.sentence} ${link.remedy}`,
+      'heard of by': channel,
+      traffic: `${size(bytesIn ?? 0)} in, ${size(bytesOut ?? 0)} out`,
+      trust: `${trust.verdict}, ${trust.score.toFixed(2)}`,
+    }} />
+    ${trust.reasons.map(reason => html`<p>${reason}</p>`)}
+    <${Action} label=${banned ? 'Unban' : 'Ban'} about=${shortName} kind="danger"
+      work=${() => send(banned ? 'DELETE' : 'PUT', `bans/${address}`).then(() => closeDialog())} />`);
+}
+
+/**
+ * A button that shows why a node is linked and trusted, or not.
+ * @param {{label: string, peer: Api.Peer}} props
+ */
+export const PeerDetails = ({ label, peer }) => html`<${Action} readOnly label=${label} about=${peer.shortName} work=${() => explain(peer)} />`;

@@ -1,0 +1,52 @@
+import { apiUrl, send } from '../api.js';
+import { brief, contentSize, size } from '../format.js';
+
+/**
+ * What a link, name or capsule id stands for.
+ * @typedef {object} Found
+ * @property {string} target as typed; may be a secret
+ * @property {string} title
+ * @property {string} detail
+ * @property {string} [url] of its download
+ * @property {Api.Read} [read] absent for a capsule
+ */
+
+const CAPSULE_ID = /^["'“<]?([0-9a-f]{64})["'”>]?$/i;
+/** Too short to hold an address, which must not become a file name. */
+const NAME = /^[a-z0-9.-]{1,40}$/i;
+
+/**
+ * With fetch=true the node neither stores nor announces the capsule.
+ * @param {string} id
+ * @param {AbortSignal} signal
+ */
+async function lookUpCapsule(id, signal) {
+  /** @type {Api.Capsule} */
+  const { name, length } = await send('GET', `capsules/${id}?fetch=true`, undefined, signal);
+  return { title: name, detail: `${size(length)}, a public capsule`, url: apiUrl(`capsules/${id}/content?fetch=true`) };
+}
+
+/**
+ * @param {string} target
+ * @param {AbortSignal} signal
+ * @returns {Promise<Found>}
+ */
+export async function lookUp(target, signal) {
+  const capsuleId = CAPSULE_ID.exec(target)?.[1];
+  if (capsuleId) return { target, ...await lookUpCapsule(capsuleId, signal) };
+  /** @type {Api.Read} */
+  const read = await send('POST', 'reads', { target }, signal);
+  const title = read.path.split('/').at(-1) || (NAME.test(target) ? target : `mesh-${brief(read.zoneId ?? read.kind)}`);
+  const found = { target, title, read };
+  switch (read.kind) {
+    case 'capsule':
+      return { target, ...await lookUpCapsule(read.target, signal) };
+    case 'file':
+    case 'folder':
+      return { ...found, detail: contentSize(read), url: apiUrl(`reads/${read.readId}/download?name=${encodeURIComponent(title)}`) };
+    case 'labels':
+      return { ...found, detail: `No files. Its labels: ${Object.keys(read.labels).join(', ') || 'none'}` };
+    default:
+      return { ...found, detail: `A ${read.kind}, not files: ${read.target}` };
+  }
+}

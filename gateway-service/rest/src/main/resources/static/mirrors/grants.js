@@ -1,0 +1,50 @@
+import { send } from '../api.js';
+import { brief, plural, size } from '../format.js';
+import { html } from '../libraries.js';
+import { ConfirmedAction } from '../ui/confirmed-action.js';
+import { showDialog } from '../ui/dialog.js';
+import { Field } from '../ui/field.js';
+import { Form } from '../ui/form.js';
+import { Item } from '../ui/item.js';
+import { List } from '../ui/list.js';
+import { Panel } from '../ui/panel.js';
+import { SecretText } from '../ui/secret-text.js';
+
+const GIGABYTE = 1e9;
+
+/** @param {Api.Grant} grant */
+export const grantTitle = ({ kind, note, grantId }) =>
+  kind === 'open' ? 'Strangers' : note || `${kind === 'seed' ? 'Seed' : 'Ticket'} ${brief(grantId)}`;
+
+/** @param {Record<string, string>} fields */
+async function makeTicket({ note, gigabytes }) {
+  const quotaBytes = Math.round(Number(gigabytes) * GIGABYTE);
+  const { ticket } = await send('POST', `mirror/tickets?quotaBytes=${quotaBytes}&note=${encodeURIComponent(note)}`);
+  showDialog(`A ticket for ${note || 'a friend'}`, html`
+    <p>It is shown only once. Whoever has it can store ${size(quotaBytes)} here, by pasting it under Mirrors on their own page.</p>
+    <${SecretText} text=${ticket} noun="ticket" />`);
+}
+
+/** @param {Api.Grant} grant */
+function row(grant) {
+  const { grantId, quotaBytes, usedBytes, zones } = grant;
+  const title = grantTitle(grant);
+  const revoked = quotaBytes === 0;
+  return html`
+    <${Item} key=${grantId} icon="mirror" title=${title} aside=${plural(zones, 'share')}
+      detail=${revoked ? `Revoked; ${size(usedBytes)} still stored` : `${size(usedBytes)} of ${size(quotaBytes)}`}>
+      <${ConfirmedAction} label=${revoked ? 'Delete' : 'Revoke'} about="the ${revoked ? 'copies' : 'space'} for ${title}"
+        work=${() => send('DELETE', `mirror/grants/${grantId}?purge=${revoked}`)}
+        consequence=${revoked ? 'Links without another copy may stop working.' : 'Nothing new is stored. What is here stays until it expires.'} />
+    <//>`;
+}
+
+/** @param {{grants?: Api.Grant[]}} props */
+export const Grants = ({ grants }) => html`
+  <${Panel} id="grants" title="Be a friend’s mirror" hint="You cannot read what you store, which may be a legal risk where you live.">
+    <${Form} label="Create ticket" work=${makeTicket}>
+      <${Field} label="For whom (optional)" name="note" maxlength="200" />
+      <${Field} label="Space in GB" name="gigabytes" type="number" min="0.001" max="1000000" step="any" defaultValue="5" short required />
+    <//>
+    <${List} items=${grants} row=${row} empty="You offer no space. A ticket gives a friend some of your disk." />
+  <//>`;

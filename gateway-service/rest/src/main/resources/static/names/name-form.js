@@ -1,0 +1,27 @@
+import { ApiError, send } from '../api.js';
+import { html } from '../libraries.js';
+import { showDialog } from '../ui/dialog.js';
+import { Field, NAME_INPUT } from '../ui/field.js';
+import { Form } from '../ui/form.js';
+import { PasteField } from '../ui/paste-field.js';
+
+/** @param {{link?: string}} props without a link, it asks for one */
+export function NameForm({ link }) {
+  /** @param {Record<string, string>} fields */
+  async function add({ name, target }) {
+    /** @param {boolean} replace */
+    const put = replace => send('PUT', `names/${encodeURIComponent(name)}?replace=${replace}`, { target: link ?? target });
+    await put(false).catch(async error => {
+      if (!(error instanceof ApiError && error.code === 'conflict')) throw error;
+      const consequence = html`<p>This name is in use. Your node would forget the link that it stands for.</p>`;
+      if (!await showDialog(`Replace ${name}?`, consequence, { id: 'question', confirm: 'Replace' })) throw new Error('Choose another name.');
+      await put(true);
+    });
+    return `Saved. “${name.toLowerCase()}” now works in place of the link.`;
+  }
+  return html`
+    <${Form} label="Add name" work=${add}>
+      <${Field} label="Name" name="name" placeholder="alice" short=${!link} autofocus=${!!link} required ...${NAME_INPUT} />
+      ${!link && html`<${PasteField} label="Link" name="target" placeholder="mesh:…" />`}
+    <//>`;
+}

@@ -1,0 +1,14 @@
+import { findingsOf } from '../health.js';
+import { html } from '../libraries.js';
+import { Panel } from '../ui/panel.js';
+
+/** @param {{status: Api.Status}} props */
+export function Findings({ status }) {
+  const findings = findingsOf(status);
+  return findings.length > 0 && html`
+    <${Panel} title="Needs attention">
+      <ul id="findings" class="marked">
+        ${findings.map(({ severity, sentence, remedy }) => html`<li class=${severity.toLowerCase()}>${sentence}<p class="quiet">${remedy}</p></li>`)}
+      </ul>
+    <//>`;
+}

@@ -1,0 +1,26 @@
+import { send } from '../api.js';
+import { html } from '../libraries.js';
+import { useList } from '../polling.js';
+import { Field } from '../ui/field.js';
+import { Form } from '../ui/form.js';
+import { Panel } from '../ui/panel.js';
+import { Table } from '../ui/table.js';
+
+/** @param {Record<string, string>} fields */
+const sendEvent = ({ text }) => send('POST', 'operator-events', { text }).then(() => 'sent');
+
+/** @param {Api.OperatorEvent} event */
+const row = ({ eventId, issuer, own, atMillis, type, text, attributes }) => html`
+  <tr key=${eventId}><td>
+    <div class="quiet" title=${issuer}>${new Date(atMillis).toLocaleString()} · ${own ? 'this node' : issuer.slice(0, 16)} · <bdi>${type}</bdi></div>
+    <p>${text}</p>
+    ${Object.entries(attributes).map(([name, value]) => html`<div class="quiet">[${name}=${value}]</div>`)}
+  </td></tr>`;
+
+export const OperatorEvents = () => html`
+  <${Panel} title="Operator events">
+    <${Form} label="Send to all" work=${sendEvent}>
+      <${Field} id="event-text" label="Public notice, signed by this node" name="text" required />
+    <//>
+    <${Table} id="operator-events" label="Operator events" ...${useList('operator-events')} first=${5} row=${row} empty="None so far." />
+  <//>`;

@@ -1,0 +1,50 @@
+import { html } from '../libraries.js';
+import { useAnswer } from '../polling.js';
+import { Capsules } from './capsules.js';
+import { Ceremonies } from './ceremonies.js';
+import { Events } from './events.js';
+import { Fees } from './fees.js';
+import { Findings } from './findings.js';
+import { Layers } from './layers.js';
+import { Network } from './network.js';
+import { NodeState } from './node-state.js';
+import { OperatorEvents } from './operator-events.js';
+import { Peers } from './peers.js';
+import { Picture } from './picture.js';
+import { Radio } from './radio.js';
+import { Receipts } from './receipts.js';
+import { Running } from './running.js';
+import { Services } from './services.js';
+import { Settings } from './settings.js';
+import { Traffic } from './traffic.js';
+
+const TOPOLOGY_POLL_MILLIS = 1000;
+
+/** @param {{status: Api.Status}} props */
+export function OperatorView({ status }) {
+  const topology = useAnswer('topology', TOPOLOGY_POLL_MILLIS);
+  return topology && html`
+    <div class="operator">
+      <div id="wide" class="stack">
+        <${Findings} status=${status} />
+        <${Radio} />
+        <${Picture} topology=${topology} known=${status.peers + 1} />
+        <${Traffic} transfers=${topology.transfers} />
+        <${Capsules} transfers=${topology.transfers} />
+        <${Running} />
+        <${Fees} />
+        <${Layers} layers=${status.layers} />
+      </div>
+      <div class="stack">
+        <${NodeState} status=${status} />
+        <${Peers} circuits=${topology.circuits} />
+        <${Receipts} />
+        <${Services} />
+        <${OperatorEvents} />
+        <${Ceremonies} />
+        <${Network} />
+        <${Events} />
+        <${Settings} />
+      </div>
+    </div>`;
+}

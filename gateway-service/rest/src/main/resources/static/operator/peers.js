@@ -1,0 +1,28 @@
+import { PeerDetails } from '../friends/peer-details.js';
+import { html } from '../libraries.js';
+import { useAll } from '../polling.js';
+import { Panel } from '../ui/panel.js';
+import { Table } from '../ui/table.js';
+
+/** @param {Api.Peer} peer */
+const rank = peer => (peer.linked ? 2 : 0) + peer.trust.score;
+
+/** @param {{circuits: Api.Path[]}} props */
+export function Peers({ circuits }) {
+  const peers = useAll('peers')?.toSorted((a, b) => rank(b) - rank(a));
+  const firstHops = new Set(circuits.map(circuit => circuit.path[0]));
+  /** @param {Api.Peer} peer */
+  const row = peer => html`
+    <tr key=${peer.onionAddress}>
+      <td><code>${peer.shortName}</code></td>
+      <td>${firstHops.has(peer.onionAddress) ? 'first hop' : peer.linked ? `link ${peer.inbound ? 'in' : 'out'}` : 'by circuits'}</td>
+      <td>${peer.rttMillis ? `${Math.ceil(peer.rttMillis)} ms` : ''}</td>
+      <td>${peer.trust.verdict} ${peer.trust.score.toFixed(2)}</td>
+      <td class="actions"><${PeerDetails} label="Why" peer=${peer} /></td>
+    </tr>`;
+  return html`
+    <${Panel} title="Peers">
+      <${Table} id="peers" label="Peers" columns=${['Node', 'Place', 'Trip', 'Trust', '']} items=${peers} first=${12} row=${row}
+        empty="No other node is known." />
+    <//>`;
+}

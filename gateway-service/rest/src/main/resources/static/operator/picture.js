@@ -1,0 +1,101 @@
+import { brief } from '../format.js';
+import { html, useMemo, useRef } from '../libraries.js';
+import { place } from './placement.js';
+
+/** @import { Places } from './placement.js' */
+
+// A fetch may begin and end between two polls, so its path stays in the picture for a while.
+const LINGER_MILLIS = 5000;
+const DOT_DELAYS = ['0s', '-0.4s', '-0.8s', '-1.2s'];
+
+/**
+ * The legs of fetches that run, and of those that ended a moment ago while the picture was shown.
+ * @param {Api.Transfer[]} transfers
+ */
+function useActiveLegs(transfers) {
+  const lingering = useRef(/** @type {Map<string, number> | null} */ (null));
+  const before = lingering.current;
+  const now = performance.now();
+  const until = lingering.current = new Map(transfers.filter(transfer => transfer.state === 'done')
+    .map(({ transferId }) => [transferId, before ? before.get(transferId) ?? now + LINGER_MILLIS : 0]));
+  return transfers.flatMap(transfer => transfer.legs.filter(leg => transfer.state === 'running'
+    ? ['open', 'draining'].includes(leg.state)
+    : leg.shards > 0 && (until.get(transfer.transferId) ?? 0) > now));
+}
+
+/**
+ * A path through the hops, bent so that it does not hide the links below it.
+ * @param {string[]} addresses
+ * @param {Places} places
+ */
+function curve(addresses, places) {
+  return addresses.flatMap(address => places.get(address) ?? []).map((b, index, points) => {
+    const a = points[index - 1];
+    return a ? `Q${(a.x + b.x) / 2 - (b.y - a.y) * 0.12} ${(a.y + b.y) / 2 + (b.x - a.x) * 0.12} ${b.x} ${b.y}` : `M${b.x} ${b.y}`;
+  }).join('');
+}
+
+/**
+ * The dots move from the far end to this node, which asked for the capsule.
+ * @param {string} path
+ */
+const legLine = path => html`
+  <path class="circuit" d=${path} />
+  ${DOT_DELAYS.map(begin => html`
+    <circle class="capsule" r="6">
+      <animateMotion path=${path} dur="1.6s" begin=${begin} repeatCount="indefinite" keyPoints="1;0" keyTimes="0;1" calcMode="linear" />
+    </circle>`)}`;
+
+/**
+ * @param {Api.Edge} edge
+ * @param {Places} places
+ */
+function edgeLine(edge, places) {
+  const a = places.get(edge.a), b = places.get(edge.b);
+  return a && b && html`
+    <line class=${edge.bothSigned ? 'edge' : 'edge half'} x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}>
+      <title>${edge.rttMicros ? `${(edge.rttMicros / 1000).toFixed(1)} ms round trip` : 'link'}</title>
+    </line>`;
+}
+
+/**
+ * @param {Api.Node} node
+ * @param {Places} places
+ */
+function nodeMark({ onionAddress, self, linked, trust }, places) {
+  const at = places.get(onionAddress);
+  const note = self ? 'this node' : trust && trust.score >= 0.005 ? `trust ${trust.score.toFixed(2)}` : '';
+  return at && html`
+    <g key=${onionAddress} class="node ${trust?.verdict ?? 'unscored'} ${self ? 'self' : linked ? '' : 'far'}" transform="translate(${at.x} ${at.y})">
+      <title>${onionAddress}</title>
+      <circle r=${self ? 22 : 17} />
+      <text y="42">${brief(onionAddress)}</text>
+      <text y="58" class="caption">${note}</text>
+    </g>`;
+}
+
+/** @param {{topology: Api.Topology, known: number}} props */
+export function Picture({ topology, known }) {
+  const { self, nodes, edges, circuits, transfers } = topology;
+  const before = useRef(/** @type {Places} */ (new Map()));
+  const places = before.current = useMemo(() => place(topology, before.current), [topology]);
+  const legs = useActiveLegs(transfers);
+  const idle = circuits.filter(circuit => !legs.some(leg => leg.path.join() === circuit.path.join()));
+  return html`
+    <section>
+      <svg id="mesh" viewBox="-500 -340 1000 720" role="img" aria-label="The mesh as this node sees it">
+        <g>${edges.map(edge => edgeLine(edge, places))}</g>
+        <g>${idle.map(({ state, path }) => html`
+          <path class="circuit ${state === 'building' ? state : 'idle'}" d=${curve([self, ...path], places)} />`)}</g>
+        <g>${legs.map(leg => legLine(curve([self, ...leg.path], places)))}</g>
+        <g>${nodes.map(node => nodeMark(node, places))}</g>
+      </svg>
+      <ul class="legend">
+        ${['trusted', 'unscored', 'distrusted'].map(verdict => html`<li><i class="dot ${verdict}" />${verdict}</li>`)}
+        <li><i class="line other" />link both ends signed</li>
+        <li><i class="line own" />circuit from here</li>
+        <li><i class="dot served" />capsule on its way</li>
+        ${known > places.size && html`<li>${places.size} of ${known} nodes are drawn; “mesh peers” lists all</li>`}
+      </ul>
+    </section>`;
+}

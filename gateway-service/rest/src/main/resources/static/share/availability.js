@@ -1,0 +1,28 @@
+import { day, plural, size } from '../format.js';
+import { html } from '../libraries.js';
+
+/** @param {Api.Zone} zone */
+export const hasEnded = zone => zone.state === 'withdrawn' || zone.state === 'expired';
+
+/** @param {Api.Zone} zone */
+function describe({ state, name, mirrors, expiresAtMillis, sentBytes, totalBytes }) {
+  const until = `until ${day(expiresAtMillis)}`;
+  switch (state) {
+    case 'mirrored': return ['good', `${plural(mirrors.length, 'copy', 'copies')} ${until}${name ? ', renewed while this node runs' : ''}`];
+    case 'local': return ['warn', `Online while this node runs${name ? '' : `, ${until}`}`];
+    case 'placing': return ['', totalBytes ? `Copying to a mirror: ${size(sentBytes)} of ${size(totalBytes)}` : 'Going online…'];
+    case 'unavailable': return ['bad', 'Not online yet: neither this node nor a mirror serves it'];
+    case 'labels': return ['', `No files; its labels last ${until}`];
+    case 'expired': return ['', `Expired on ${day(expiresAtMillis)}`];
+    default: return ['', state];
+  }
+}
+
+/**
+ * Who keeps a share, and for how long.
+ * @param {{zone: Api.Zone}} props
+ */
+export function Availability({ zone }) {
+  const [level, sentence] = describe(zone);
+  return html`<p class="state ${level}">${sentence}</p>${zone.warnings.map(warning => html`<p class="quiet">${warning}</p>`)}`;
+}

@@ -1,0 +1,63 @@
+import { select } from '../files/selection.js';
+import { plural } from '../format.js';
+import { html, useState } from '../libraries.js';
+import { Failure } from '../ui/failure.js';
+import { Panel } from '../ui/panel.js';
+import { Progress } from '../ui/progress.js';
+import { useTask } from '../ui/task.js';
+import { hasEnded } from './availability.js';
+import { DropArea, useDrop } from './drop-area.js';
+import { ShareForm } from './share-form.js';
+import { ShareLink } from './share-link.js';
+import { titleOf } from './titles.js';
+
+/** @import { TreeNode } from '../files/tree.js' */
+/** @typedef {{roots?: TreeNode[], selection?: import('../files/selection.js').Selection, shared?: Api.Zone}} Step */
+
+/**
+ * The list may have been loaded before the share was made.
+ * @param {Api.Zone} listed
+ * @param {Api.Zone} shared
+ */
+const isAsNew = (listed, shared) => listed.zoneId === shared.zoneId && listed.version.localeCompare(shared.version, 'en', { numeric: true }) >= 0;
+
+/**
+ * The steps of sharing: choose, review, upload, pass the link on.
+ * @param {{zones?: Api.Zone[]}} props
+ */
+export function SharePanel({ zones = [] }) {
+  const [{ roots = [], selection, shared }, setStep] = useState(/** @type {Step} */ ({}));
+  const [checked, setChecked] = useState(0);
+  const { busy, error, run, cancel } = useTask();
+  const restart = () => run(() => setStep({}));
+
+  /** @param {TreeNode[]} chosen */
+  const choose = (chosen, includeSecrets = false) => run(async signal => {
+    setStep({});
+    setChecked(0);
+    if (chosen.length === 0) throw new Error('There are no files in that; choose another folder.');
+    setStep({ roots: chosen, selection: await select(chosen, { includeSecrets, signal, onProgress: setChecked }) });
+  });
+  const dragging = useDrop(busy ? undefined : choose);
+  const zone = shared && (zones.find(each => isAsNew(each, shared)) ?? shared);
+
+  function step() {
+    if (selection) {
+      return html`
+        <${ShareForm} selection=${selection} zones=${zones} task=${{ busy, run, cancel }} onDiscard=${restart}
+          onIncludeSecrets=${() => choose(roots, true)} onShared=${(/** @type {Api.Zone} */ made) => setStep({ shared: made })} />`;
+    }
+    if (zone && !hasEnded(zone)) {
+      return html`
+        <p role="status">Your link to <bdi class="title">${titleOf(zone)}</bdi></p>
+        <${ShareLink} zone=${zone}><button onClick=${restart}>Share more</button><//>`;
+    }
+    return busy ? html`<${Progress} label="Checking ${plural(checked, 'file')}…" onCancel=${cancel} />` : html`<${DropArea} onChoose=${choose} />`;
+  }
+
+  return html`
+    <${Panel} id="share-panel" title="Share files" hint="They are encrypted. Only people with the link can read them.">
+      <div class=${dragging ? 'stack step dragging' : 'stack step'}>${step()}</div>
+      <${Failure} error=${error} />
+    <//>`;
+}

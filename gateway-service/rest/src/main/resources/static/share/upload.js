@@ -1,0 +1,31 @@
+import { ApiError, upload } from '../api.js';
+import { refuseChanged } from '../files/changes.js';
+import { tar } from '../files/tar.js';
+import { rememberTitle } from './titles.js';
+
+/** @param {Event} event */
+const askBeforeLeaving = event => event.preventDefault();
+
+/**
+ * Answers once the node has the files; it copies them to mirrors by itself.
+ * @param {import('../files/selection.js').Selection} selection
+ * @param {Record<string, string>} parameters a name or a lifetime
+ * @param {AbortSignal} signal
+ * @param {(fraction: number) => void} onProgress
+ * @returns {Promise<Api.Zone>}
+ */
+export async function share({ entries, single, title }, parameters, signal, onProgress) {
+  const query = new URLSearchParams({ ...parameters, single: String(single), background: 'true' });
+  addEventListener('beforeunload', askBeforeLeaving);
+  try {
+    const archive = tar(entries);
+    const zone = await upload(`zones?${query}`, archive, { signal, onProgress: sentBytes => onProgress(sentBytes / archive.size) });
+    if (!zone.name) rememberTitle(zone, title);
+    return zone;
+  } catch (error) {
+    if (!(error instanceof ApiError)) await refuseChanged(entries.flatMap(entry => entry.file ?? []), 'shared', signal);
+    throw error;
+  } finally {
+    removeEventListener('beforeunload', askBeforeLeaving);
+  }
+}

@@ -1,0 +1,9 @@
+import { html } from '../libraries.js';
+import { Panel } from './panel.js';
+
+/** Stands in for a view that holds links. */
+export const AdminOnly = () => html`
+  <${Panel} title="You are signed in with the read-only token">
+    <p>It sees no links, names or files, and changes nothing. <a href="#operator">See how the node is doing</a>, or
+      run <code>mesh page</code> on the node’s machine to sign in with the admin token.</p>
+  <//>`;
