@@ -167,13 +167,13 @@ class PageIT {
         browser.press("Escape");
         shows(browser, "document.getElementById('ceremony')", "null");
         shows(browser, "document.activeElement === document.querySelector('#ceremonies button')", "true");
-        browser.evaluate("document.querySelector('#receipts button').focus()");
+        browser.evaluate("(window.pressed = document.querySelector('#receipts button')).focus()");
         browser.press("Enter");
         shows(browser, "document.getElementById('receipt').open", "true");
         browser.screenshot(Path.of("target", "page-receipt-dark.png"));
         browser.press("Enter");
         shows(browser, "document.getElementById('receipt')", "null");
-        shows(browser, "document.activeElement === document.querySelector('#receipts button')", "true");
+        shows(browser, "document.activeElement === window.pressed", "true");
     }
 
     @Test
