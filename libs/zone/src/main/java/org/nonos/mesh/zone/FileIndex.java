@@ -10,14 +10,13 @@ import java.util.stream.Stream;
 final class FileIndex {
 
     private static final int MAX_CACHED_PAGES = 8;
+    private static final int MAX_CHUNKS_OF_FORK = 3;
 
     final Snapshot snapshot;
     final PackReader packs;
     final IndexRoot root;
-    private final LruCache<Integer, List<IndexPage.Row<ZoneEntry>>> entries =
-            new LruCache<>(MAX_CACHED_PAGES, this::loadEntries);
-    private final LruCache<IndexPage, List<IndexPage.Row<Extent>>> extents =
-            new LruCache<>(MAX_CACHED_PAGES, this::loadExtents);
+    private final LruCache<Integer, List<IndexPage.Row<ZoneEntry>>> entries;
+    private final LruCache<IndexPage, List<IndexPage.Row<Extent>>> extents;
 
     FileIndex(Snapshot snapshot, PackSource source) throws IOException {
         this.snapshot = snapshot;
@@ -25,6 +24,18 @@ final class FileIndex {
         packs.add(snapshot.lastPack());
         this.root = ZoneException.require(IndexRoot.decode(packs.read(snapshot.root()), snapshot));
         root.otherPacks().forEach(packs::add);
+        this.entries = new LruCache<>(MAX_CACHED_PAGES, this::loadEntries);
+        this.extents = new LruCache<>(MAX_CACHED_PAGES, this::loadExtents);
+    }
+
+    /** Shares the root and the cached pages. */
+    FileIndex(FileIndex shared, PackSource source) {
+        this.snapshot = shared.snapshot;
+        this.root = shared.root;
+        this.packs = new PackReader(source, MAX_CHUNKS_OF_FORK);
+        this.entries = shared.entries.sharedWith(this::loadEntries);
+        this.extents = shared.extents.sharedWith(this::loadExtents);
+        allPacks().forEach(packs::add);
     }
 
     List<Pack> allPacks() {
@@ -50,6 +61,18 @@ final class FileIndex {
         return Optional.of(rows.get(
                         lastMatch(rows, row -> ZonePaths.compare(row.value().path(), path) <= 0)))
                 .filter(row -> row.value().path().equals(path));
+    }
+
+    /** The first entry that does not come before the text in path order. */
+    Optional<ZoneEntry> ceiling(String text) throws IOException {
+        for (int page = Math.max(0, pageOf(text)); page < root.entryPages().size(); page++) {
+            List<IndexPage.Row<ZoneEntry>> rows = entries(page);
+            int next = lastMatch(rows, row -> ZonePaths.compare(row.value().path(), text) < 0) + 1;
+            if (next < rows.size()) {
+                return Optional.of(rows.get(next).value());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Where the content at this position is stored: at least one byte of it, and at most {@code maxBytes}. */

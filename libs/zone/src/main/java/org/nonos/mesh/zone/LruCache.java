@@ -1,6 +1,7 @@
 package org.nonos.mesh.zone;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Map;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 
@@ -16,8 +17,17 @@ final class LruCache<K, V> {
     private final Loader<K, V> loader;
 
     LruCache(int maxEntries, Loader<K, V> loader) {
-        this.values = new BoundedMap<>(maxEntries);
+        this(Collections.synchronizedMap(new BoundedMap<>(maxEntries)), loader);
+    }
+
+    private LruCache(Map<K, V> values, Loader<K, V> loader) {
+        this.values = values;
         this.loader = loader;
+    }
+
+    /** The same values, for another thread. No lock is held while one is loaded. */
+    LruCache<K, V> sharedWith(Loader<K, V> other) {
+        return new LruCache<>(values, other);
     }
 
     boolean contains(K key) {

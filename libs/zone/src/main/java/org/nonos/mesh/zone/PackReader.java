@@ -19,11 +19,17 @@ final class PackReader {
     private final PackSource source;
     private final Map<Integer, Pack> packs = new HashMap<>();
     private final LruCache<Pack, ZoneCipher> ciphers = new LruCache<>(MAX_CACHED, pack -> new ZoneCipher(pack.key()));
-    private final LruCache<ChunkId, byte[]> chunks = new LruCache<>(MAX_CACHED, this::decrypt);
-    private final LruCache<Extent, byte[]> blocks = new LruCache<>(MAX_CACHED / 4, this::inflate);
+    private final LruCache<ChunkId, byte[]> chunks;
+    private final LruCache<Extent, byte[]> blocks;
 
     PackReader(PackSource source) {
+        this(source, MAX_CACHED);
+    }
+
+    PackReader(PackSource source, int maxCachedChunks) {
         this.source = source;
+        this.chunks = new LruCache<>(maxCachedChunks, this::decrypt);
+        this.blocks = new LruCache<>(Math.ceilDiv(maxCachedChunks, 4), this::inflate);
     }
 
     void add(Pack pack) {

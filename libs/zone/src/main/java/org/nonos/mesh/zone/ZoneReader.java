@@ -2,8 +2,10 @@ package org.nonos.mesh.zone;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,6 +30,15 @@ public final class ZoneReader {
     /** Reads the root of the index. */
     public ZoneReader(Snapshot snapshot, PackSource source) throws IOException {
         this.index = new FileIndex(snapshot, source);
+    }
+
+    private ZoneReader(FileIndex index) {
+        this.index = index;
+    }
+
+    /** A reader for another thread, which shares this one's index and caches only 256 KiB of content. This method is thread-safe. */
+    public ZoneReader fork(PackSource source) {
+        return new ZoneReader(new FileIndex(index, source));
     }
 
     /** Whether one file was shared, as opposed to a folder, which may also contain just one. */
@@ -67,6 +78,26 @@ public final class ZoneReader {
                 }
             }
         }
+    }
+
+    /**
+     * A folder's own entries in order. What its subfolders contain is not fetched.
+     *
+     * @param after the name that precedes the first; empty to begin at the start
+     */
+    public List<ZoneEntry> list(String folder, String after, int maxEntries) throws IOException {
+        String prefix = folder.isEmpty() ? "" : folder + "/";
+        List<ZoneEntry> found = new ArrayList<>();
+        while (found.size() < maxEntries) {
+            // The character that follows the slash in path order, and so all that a folder contains.
+            Optional<ZoneEntry> next = index.ceiling(
+                    (found.isEmpty() ? prefix + after : found.getLast().path()) + (char) 1);
+            if (next.isEmpty() || !next.get().path().startsWith(prefix)) {
+                break;
+            }
+            found.add(next.get());
+        }
+        return found;
     }
 
     /** Streams a range that lies within a file of this version. */

@@ -87,6 +87,17 @@ class ZoneFilesTest {
     }
 
     @Test
+    void aForkListsAFoldersOwnEntriesAcrossPages() throws IOException {
+        Stream.of("a.d", "a.d\1", "a.d b", "z.d").forEach(path -> files.put(path, new byte[0]));
+        IntStream.range(0, 6_000).forEach(i -> files.put("a.d/%05d".formatted(i), new byte[0]));
+        ZoneReader reader = packs.open(create()).fork(packs);
+        assertThat(reader.list("", "", 9)).extracting(ZoneEntry::path).containsExactly("a.d", "a.d\1", "a.d b", "z.d");
+        assertThat(reader.list("a.d", "00009", 9_000)).hasSize(5_990).startsWith(entry("a.d/00010"));
+        assertThat(reader.list("a.d", "", 2)).hasSize(2);
+        assertThat(reader.list("z.d", "", 2)).isEmpty();
+    }
+
+    @Test
     void emptyFilesFoldersModesAndUnicodeNamesSurvive() throws IOException {
         assertThat(packs.open(create()).entryCount()).isZero();
         Stream.of("a.d", "a.d/empty.d", "a.d/empty").forEach(path -> files.put(path, new byte[0]));

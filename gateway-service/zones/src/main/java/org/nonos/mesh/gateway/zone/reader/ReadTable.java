@@ -38,6 +38,9 @@ public final class ReadTable {
 
     private static final int MAX_WAITING = 256;
 
+    /** Of all requests of browsers together: 32 MiB. */
+    private static final int MAX_CHUNKS_AHEAD = 512;
+
     /**
      * @param selection empty for a zone without files
      * @param failure why the last download broke off, or empty
@@ -63,6 +66,11 @@ public final class ReadTable {
         void run(ZoneReader reader) throws IOException;
     }
 
+    @FunctionalInterface
+    interface SourceUser {
+        void run(CachingSource source) throws IOException;
+    }
+
     private final ZoneContext context;
     private final ZoneNetwork network;
     private final PackStore own;
@@ -70,6 +78,7 @@ public final class ReadTable {
     private final DenyList denied;
     private final Map<String, Read> reads = Collections.synchronizedMap(new BoundedMap<>(MAX_READS));
     private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS, true);
+    private final Semaphore chunksAhead = new Semaphore(MAX_CHUNKS_AHEAD);
 
     public ReadTable(ZoneContext context, ZoneNetwork network, PackStore own, ChunkCache cache, DenyList denied) {
         this.context = context;
@@ -81,9 +90,7 @@ public final class ReadTable {
 
     /** @param whole first fetch all packs, so that no holder sees which part is read */
     public Read open(FoundZone zone, String path, boolean whole) {
-        ZoneId id = zone.head().zone();
-        ChunkFetcher fetcher =
-                new ChunkFetcher(context, network, Isolation.of(ZoneResolver.ROLE, id.hash()), id, zone.holders());
+        ChunkFetcher fetcher = fetcherOf(zone);
         List<Selection> selected = new ArrayList<>();
         if (zone.content().files().isPresent()) {
             run(zone, fetcher, whole, reader -> selected.add(Selection.of(reader, path)));
@@ -98,6 +105,20 @@ public final class ReadTable {
                 new AtomicReference<>(""));
         reads.put(read.id(), read);
         return read;
+    }
+
+    /** Empty for a zone without files. */
+    public Optional<BrowsedZone> browse(FoundZone zone) {
+        ChunkFetcher fetcher = fetcherOf(zone);
+        return zone.content()
+                .files()
+                .map(files ->
+                        new BrowsedZone(files, work -> withSource(zone, new ReadAhead(fetcher, chunksAhead), work)));
+    }
+
+    private ChunkFetcher fetcherOf(FoundZone zone) {
+        ZoneId id = zone.head().zone();
+        return new ChunkFetcher(context, network, Isolation.of(ZoneResolver.ROLE, id.hash()), id, zone.holders());
     }
 
     public Read require(String id) {
@@ -123,17 +144,22 @@ public final class ReadTable {
                     ZoneFailure.Reason.NO_ROOM, MAX_WAITING + " downloads are waiting on this node; try again later.");
         }
         downloads.acquireUninterruptibly();
+        try {
+            withSource(zone, new ReadAhead(fetcher), source -> {
+                if (whole && !own.hasAll(zone.head())) {
+                    source.fetchAll();
+                }
+                download.run(new ZoneReader(zone.content().files().orElseThrow(Selection::noSuchFile), source));
+            });
+        } finally {
+            downloads.release();
+        }
+    }
+
+    private void withSource(FoundZone zone, ReadAhead ahead, SourceUser work) {
         try (CachingSource source = new CachingSource(
-                zone.head(),
-                own,
-                cache,
-                denied,
-                new ReadAhead(fetcher),
-                zone.head().zone().hash())) {
-            if (whole && !own.hasAll(zone.head())) {
-                source.fetchAll();
-            }
-            download.run(new ZoneReader(zone.content().files().orElseThrow(Selection::noSuchFile), source));
+                zone.head(), own, cache, denied, ahead, zone.head().zone().hash())) {
+            work.run(source);
         } catch (ZoneException e) {
             throw ZoneFailure.of(e.code(), String.valueOf(e.getMessage()), ZoneFailure.Reason.MALFORMED);
         } catch (ZoneFailure e) {
@@ -144,8 +170,6 @@ public final class ReadTable {
                     : e;
         } catch (IOException outputFailed) {
             throw new UncheckedIOException(outputFailed);
-        } finally {
-            downloads.release();
         }
     }
 }

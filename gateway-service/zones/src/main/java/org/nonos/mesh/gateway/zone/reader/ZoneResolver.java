@@ -59,10 +59,15 @@ public final class ZoneResolver {
 
     /** Follows labels to a zone, which is not looked up itself, or to another target. */
     public Resolution resolve(String typed, boolean stale) {
+        return resolve(typed, link -> find(link, stale));
+    }
+
+    /** The same with the caller's lookups, which it may cache. */
+    public Resolution resolve(String typed, Function<ZoneLink, FoundZone> lookup) {
         Resolution state = ZoneFailure.require(Resolution.start(typed, names), ZoneFailure.Reason.BAD_LINK);
         while (state instanceof Resolution.Pending pending) {
             state = ZoneFailure.require(
-                    pending.next(find(pending.zone(), stale).content()), ZoneFailure.Reason.BAD_LINK);
+                    pending.next(lookup.apply(pending.zone()).content()), ZoneFailure.Reason.BAD_LINK);
         }
         return state;
     }
@@ -110,7 +115,8 @@ public final class ZoneResolver {
         return new FoundZone(head, content, selector.isConfirmed(), holders);
     }
 
-    private Optional<ZoneHead> stored(Bytes32 zone) {
+    /** The highest head that a lookup has found. */
+    public Optional<ZoneHead> stored(Bytes32 zone) {
         return highest.get(zone).filter(it -> it.isIn(context.realm()));
     }
 

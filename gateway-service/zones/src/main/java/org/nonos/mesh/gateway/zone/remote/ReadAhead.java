@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.zone.remote;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
@@ -11,17 +12,29 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 public final class ReadAhead implements AutoCloseable {
     private static final int MAX_CHUNKS = 64;
 
+    /** A reader takes no more than this share of what is left of a budget, so those that stall cannot use it up. */
+    private static final int BUDGET_DIVISOR = 4;
+
     private final ChunkFetcher fetcher;
+    private final Semaphore budget;
     private final Map<ChunkId, ChunkFetcher.Pending> requested = new HashMap<>();
 
     public ReadAhead(ChunkFetcher fetcher) {
+        this(fetcher, new Semaphore(Integer.MAX_VALUE));
+    }
+
+    /** @param budget of chunks, shared with other readers */
+    public ReadAhead(ChunkFetcher fetcher, Semaphore budget) {
+        this.budget = budget;
         this.fetcher = fetcher;
     }
 
     /** False if too many are requested already. */
     public boolean request(ChunkId id) {
-        if (requested.size() < MAX_CHUNKS) {
-            requested.computeIfAbsent(id, fetcher::request);
+        if (!isRequested(id)
+                && requested.size() < Math.min(MAX_CHUNKS, budget.availablePermits() / BUDGET_DIVISOR)
+                && budget.tryAcquire()) {
+            requested.put(id, fetcher.request(id));
         }
         return isRequested(id);
     }
@@ -33,6 +46,7 @@ public final class ReadAhead implements AutoCloseable {
     /** Blocks; the chunk need not have been requested. */
     public PackChunk take(ChunkId id) {
         ChunkFetcher.Pending pending = requested.remove(id);
+        budget.release(pending == null ? 0 : 1);
         return fetcher.await(pending == null ? fetcher.request(id) : pending);
     }
 
@@ -56,6 +70,7 @@ public final class ReadAhead implements AutoCloseable {
     @Override
     public void close() {
         requested.values().forEach(fetcher::cancel);
+        budget.release(requested.size());
         requested.clear();
     }
 }
