@@ -44,8 +44,10 @@
     <module>gateway-service/services</module>
     <module>gateway-service/overlay</module>
     <module>gateway-service/radio</module>
+    <module>gateway-service/sites</module>
     <module>gateway-service/runtime</module>
     <module>gateway-service/zones</module>
+    <module>gateway-service/browser</module>
     <module>gateway-service</module>
     <module>node</module>
     <module>tools/meshctl</module>
@@ -70,6 +72,8 @@
     <jgit.version>7.8.0.202609011348-r</jgit.version>
     <endive.version>1.0.0</endive.version>
     <graalvm.version>25.0.2</graalvm.version>
+    <guava.version>33.6.0-jre</guava.version>
+    <jsoup.version>1.24.1</jsoup.version>
     <fabric8.version>7.8.0</fabric8.version>
     <helm-java.version>0.0.21</helm-java.version>
     <error-prone.version>2.54.0</error-prone.version>
@@ -224,6 +228,26 @@
         <groupId>org.nonos.mesh</groupId>
         <artifactId>gateway-zones</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-sites</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-browser</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jsoup</groupId>
+        <artifactId>jsoup</artifactId>
+        <version>${jsoup.version}</version>
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>

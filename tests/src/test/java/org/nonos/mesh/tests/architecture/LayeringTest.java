@@ -128,13 +128,13 @@ class LayeringTest {
                             .toArray(String[]::new)))
             .toList());
 
-    /** The runtime's server for sites answers over HTTP too, with the same statuses. */
+    /** The server for sites answers over HTTP too, with the same statuses. */
     @ArchTest
     static final ArchRule ONLY_ENDPOINTS_KNOW_THE_REST_SERVER = noClasses()
             .that()
             .resideOutsideOfPackages("..gateway.service.web..", "..gateway.service.admin")
             .and()
-            .doNotHaveSimpleName("CapsuleServer")
+            .haveNameNotMatching(".*\\.(SiteServer|LocalWebServer)")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("..gateway.service.web..");

@@ -12,6 +12,7 @@ public final class Targets {
                     CapsuleTargets.all(),
                     ZoneTargets.all(),
                     MirrorTargets.all(),
+                    SiteArchiveTarget.all(),
                     AirTargets.all(),
                     AddressTargets.all(),
                     OnionTargets.all(),

@@ -82,6 +82,19 @@ public final class RunApi {
                 .repeatable();
     }
 
+    /**
+     * Reserves a capsule name for the site in one local folder.
+     *
+     * @param folderHash the SHA-256 of its path
+     * @param replace otherwise a name that another folder has is a {@code conflict}
+     */
+    public static Call<NoContent> claimSiteName(String name, String folderHash, boolean replace) {
+        return Call.put(NoContent.class, "runtime/site-names")
+                .query("name", name)
+                .query("folder", folderHash)
+                .query("replace", replace, false);
+    }
+
     /** What the node runs, and what an outside runtime reports. */
     public static PagedList<RunningJson> running() {
         return new PagedList<>(RunningJson.class, "runtime/capsules");

@@ -1,11 +1,14 @@
 package org.nonos.mesh.admin.run;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A capsule that this node runs, or that an outside runtime says it runs.
  *
  * @param reported by an outside runtime
  * @param kind as in {@link RunnableJson}; empty if reported
  * @param address of a site or web capsule
+ * @param replacedCapsuleId in the answer to a start: the earlier version, whose address it has taken over
  */
 public record RunningJson(
         String capsuleId,
@@ -14,4 +17,18 @@ public record RunningJson(
         boolean reported,
         String kind,
         String address,
-        int localPort) {}
+        int localPort,
+        @Nullable String replacedCapsuleId) {
+
+    /** One that replaced none. */
+    public RunningJson(
+            String capsuleId,
+            String digest,
+            long sinceMillis,
+            boolean reported,
+            String kind,
+            String address,
+            int localPort) {
+        this(capsuleId, digest, sinceMillis, reported, kind, address, localPort, null);
+    }
+}

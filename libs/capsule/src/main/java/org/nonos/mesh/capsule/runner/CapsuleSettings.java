@@ -22,17 +22,19 @@ import tools.jackson.core.json.JsonFactory;
  * @param run the module's path
  * @param folder what the module or the browser sees; empty: all
  */
-record CapsuleSettings(CapsuleKind kind, String run, String folder, List<String> asks, int memoryMib) {
-    static final String FILE = "capsule.json";
+public record CapsuleSettings(CapsuleKind kind, String run, String folder, List<String> asks, int memoryMib) {
+    public static final String FILE = "capsule.json";
     static final String USUAL_MODULE = "main.wasm";
     private static final int MOST_MEMORY_MIB = 64;
     private static final List<String> FIELDS = List.of("format", "as", "run", "folder", "ask", "memoryMiB");
 
-    static CapsuleSettings usual(CapsuleKind kind) {
+    /** Of a capsule without the file. */
+    public static CapsuleSettings usual(CapsuleKind kind) {
         return new CapsuleSettings(kind, USUAL_MODULE, "", List.of(), MOST_MEMORY_MIB);
     }
 
-    static CapsuleSettings read(byte[] file) throws IOException {
+    /** @throws IOException with a clause for people */
+    public static CapsuleSettings read(byte[] file) throws IOException {
         Map<String, List<String>> fields =
                 fields(SavedText.decode(file).asOptional().orElseThrow(() -> wrong("must be saved as UTF-8")));
         BinaryOperator<String> text =

@@ -133,6 +133,8 @@ public final class MeshApplication {
         defaults.put("logging.level.org.springframework.boot.diagnostics", "off");
         // It warns at every start that the API is documented; that is meant so, behind the admin token.
         defaults.put("logging.level.org.springdoc", "error");
+        // Its warnings would name the services that a browser visits.
+        defaults.put("logging.level.reactor.netty.http.client", "off");
         defaults.put("logging.pattern.console", "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %msg%n");
         return defaults;
     }

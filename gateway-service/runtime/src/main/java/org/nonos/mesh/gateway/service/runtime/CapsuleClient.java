@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -99,7 +101,7 @@ final class CapsuleClient {
         }
     }
 
-    /** Why the capsule is refused; empty also while the state layer is away, so that sites are served meanwhile. Does not block. */
+    /** Why the capsule is refused; empty also while the state layer is away, so that web capsules are served meanwhile. Does not block. */
     Mono<CallFailure> denial(Bytes32 id) {
         return layers.state(
                         StateGrpc.StateStub::capsule,
@@ -107,6 +109,23 @@ final class CapsuleClient {
                         LayerCalls.QUICK)
                 .then(Mono.<CallFailure>empty())
                 .onErrorResume(failure -> Mono.justOrEmpty(DeniedCapsule.in(failure)));
+    }
+
+    /** Asks storers for a manifest that this node lacks. */
+    CapsuleView lookUp(Bytes32 id) {
+        return state().capsule(about(id).toBuilder().setLookUp(true).build());
+    }
+
+    /** Of a held capsule; shorter at its end. */
+    ByteString range(Bytes32 id, long offset, int maxBytes) {
+        List<ByteString> parts = new ArrayList<>();
+        state().content(ContentRequest.newBuilder()
+                        .setCapsuleId(bytes(id))
+                        .setOffset(offset)
+                        .setMaxBytes(maxBytes)
+                        .build())
+                .forEachRemaining(part -> parts.add(part.getData()));
+        return ByteString.copyFrom(parts);
     }
 
     Optional<CapsuleView> find(Bytes32 id) {

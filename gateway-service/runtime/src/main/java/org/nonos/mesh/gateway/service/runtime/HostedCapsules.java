@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.SandboxMessage;
@@ -34,8 +36,17 @@ public final class HostedCapsules implements AutoCloseable {
     private static final int PORT = 80;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** @param pinnedBefore by the operator; otherwise the pin goes with the service */
-    record Stored(String serviceId, String capsuleId, String kind, boolean atNode, boolean pinnedBefore) {
+    /**
+     * @param pinnedBefore by the operator; otherwise the pin goes with the service
+     * @param startedAtMillis when the capsule took the address; null in files of release 0.1.0
+     */
+    record Stored(
+            String serviceId,
+            String capsuleId,
+            String kind,
+            boolean atNode,
+            boolean pinnedBefore,
+            @Nullable Long startedAtMillis) {
         Bytes32 capsule() {
             return Bytes32.parseHex(capsuleId).asOptional().orElseThrow();
         }
@@ -73,47 +84,46 @@ public final class HostedCapsules implements AutoCloseable {
 
     private void serve(Stored stored) {
         CapsuleLog log = new CapsuleLog();
-        DisposableServer listener = server.host(stored.capsule(), log);
+        DisposableServer listener = server.host(
+                stored.capsule(), Optional.ofNullable(stored.startedAtMillis()).map(Instant::ofEpochMilli), log);
         ExposedService service =
                 new ExposedService(stored.serviceId(), stored.atNode(), PORT, listener.port(), List.of());
         exposed.addUnstored(service);
         byService.put(stored.serviceId(), new Serving(stored, service, listener, log, System.currentTimeMillis()));
     }
 
-    /** Blocks; durable when it returns. */
-    public void start(Bytes32 id, boolean atNode, String allowed) {
-        capsules.leased(id, () -> {
-            startLeased(id, atNode, allowed);
-            return id;
-        });
+    /** Blocks; durable when it returns. Returns the id of the capsule that had the address until now. */
+    public Optional<String> start(Bytes32 id, boolean atNode, String allowed) {
+        return capsules.leased(id, () -> startLeased(id, atNode, allowed));
     }
 
-    private void startLeased(Bytes32 id, boolean atNode, String allowed) {
-        SandboxMessage.Opened opened = sandboxes.describe(id).blockOptional().orElseThrow();
+    private Optional<String> startLeased(Bytes32 id, boolean atNode, String allowed) {
+        SandboxMessage.Opened opened = server.sites().describe(id);
         if (opened.kind() == CapsuleKind.PROGRAM) {
             throw SandboxPool.notRunnable(
                     "it is a program, for mesh capsule run; one that answers requests says \"as\": \"web\" in capsule.json");
         }
         Permissions.require(opened, allowed);
-        CapsuleView capsule = capsules.hold(id, SandboxMessage.MOST_CAPSULE_BYTES);
+        CapsuleView capsule = capsules.hold(id, Long.MAX_VALUE);
         String serviceId = Hashes.domain(
                         "capsule-service",
                         capsule.getPublisher().toByteArray(),
                         capsule.getName().getBytes(UTF_8))
                 .hex()
                 .substring(0, 16);
-        replace(new Stored(
+        return replace(new Stored(
                 serviceId,
                 id.hex(),
                 opened.kind().id(),
                 atNode,
-                find(id).map(it -> it.stored().pinnedBefore()).orElse(capsule.getPinned())));
+                find(id).map(it -> it.stored().pinnedBefore()).orElse(capsule.getPinned()),
+                find(id).map(it -> it.stored().startedAtMillis()).orElseGet(server.clock()::getAsLong)));
     }
 
-    private synchronized void replace(Stored next) {
+    private synchronized Optional<String> replace(Stored next) {
         Serving before = byService.get(next.serviceId());
         if (before != null && before.stored().equals(next)) {
-            return;
+            return Optional.empty();
         }
         if (before == null && byService.size() >= MOST) {
             throw CallFailure.badRequest(
@@ -130,7 +140,9 @@ public final class HostedCapsules implements AutoCloseable {
         serve(next);
         if (before != null && !before.stored().capsuleId().equals(next.capsuleId())) {
             release(before.stored());
+            return Optional.of(before.stored().capsuleId());
         }
+        return Optional.empty();
     }
 
     /** Blocks; false where it is not served. */

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.runtime;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
+import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -58,13 +60,26 @@ public class RuntimeConfiguration {
     }
 
     @Bean
-    CapsuleServer gatewayCapsuleServer(SandboxPool sandboxes, LocalChannels channels, MeterRegistry registry) {
-        return new CapsuleServer(sandboxes, channels.clock(), registry);
+    SiteServer gatewaySiteServer(MeterRegistry registry) {
+        return new SiteServer(Counter.builder("mesh.gateway.capsule.requests")
+                .description("Requests to sites and web capsules")
+                .register(registry));
     }
 
     @Bean
-    SiteViewer gatewayViewer(CapsuleServer server) {
-        return new SiteViewer(server);
+    CapsuleSites gatewayCapsuleSites(CapsuleClient capsules, SandboxPool sandboxes) {
+        return new CapsuleSites(capsules, sandboxes);
+    }
+
+    @Bean
+    CapsuleServer gatewayCapsuleServer(
+            SiteServer server, CapsuleSites sites, SandboxPool sandboxes, LocalChannels channels) {
+        return new CapsuleServer(server, sites, sandboxes, channels.clock());
+    }
+
+    @Bean
+    SiteNameTable gatewaySiteNames(IdentityCustody identity) {
+        return new SiteNameTable(identity.folder().path());
     }
 
     @Bean
@@ -85,11 +100,16 @@ public class RuntimeConfiguration {
 
     @Bean(destroyMethod = "dispose")
     Disposable gatewayRuntimeUpkeep(
-            RunningTree tree, SandboxPool sandboxes, CapsuleClient capsules, HostedCapsules hosted) {
+            RunningTree tree,
+            SandboxPool sandboxes,
+            CapsuleSites sites,
+            CapsuleClient capsules,
+            HostedCapsules hosted) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("mesh-gateway-runtime").factory());
         timer.scheduleWithFixedDelay(tree::follow, 1, 1, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(sandboxes::sweep, 1, 1, TimeUnit.MINUTES);
+        timer.scheduleWithFixedDelay(sites::sweep, 1, 1, TimeUnit.MINUTES);
         timer.scheduleWithFixedDelay(new DenialSweep(capsules, sandboxes, hosted), 5, 5, TimeUnit.SECONDS);
         return timer::shutdownNow;
     }

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
-import java.util.List;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
@@ -75,7 +74,7 @@ public class ServicesConfiguration {
 
     @Bean(destroyMethod = "")
     SocksServer gatewaySocks(
-            List<LocalNames> localNames,
+            LocalNames localNames,
             ServicesProperties properties,
             SharedCircuits gatewaySharedCircuits,
             OnionServices gatewayOnionServices,
@@ -86,9 +85,7 @@ public class ServicesConfiguration {
                 properties.socksPort(),
                 properties.serviceLimits(),
                 new MeshReach(gatewaySharedCircuits, gatewayOnionServices, gatewayBondedStreams),
-                host -> localNames.stream()
-                        .flatMapToInt(names -> names.portOf(host).stream())
-                        .findFirst(),
+                localNames,
                 gatewayForwarding.eventLoop(),
                 gatewayRefusals::count,
                 new StrayRequests(System::currentTimeMillis, LoggerFactory.getLogger(SocksServer.class)::warn));

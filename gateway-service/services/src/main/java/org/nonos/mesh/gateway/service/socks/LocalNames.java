@@ -1,10 +1,16 @@
 package org.nonos.mesh.gateway.service.socks;
 
-import java.util.OptionalInt;
+import java.util.Optional;
 
-/** Names under {@code .mesh} that a feature answers on this machine. */
+/** The names that this node resolves itself, and the web server that shows their sites. Calls may block. */
 public interface LocalNames {
 
-    /** The loopback port that serves this host name, if the name is the feature's. */
-    OptionalInt portOf(String host);
+    /** Whether a host under {@code .mesh} has the form of a name, as opposed to an address. Known and unknown names are alike. */
+    boolean isName(String host);
+
+    /** The address of the service or node that a name means; empty if it means something else, or cannot be resolved. */
+    Optional<String> addressOf(String host);
+
+    /** The web server's port on the loopback address. */
+    int webPort();
 }

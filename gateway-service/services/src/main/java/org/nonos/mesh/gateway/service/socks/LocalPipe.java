@@ -1,20 +1,23 @@
 package org.nonos.mesh.gateway.service.socks;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.gateway.service.stream.LocalConnection;
 
 /** Joins a program's connection with a port of this machine, until either end is done. */
 final class LocalPipe {
-    private static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(1);
+    /** The web server ends connections that are idle or stalled; a download may take days. */
+    private static final long LONGEST_NANOS = TimeUnit.DAYS.toNanos(30);
+
+    private static final int BUFFER_BYTES = 64 * 1024;
 
     private LocalPipe() {}
 
-    /** @param first goes to the program once the port has answered */
-    static void run(LocalConnection program, int port, byte[] first) throws IOException {
+    static void run(LocalConnection program, int port) throws IOException {
         try (Socket server = new Socket(SocksServer.ADDRESS, port)) {
-            program.output().write(first);
+            server.setTcpNoDelay(true);
             Thread.startVirtualThread(() -> {
                 try (server) {
                     program.input(System.nanoTime() + LONGEST_NANOS).transferTo(server.getOutputStream());
@@ -22,7 +25,11 @@ final class LocalPipe {
                     // Closing the socket ends the other direction.
                 }
             });
-            server.getInputStream().transferTo(program.output());
+            byte[] buffer = new byte[BUFFER_BYTES];
+            InputStream answers = server.getInputStream();
+            for (int count = answers.read(buffer); count >= 0; count = answers.read(buffer)) {
+                program.output().write(buffer, 0, count);
+            }
         }
     }
 }

@@ -5,7 +5,7 @@ enum SocksRefusal {
     TRUNCATED("socks-truncated", ""),
     TOO_LONG("socks-too-long", ""),
     NOT_SOCKS("socks-version", ""),
-    HTTP("socks-version", "a program takes this port for an HTTP proxy or a web page; give it socks5h://%1$s"),
+    HTTP("socks-version", "a program takes this port for an HTTP proxy; give it socks5h://%1$s"),
     TLS("socks-version", "a program takes this port for an HTTPS proxy; give it socks5h://%1$s"),
     METHOD("socks-method", "a program wants to log in as this proxy cannot; it takes any user name, or none"),
     COMMAND("socks-command", "a program asks for more than a TCP connection, such as UDP; switch that off in it"),
@@ -18,6 +18,9 @@ enum SocksRefusal {
             "socks-host",
             "a program asks for \"%2$s\", and no way leads out of the mesh; let only names that end in .mesh go to this"
                     + " proxy"),
+    TLS_TO_NAME(
+            "socks-unreachable",
+            "a program begins TLS with a name of the mesh; use http://, or give it a SOCKS user name, as in socks5h://any:any@%1$s"),
     UNREACHABLE("socks-unreachable", "");
 
     private final String code;

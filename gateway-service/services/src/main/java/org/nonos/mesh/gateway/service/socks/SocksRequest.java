@@ -32,7 +32,7 @@ public record SocksRequest(int version, String isolation, String host, int port)
     private static final int MAX_TEXT_BYTES = 255;
 
     /** "unexpected_message", in clear, so that the program says more than that the connection broke. */
-    private static final byte[] TLS_ALERT = {21, 3, 3, 0, 2, 2, 10};
+    static final byte[] TLS_ALERT = {21, 3, 3, 0, 2, 2, 10};
 
     /** The program asked for what this server does not do. */
     public static final class Refused extends IOException {

@@ -13,7 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.Locale;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /**
  * SOCKS5 and SOCKS4a for programs on this machine: CONNECT to names that end in ".mesh", nothing else. It listens on the
  * loopback interface only, asks for no password, and keeps no note of where anyone went. Who asks for something else is
- * told so, in the protocol that it speaks, and in the log.
+ * told so, in the protocol that it speaks, and in the log. A request for a web page goes to the web server of {@link LocalNames}.
  */
 public final class SocksServer implements AutoCloseable {
 
@@ -45,14 +45,18 @@ public final class SocksServer implements AutoCloseable {
 
     private static final String SUFFIX = ".mesh";
     private static final int HTTP_PORT = 80;
-    private static final int BACKLOG = 64;
+
+    /** Browsers refuse to connect to it. */
+    private static final int SSH_PORT = 22;
+
+    private static final int BACKLOG = 512;
     private static final int MOST_BYTES_PASSED_OVER = 64 * 1024;
     private static final long LINGER_MILLIS = 1_000;
 
     private final int port;
     private final ServiceLimits limits;
     private final Reach reach;
-    private final Function<String, OptionalInt> servedHere;
+    private final LocalNames names;
     private final EventLoop loop;
     private final Consumer<String> refusals;
     private final StrayRequests strays;
@@ -74,7 +78,6 @@ public final class SocksServer implements AutoCloseable {
 
     /**
      * @param port TCP; 0 takes a free one
-     * @param servedHere the port of this machine that answers for a name, if one does
      * @param loop on which it listens, and which carries the bytes of connections
      * @param strays hears of requests that people should mend
      */
@@ -82,14 +85,14 @@ public final class SocksServer implements AutoCloseable {
             int port,
             ServiceLimits limits,
             Reach reach,
-            Function<String, OptionalInt> servedHere,
+            LocalNames names,
             EventLoop loop,
             Consumer<String> refusals,
             StrayRequests strays) {
         this.port = port;
         this.limits = limits;
         this.reach = reach;
-        this.servedHere = servedHere;
+        this.names = names;
         this.loop = loop;
         this.refusals = refusals;
         this.strays = strays;
@@ -137,8 +140,12 @@ public final class SocksServer implements AutoCloseable {
     private void serve(LocalConnection connection) {
         try (connection) {
             try {
-                SocksRequest request =
-                        SocksRequest.read(connection.input(in(limits.socksHandshakeMillis())), connection.output());
+                long deadlineNanos = in(limits.socksHandshakeMillis());
+                if (FirstBytes.of(connection, deadlineNanos).isHttp()) {
+                    LocalPipe.run(connection, names.webPort());
+                    return;
+                }
+                SocksRequest request = SocksRequest.read(connection.input(deadlineNanos), connection.output());
                 requests.incrementAndGet();
                 connect(connection, request);
             } catch (SocksRequest.Refused e) {
@@ -184,20 +191,57 @@ public final class SocksServer implements AutoCloseable {
             throw new SocksRequest.Refused(
                     SocksRefusal.OUTSIDE, request.host(), SocksReply.NOT_ALLOWED.encode(request.version()));
         }
-        OptionalInt here = request.port() == HTTP_PORT ? servedHere.apply(host) : OptionalInt.empty();
-        if (here.isPresent()) {
-            LocalPipe.run(connection, here.getAsInt(), SocksReply.SUCCEEDED.encode(request.version()));
-            return;
+        Function<SocksReply, byte[]> replies = reply -> reply.encode(request.version());
+        if (!names.isName(host)) {
+            bridge(connection, request, address(host), replies);
+        } else if (request.port() == SSH_PORT
+                || (request.port() != HTTP_PORT && !request.isolation().isEmpty())) {
+            String address = names.addressOf(host)
+                    .orElseThrow(() -> new SocksRequest.Refused(
+                            SocksRefusal.UNREACHABLE, replies.apply(SocksReply.HOST_UNREACHABLE)));
+            bridge(connection, request, address, replies);
+        } else {
+            connection.output().write(replies.apply(SocksReply.SUCCEEDED));
+            connectByFirstBytes(connection, request, host);
         }
+    }
+
+    /** Any web page can make a browser ask for a name, so nothing is resolved until the program has shown that it is no browser. */
+    private void connectByFirstBytes(LocalConnection connection, SocksRequest request, String host) throws IOException {
+        FirstBytes first = FirstBytes.of(connection, in(limits.reachMillis()));
+        if (first == FirstBytes.TLS) {
+            throw new SocksRequest.Refused(SocksRefusal.TLS_TO_NAME, SocksRequest.TLS_ALERT);
+        }
+        Optional<String> address =
+                first == FirstBytes.HTTP || first == FirstBytes.OTHER ? names.addressOf(host) : Optional.empty();
+        if (address.isPresent()) {
+            bridge(
+                    connection,
+                    request,
+                    address.get(),
+                    reply -> reply != SocksReply.SUCCEEDED && first.isHttp()
+                            ? HttpHint.answer(
+                                    "502 No web server answered at this name; try again when its host is online")
+                            : new byte[0]);
+        } else if (first.isHttp()) {
+            LocalPipe.run(connection, names.webPort());
+        } else if (first == FirstBytes.OTHER) {
+            throw new SocksRequest.Refused(SocksRefusal.UNREACHABLE, new byte[0]);
+        }
+    }
+
+    /** @param replies what the program is sent for each outcome */
+    private void bridge(
+            LocalConnection connection, SocksRequest request, String address, Function<SocksReply, byte[]> replies)
+            throws IOException {
         StreamEnd stream;
         try {
-            stream = reach.connect(address(host), request.port(), request.isolation(), in(limits.reachMillis()));
+            stream = reach.connect(address, request.port(), request.isolation(), in(limits.reachMillis()));
         } catch (StreamFailure e) {
             LOG.info("SOCKS: a destination could not be reached: {}", e.sentence());
-            throw new SocksRequest.Refused(
-                    SocksRefusal.UNREACHABLE, SocksReply.of(e.reason()).encode(request.version()));
+            throw new SocksRequest.Refused(SocksRefusal.UNREACHABLE, replies.apply(SocksReply.of(e.reason())));
         }
-        TcpBridge.run(connection, stream, SocksReply.SUCCEEDED.encode(request.version()));
+        TcpBridge.run(connection, stream, replies.apply(SocksReply.SUCCEEDED));
     }
 
     /** What stands before an address, as in "www.ADDRESS.mesh", is for the service to tell its sites apart by. */
@@ -208,10 +252,16 @@ public final class SocksServer implements AutoCloseable {
 
     /** "127.0.0.1:port", or empty when it does not listen. */
     public String address() {
+        int bound = port();
+        return bound == 0 ? "" : "127.0.0.1:" + bound;
+    }
+
+    /** 0 when it does not listen. */
+    public int port() {
         Channel listening = server;
         return listening != null && listening.localAddress() instanceof InetSocketAddress address
-                ? "127.0.0.1:" + address.getPort()
-                : "";
+                ? address.getPort()
+                : 0;
     }
 
     public int connections() {

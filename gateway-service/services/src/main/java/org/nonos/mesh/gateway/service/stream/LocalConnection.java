@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.stream;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,6 +12,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.io.InputStream;
@@ -139,7 +141,7 @@ public final class LocalConnection extends ChannelInboundHandlerAdapter implemen
         ByteBuf bytes = (ByteBuf) message;
         asked = false;
         ByteBuf before = unread;
-        unread = before == null ? bytes : Unpooled.wrappedBuffer(before, bytes);
+        unread = before == null ? bytes : ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), before, bytes);
         notifyAll();
     }
 
@@ -181,8 +183,16 @@ public final class LocalConnection extends ChannelInboundHandlerAdapter implemen
 
     // On the virtual thread
 
-    private synchronized int take(byte[] into, int offset, int length, long deadlineNanos) throws IOException {
-        while (unread == null && !inputOver) {
+    /** What has come, which stays unread: at least {@code minBytes}, unless the program has ended its side. */
+    public synchronized byte[] peek(int minBytes, int maxBytes, long deadlineNanos) throws IOException {
+        awaitBytes(minBytes, deadlineNanos);
+        return unread == null
+                ? new byte[0]
+                : ByteBufUtil.getBytes(unread, unread.readerIndex(), Math.min(maxBytes, unread.readableBytes()));
+    }
+
+    private synchronized void awaitBytes(int count, long deadlineNanos) throws IOException {
+        while ((unread == null || unread.readableBytes() < count) && !inputOver) {
             if (!asked) {
                 asked = true;
                 channel.read();
@@ -198,6 +208,10 @@ public final class LocalConnection extends ChannelInboundHandlerAdapter implemen
                 throw new InterruptedIOException();
             }
         }
+    }
+
+    private synchronized int take(byte[] into, int offset, int length, long deadlineNanos) throws IOException {
+        awaitBytes(1, deadlineNanos);
         ByteBuf bytes = unread;
         if (bytes == null) {
             return -1;

@@ -3,25 +3,19 @@ package org.nonos.mesh.gateway.service.web.run;
 import org.nonos.mesh.admin.run.RunnableJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
-import org.nonos.mesh.gateway.service.runtime.SandboxPool;
+import org.nonos.mesh.gateway.service.runtime.CapsuleSites;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "what a capsule is and asks for; fetches it if need be, and runs none of it")
-final class InspectCapsule {
-
-    private final SandboxPool sandboxes;
-
-    InspectCapsule(SandboxPool sandboxes) {
-        this.sandboxes = sandboxes;
-    }
+record InspectCapsule(CapsuleSites sites) {
 
     @PostMapping("/capsules/{id}/inspection")
     Mono<RunnableJson> inspect(@PathVariable String id) {
-        return sandboxes
-                .describe(Params.capsule(id))
+        return Blocking.call(() -> sites.describe(Params.capsule(id)))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(it -> new RunnableJson(it.kind().id(), it.asks(), it.memoryMib()));
     }

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web.run.state;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.run.RunningJson;
@@ -31,7 +32,7 @@ final class RunningMapper {
                 0);
     }
 
-    static RunningJson of(RunningTree.Activity it, RunningTree tree) {
+    static RunningJson of(RunningTree.Activity it, RunningTree tree, Optional<String> replaced) {
         return new RunningJson(
                 it.capsuleId().hex(),
                 tree.digestOf(it.capsuleId()).hex(),
@@ -39,7 +40,8 @@ final class RunningMapper {
                 false,
                 it.kind(),
                 it.address(),
-                it.localPort());
+                it.localPort(),
+                replaced.orElse(null));
     }
 
     /** In the order of their ids. */
@@ -51,7 +53,7 @@ final class RunningMapper {
                                     answer.getCapsulesList().stream()
                                             .filter(it -> !tree.isOwn(it))
                                             .map(RunningMapper::of),
-                                    tree.activities().values().stream().map(it -> of(it, tree)))
+                                    tree.activities().values().stream().map(it -> of(it, tree, Optional.empty())))
                             .forEach(it -> all.put(it.capsuleId(), it));
                     return List.copyOf(all.values());
                 });

@@ -35,9 +35,9 @@ final class StartCapsule {
             @RequestParam(defaultValue = "false") boolean atNode,
             @RequestParam(defaultValue = "") String allow) {
         Bytes32 capsule = Params.capsule(id);
-        return Blocking.run(() -> hosted.start(capsule, atNode, allow))
+        return Blocking.call(() -> hosted.start(capsule, atNode, allow))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
-                .then(Mono.defer(() -> Mono.justOrEmpty(tree.activities().get(capsule))))
-                .map(it -> RunningMapper.of(it, tree));
+                .flatMap(replaced -> Mono.justOrEmpty(tree.activities().get(capsule))
+                        .map(it -> RunningMapper.of(it, tree, replaced)));
     }
 }

@@ -1,0 +1,36 @@
+package org.nonos.mesh.gateway.service.browser;
+
+import java.util.function.IntFunction;
+import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.runtime.CapsuleSites;
+import org.nonos.mesh.gateway.service.site.SiteServer;
+import org.nonos.mesh.gateway.service.socks.SocksServer;
+import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.kit.local.LocalChannels;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+
+/** Wires names for browsers and for the SOCKS port. */
+@GatewayFeature
+public class BrowserConfiguration {
+
+    @Bean
+    LocalWebServer gatewayLocalWebServer(
+            SiteServer server,
+            NodeRoles roles,
+            ZoneDisk disk,
+            CapsuleSites capsules,
+            IdentityCustody identity,
+            LocalChannels channels,
+            ObjectProvider<SocksServer> socks) {
+        IntFunction<SiteRouter> routers = socksPort -> {
+            ZoneSites zones = new ZoneSites(roles, channels.clock());
+            AliasTable aliases =
+                    new AliasTable(disk.records(), identity.key().deriveSecret("site-alias"), channels.clock());
+            return new SiteRouter(new SiteNames(zones), aliases, zones, capsules, new ServiceProxy(socksPort));
+        };
+        return new LocalWebServer(server, routers, () -> socks.getObject().port());
+    }
+}

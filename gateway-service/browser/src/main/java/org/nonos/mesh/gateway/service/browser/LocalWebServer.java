@@ -1,0 +1,130 @@
+package org.nonos.mesh.gateway.service.browser;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.site.Exchange;
+import org.nonos.mesh.gateway.service.site.SiteServer;
+import org.nonos.mesh.gateway.service.socks.LocalNames;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.springframework.http.HttpStatus;
+import reactor.netty.DisposableServer;
+
+/** The web server behind the SOCKS port. It starts with its first use. */
+public final class LocalWebServer implements LocalNames, AutoCloseable {
+
+    /** The last label is a petname, an alias or a zone's address; addresses of services and nodes have other lengths. */
+    private static final Pattern NAME = Pattern.compile("(.*\\.)?([^.]{1,34}|[^.]{63})\\.mesh");
+
+    private static final Set<String> THIS_MACHINE = Set.of("127.0.0.1", "localhost", "[::1]");
+
+    private record Started(SiteRouter router, DisposableServer listener) {}
+
+    private final SiteServer server;
+    private final IntFunction<SiteRouter> routers;
+    private final IntSupplier socksPort;
+    private @Nullable Started started;
+
+    /**
+     * @param routers is given the SOCKS port
+     * @param socksPort 0 while nothing listens there
+     */
+    LocalWebServer(SiteServer server, IntFunction<SiteRouter> routers, IntSupplier socksPort) {
+        this.server = server;
+        this.routers = routers;
+        this.socksPort = socksPort;
+    }
+
+    private synchronized Started started() {
+        if (started == null) {
+            started =
+                    new Started(routers.apply(socksPort.getAsInt()), server.listen(this::handle, CallFailure::detail));
+        }
+        return started;
+    }
+
+    /** Looks a site up, and returns its URL. Blocks. */
+    public String open(String typed, boolean stale) {
+        if (socksPort.getAsInt() == 0) {
+            throw CallFailure.conflict(
+                    ErrorCodes.CONFLICT,
+                    "Sites are shown at the SOCKS port, which is not open; set mesh.gateway.socks-enabled=true, or see mesh doctor.");
+        }
+        return started().router().open(typed, stale, socksPort.getAsInt());
+    }
+
+    private void handle(Exchange exchange) throws IOException {
+        String host = exchange.host();
+        // A name under .mesh with one of these ports did not pass the proxy: somebody's DNS server has pointed it here.
+        boolean direct = exchange.port() == socksPort.getAsInt() || exchange.port() == webPort();
+        try {
+            if (host.endsWith(SiteRouter.LOCALHOST)) {
+                started().router().route(exchange, SiteRouter.LOCALHOST);
+            } else if (host.endsWith(SiteRouter.MESH) && !direct) {
+                started().router().route(exchange, SiteRouter.MESH);
+            } else if (THIS_MACHINE.contains(host)) {
+                describePort(exchange);
+            } else {
+                exchange.sendEmpty(HttpStatus.MISDIRECTED_REQUEST);
+            }
+        } catch (ZoneFailure e) {
+            throw ZoneCalls.failure(e);
+        } catch (UncheckedIOException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** With the port that the client used, which may be forwarded. */
+    private static void describePort(Exchange exchange) throws IOException {
+        if (exchange.target().split("\\?", 2)[0].equals("/proxy.pac")) {
+            exchange.sendText(HttpStatus.OK, "application/x-ns-proxy-autoconfig", """
+                    function FindProxyForURL(url, host) {
+                      return /\\.mesh\\.?$/i.test(host) ? "SOCKS5 127.0.0.1:%s" : "DIRECT";
+                    }
+                    """.formatted(exchange.port()));
+        } else {
+            exchange.sendText(HttpStatus.NOT_IMPLEMENTED, "text/plain", """
+                    Sites open at http://NAME.localhost:%1$s/, or with: mesh open NAME
+                    This is a SOCKS5 proxy; use socks5h://127.0.0.1:%1$s
+                    """.formatted(exchange.port()));
+        }
+    }
+
+    @Override
+    public boolean isName(String host) {
+        return NAME.matcher(host).matches();
+    }
+
+    @Override
+    public Optional<String> addressOf(String host) {
+        try {
+            return started().router().names().locate(host).target() instanceof SiteTarget.Service service
+                    ? Optional.of(service.address())
+                    : Optional.empty();
+        } catch (ZoneFailure | CallFailure e) {
+            // SOCKS has no words for the cause; an HTTP client goes on to the page that has.
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public int webPort() {
+        return started().listener().port();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (started != null) {
+            started.listener().dispose();
+            started.router().services().close();
+        }
+    }
+}

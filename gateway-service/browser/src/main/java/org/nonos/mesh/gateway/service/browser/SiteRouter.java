@@ -1,0 +1,109 @@
+package org.nonos.mesh.gateway.service.browser;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.runtime.CapsuleSites;
+import org.nonos.mesh.gateway.service.site.Exchange;
+import org.nonos.mesh.gateway.service.site.Site;
+import org.nonos.mesh.gateway.service.site.SitePolicy;
+import org.nonos.mesh.gateway.service.site.StaticFiles;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneLink;
+import org.springframework.http.HttpStatus;
+
+/** Leads a request from its host name to a site. */
+record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleSites capsules, ServiceProxy services) {
+
+    static final String LOCALHOST = ".localhost";
+    static final String MESH = ".mesh";
+
+    private static final Pattern LINK =
+            Pattern.compile("(?is)/\\.mesh/(?:mesh:)?([a-z0-9.-]{1,240}?)(?:\\.mesh)?(?:/|(?=\\?)|$)(.*)");
+
+    /** @param suffix of the request's host: {@link #LOCALHOST} or {@link #MESH} */
+    void route(Exchange exchange, String suffix) throws IOException {
+        String name = exchange.host().substring(0, exchange.host().length() - suffix.length());
+        Matcher link = LINK.matcher(exchange.target());
+        if (link.matches()) {
+            // The question is asked in the other origin, where this site's scripts cannot answer it.
+            exchange.redirect(HttpStatus.FOUND, exchange.originOf(link.group(1) + suffix) + "/" + link.group(2));
+        } else if (AliasTable.isAlias(name)) {
+            Initiator.admitToAlias(exchange);
+            serve(
+                    names.locate(
+                                    aliases.find(name)
+                                            .orElseThrow(
+                                                    () -> CallFailure.notFound(
+                                                            ErrorCodes.UNKNOWN_NAME,
+                                                            "This address works only on the node that made it. Run mesh open with the site's name or link.")))
+                            .target(),
+                    exchange);
+        } else if (suffix.equals(MESH) && name.endsWith(SiteNames.CAPSULE_SUFFIX)) {
+            Site site = capsules.view(((SiteTarget.Capsule) names.locate(name).target()).id());
+            SitePolicy.openToMesh(exchange);
+            new StaticFiles(site, exchange).serve();
+        } else {
+            Optional<String> wanted = Initiator.admitToName(exchange);
+            if (wanted.isPresent()) {
+                enter(
+                        locate(suffix.equals(MESH) ? name + ":" + exchange.port() : name),
+                        wanted.get(),
+                        exchange,
+                        suffix);
+            }
+        }
+    }
+
+    private SiteNames.Located locate(String name) {
+        try {
+            return names.locate(name);
+        } catch (ZoneFailure e) {
+            throw e.reason() == ZoneFailure.Reason.UNKNOWN_NAME
+                    ? CallFailure.notFound(
+                            ErrorCodes.UNKNOWN_NAME,
+                            e.sentence()
+                                    + " The command mesh name list shows your names, and mesh name add NAME LINK adds one.")
+                    : e;
+        }
+    }
+
+    /** No site's script runs under a name: it would learn the name, and share its storage with whatever has the name next. */
+    private void enter(SiteNames.Located site, String wanted, Exchange exchange, String suffix) throws IOException {
+        String path = !site.path().isEmpty() && wanted.equals("/") ? site.path() : site.path() + wanted;
+        if (suffix.equals(MESH) && site.target() instanceof SiteTarget.Service service) {
+            exchange.redirect(HttpStatus.TEMPORARY_REDIRECT, service.identity() + path);
+        } else if (suffix.equals(MESH) && site.path().isEmpty() && !Initiator.isBrowser(exchange)) {
+            serve(site.target(), exchange);
+        } else {
+            exchange.redirect(
+                    HttpStatus.TEMPORARY_REDIRECT, exchange.originOf(aliases.add(site.target()) + suffix) + path);
+        }
+    }
+
+    private void serve(SiteTarget target, Exchange exchange) throws IOException {
+        switch (target) {
+            case SiteTarget.Zone(ZoneLink link) -> zones.serve(link, exchange);
+            case SiteTarget.Capsule(Bytes32 id) -> new StaticFiles(capsules.view(id), exchange).serve();
+            case SiteTarget.Service service -> services.forward(service, exchange);
+        }
+    }
+
+    /** Looks a site up, and returns its URL on this port. */
+    String open(String typed, boolean stale, int port) {
+        SiteNames.Located site = names.locate(typed);
+        switch (site.target()) {
+            case SiteTarget.Zone(ZoneLink link) -> zones.lookUp(link, stale);
+            case SiteTarget.Capsule(Bytes32 id) -> capsules.view(id);
+            case SiteTarget.Service _ -> {
+                // Only a request shows whether it answers.
+            }
+        }
+        return "http://" + aliases.add(site.target()) + LOCALHOST + ":" + port
+                + (site.path().isEmpty() ? "/" : site.path());
+    }
+}

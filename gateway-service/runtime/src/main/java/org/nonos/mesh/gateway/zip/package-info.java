@@ -1,0 +1,5 @@
+/** Finds and reads single files of a large ZIP archive from a stranger, in little memory. */
+@NullMarked
+package org.nonos.mesh.gateway.zip;
+
+import org.jspecify.annotations.NullMarked;

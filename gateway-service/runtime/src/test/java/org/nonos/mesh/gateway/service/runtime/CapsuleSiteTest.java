@@ -1,0 +1,83 @@
+package org.nonos.mesh.gateway.service.runtime;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.gateway.service.site.Site;
+import org.nonos.mesh.gateway.zip.ArchiveBytes;
+import org.nonos.mesh.protocol.wire.Hashes;
+
+/** Archives that the JDK has written. */
+class CapsuleSiteTest {
+
+    private static byte[] zip(Map<String, String> files) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.setComment("behind the directory");
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue().getBytes(UTF_8));
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    private static Optional<CapsuleSite> open(byte[] zip) throws IOException {
+        return CapsuleSite.open(Hashes.sha256(zip), ArchiveBytes.of(zip));
+    }
+
+    @Test
+    void eachOfAHundredThousandFilesIsFound() throws IOException {
+        Map<String, String> files = new HashMap<>(Map.of("index.html", "", "größe/", ""));
+        IntStream.range(0, 100_000).forEach(i -> files.put("größe/" + i, "file " + i));
+        Site site = open(zip(files)).orElseThrow();
+        for (int i = 0; i < 100_000; i++) {
+            assertThat(site.find("größe/" + i)).map(Site.Entry::bytes).contains((long) ("file " + i).length());
+        }
+        assertThat(site.open(site.find("größe/98765").orElseThrow(), 6, 3)).hasContent("876");
+        assertThat(site.find("größe")).map(Site.Entry::folder).contains(true);
+        assertThat(site.find("größe/100000")).isEmpty();
+    }
+
+    @Test
+    void capsuleJsonDecidesKindAndFolder() throws IOException {
+        Site site = open(zip(Map.of("capsule.json", "{\"as\":\"site\",\"folder\":\"./www/\"}", "www/a", "a")))
+                .orElseThrow();
+        assertThat(site.find("a")).isPresent();
+        assertThat(site.find("capsule.json")).isEmpty();
+        assertThat(open(zip(Map.of("capsule.json", "{\"as\":\"web\"}", "index.html", ""))))
+                .isEmpty();
+        assertThat(open("\0asm".getBytes(UTF_8))).isEmpty();
+    }
+
+    @Test
+    void whatIsWrongIsNamed() throws IOException {
+        byte[] two = zip(Map.of("index.html", "1", "indey.html", "2"));
+        Map.of(
+                        "index.html is there twice",
+                        new String(two, ISO_8859_1).replace("indey", "index").getBytes(ISO_8859_1),
+                        "damaged",
+                        Arrays.copyOf(two, two.length - 30),
+                        "../a lies outside",
+                        zip(Map.of("../a", "")),
+                        "64 MiB",
+                        zip(Map.of("index.html", " ".repeat((64 << 20) + 1))),
+                        "no files in",
+                        zip(Map.of("capsule.json", "{\"as\":\"site\",\"folder\":\"www\"}")))
+                .forEach((said, zip) -> assertThatThrownBy(() -> open(zip))
+                        .isInstanceOf(IOException.class)
+                        .hasMessageContaining(said));
+    }
+}

@@ -1,0 +1,126 @@
+package org.nonos.mesh.gateway.service.site;
+
+import io.micrometer.core.instrument.Counter;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.Problem;
+import reactor.core.Exceptions;
+import reactor.core.publisher.Mono;
+import reactor.netty.DisposableServer;
+import reactor.netty.channel.AbortedException;
+import reactor.netty.http.logging.HttpMessageArgProvider;
+import reactor.netty.http.logging.ReactorNettyHttpMessageLogFactory;
+import reactor.netty.http.server.HttpServer;
+
+/** Starts HTTP listeners on the loopback address. Each request has a virtual thread, and each failure becomes a page. */
+public final class SiteServer {
+
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Of one listener: twice the connections that SOCKS or exposed services admit by default. */
+    private static final int MAX_REQUESTS = 512;
+
+    /** Room for the longest path of a zone, percent-encoded. */
+    private static final int MAX_HEAD_BYTES = 16 * 1024;
+
+    /** Answers a request, or throws a {@link CallFailure} for the visitor to read. */
+    @FunctionalInterface
+    public interface Handler {
+        void handle(Exchange exchange) throws IOException;
+    }
+
+    private final Counter requests;
+
+    public SiteServer(Counter requests) {
+        this.requests = requests;
+    }
+
+    /** @param explanation what the visitor is told of a failure */
+    public DisposableServer listen(Handler handler, Function<CallFailure, String> explanation) {
+        Semaphore running = new Semaphore(MAX_REQUESTS);
+        return HttpServer.create()
+                .host("127.0.0.1")
+                .port(0)
+                .idleTimeout(IDLE_TIMEOUT)
+                .requestTimeout(IDLE_TIMEOUT)
+                .httpRequestDecoder(
+                        decoder -> decoder.maxInitialLineLength(MAX_HEAD_BYTES).maxHeaderSize(MAX_HEAD_BYTES))
+                .httpMessageLogFactory(new NoMessages())
+                .handle((request, response) -> {
+                    requests.increment();
+                    if (!running.tryAcquire()) {
+                        return response.status(503).header("Retry-After", "1").send();
+                    }
+                    return Mono.fromFuture(
+                            CompletableFuture.runAsync(
+                                    () -> {
+                                        try {
+                                            serve(handler, explanation, new Exchange(request, response));
+                                        } finally {
+                                            running.release();
+                                        }
+                                    },
+                                    Thread::startVirtualThread),
+                            true);
+                })
+                .bindNow();
+    }
+
+    private static void serve(Handler handler, Function<CallFailure, String> explanation, Exchange exchange) {
+        AtomicReference<Runnable> close = new AtomicReference<>(() -> {});
+        exchange.response()
+                .withConnection(connection ->
+                        close.set(() -> connection.channel().pipeline().close()));
+        try {
+            SitePolicy.isolate(exchange);
+            handler.handle(exchange);
+        } catch (IOException | RuntimeException e) {
+            if (!explain(Exceptions.unwrap(e), explanation, exchange)) {
+                // Only a broken connection tells the visitor that the body is incomplete.
+                Objects.requireNonNull(close.get()).run();
+            }
+        }
+    }
+
+    private static boolean explain(Throwable cause, Function<CallFailure, String> explanation, Exchange exchange) {
+        if (exchange.response().hasSentHeaders() || cause instanceof AbortedException) {
+            return false;
+        }
+        CallFailure failure = switch (cause) {
+            case IOException _ ->
+                new CallFailure(
+                        CallFailure.Kind.UPSTREAM_FAILED,
+                        ErrorCodes.LAYER_FAILED,
+                        "This file is damaged; ask the site's author to publish it again.");
+            case IllegalArgumentException _ ->
+                CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "The request cannot be read; check the address.");
+            default -> CallFailure.of(cause);
+        };
+        try {
+            if (!exchange.isGetOrHead()) {
+                // The request's body may be unread.
+                exchange.response().keepAlive(false);
+            }
+            NodePage.sendFailure(exchange, Problem.of(failure).status(), failure.code(), explanation.apply(failure));
+            return true;
+        } catch (IOException | RuntimeException visitorIsGone) {
+            return false;
+        }
+    }
+
+    /** Keeps host names and paths, which may be secrets, out of the log. */
+    private static final class NoMessages extends ReactorNettyHttpMessageLogFactory {
+
+        @Override
+        public String common(HttpMessageArgProvider message) {
+            return "an HTTP message of a site";
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package org.nonos.mesh.gateway.service.site;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+
+/** Chooses what answers a request to a site, as static hosts do. */
+public record StaticFiles(Site site, Exchange exchange) {
+
+    /** A single-page app opts in by having this file, which answers for all paths that do not exist. */
+    private static final String FALLBACK = "200.html";
+
+    private static final String NOT_FOUND = "404.html";
+
+    public void serve() throws IOException {
+        if (!exchange.isGetOrHead()) {
+            exchange.response().header(HttpHeaders.ALLOW, "GET, HEAD");
+            exchange.sendEmpty(HttpStatus.METHOD_NOT_ALLOWED);
+            return;
+        }
+        RequestPath asked = RequestPath.of(exchange.target())
+                .orElseThrow(() -> CallFailure.badRequest(
+                        ErrorCodes.BAD_REQUEST,
+                        "The path is malformed, or leads out of the site; write a percent sign in a name as %25."));
+        if (!(asked.slash() ? serveFolder(asked) : serveFile(asked))) {
+            serveMissing(asked);
+        }
+    }
+
+    private boolean serveFolder(RequestPath asked) throws IOException {
+        return send(index(asked)) || (isFolder(asked) && Listing.send(exchange, site, asked.path()));
+    }
+
+    private boolean serveFile(RequestPath asked) throws IOException {
+        if (send(file(asked.path()))) {
+            return true;
+        }
+        boolean hasIndex = index(asked).isPresent();
+        if (!hasIndex && send(file(asked.path() + ".html"))) {
+            return true;
+        }
+        if (hasIndex || isFolder(asked)) {
+            exchange.redirect(HttpStatus.MOVED_PERMANENTLY, asked.withSlash());
+            return true;
+        }
+        return false;
+    }
+
+    private void serveMissing(RequestPath asked) throws IOException {
+        // A missing script or picture must not be answered with the app's page.
+        boolean route =
+                !asked.path().substring(asked.path().lastIndexOf('/') + 1).contains(".")
+                        || exchange.header(HttpHeaders.ACCEPT).contains("text/html");
+        if (!(route && send(file(FALLBACK)))) {
+            Site.Entry page = file(NOT_FOUND)
+                    .orElseThrow(() -> CallFailure.notFound(
+                            ErrorCodes.NOT_FOUND,
+                            "This site has no such page; check the path, where capitals matter."));
+            new FileResponse(site, page, exchange).sendWhole(HttpStatus.NOT_FOUND);
+        }
+    }
+
+    private boolean send(Optional<Site.Entry> file) throws IOException {
+        if (file.isPresent()) {
+            new FileResponse(site, file.get(), exchange).send();
+        }
+        return file.isPresent();
+    }
+
+    private Optional<Site.Entry> index(RequestPath folder) throws IOException {
+        Optional<Site.Entry> usual = file(folder.child("index.html"));
+        return usual.isPresent() ? usual : file(folder.child("index.htm"));
+    }
+
+    private Optional<Site.Entry> file(String path) throws IOException {
+        return site.find(path).filter(it -> !it.folder());
+    }
+
+    private boolean isFolder(RequestPath asked) throws IOException {
+        return asked.path().isEmpty()
+                || site.find(asked.path()).filter(Site.Entry::folder).isPresent();
+    }
+}
