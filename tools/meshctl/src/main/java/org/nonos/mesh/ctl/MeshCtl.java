@@ -29,6 +29,7 @@ public final class MeshCtl {
     public static final List<Class<?>> COMMANDS = List.of(
             ShareCommand.class,
             GetCommand.class,
+            OpenCommand.class,
             FollowCommand.class,
             WithdrawCommand.class,
             NameCommand.class,
@@ -36,6 +37,8 @@ public final class MeshCtl {
             MirrorCommand.class,
             SeedCommand.class,
             DenyCommand.class,
+            SshCommand.class,
+            ConnectCommand.class,
             DemoCommand.class,
             UpCommand.class,
             InitCommand.class,
@@ -89,6 +92,8 @@ public final class MeshCtl {
     static int run(String... args) {
         CommandLine line = new CommandLine(new MeshCtl());
         needed(args).forEach(line::addSubcommand);
+        // A remote command may begin with an at sign.
+        line.setExpandAtFiles(args.length == 0 || !args[0].equals("ssh"));
         line.setExitCodeExceptionMapper(e -> e instanceof CtlFailure failure ? failure.exitCode() : ExitCode.FAILED);
         line.setExecutionExceptionHandler((e, command, parsed) -> {
             PrintWriter err = command.getErr();

@@ -105,14 +105,17 @@ final class PublishCommand implements Callable<Integer> {
         try (Source source = open(_ -> {})) {
             Preview preview = source.preview(label);
             node.show(System.out, preview.toJson(), () -> preview.print(System.out));
+            source.warnOfOutsideResources(System.err);
             System.err.println(NOTICE);
         }
     }
 
-    private Answer<PublishedJson> publish(String label) {
+    private Answer<PublishedJson> publish(String usualLabel) throws IOException {
         try (NodeClient client = node.connect();
                 Source source = open(client::makeRoom)) {
             Preview.printOmitted(source.omitted(), System.err);
+            source.warnOfOutsideResources(System.err);
+            String label = source.mayBeServed() ? siteName(SiteName.of(client, file), usualLabel) : usualLabel;
             System.err.println(NOTICE);
             TransferBar bar = bar("publishing");
             bar.expect(source.length());
@@ -122,6 +125,10 @@ final class PublishCommand implements Callable<Integer> {
                 bar.clear();
             }
         }
+    }
+
+    private String siteName(SiteName names, String label) {
+        return name == null ? names.choose(label) : names.take(label);
     }
 
     private Source open(LongConsumer room) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.admin.run.RunningJson;
 import org.nonos.mesh.ctl.client.NodeClient;
@@ -36,10 +37,15 @@ final class ServiceCommands {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                node.show(
-                        System.out,
-                        client.exchange(RunApi.serve(capsule.fetch(client), capsule.allowed, atNode)),
-                        started -> System.out.println("http://" + started.address() + "/"));
+                Answer<RunningJson> started =
+                        client.exchange(RunApi.serve(capsule.fetch(client), capsule.allowed, atNode));
+                node.show(System.out, started, it -> System.out.println("http://" + it.address() + "/"));
+                String replaced = started.value().replacedCapsuleId();
+                if (replaced != null) {
+                    System.err.println(
+                            "this replaces capsule " + replaced
+                                    + ", which has the same name and publisher; to serve both, start that one again and publish this one with another --name");
+                }
             }
             return ExitCode.OK;
         }

@@ -141,6 +141,7 @@ final class ShareCommand implements Callable<Integer> {
                 preview.printFiles(System.out);
                 System.out.println("would share " + Sizes.bytes(preview.length()) + "; nothing was shared");
             });
+            files.warnOfOutsideResources(System.err);
         }
     }
 
@@ -179,6 +180,7 @@ final class ShareCommand implements Callable<Integer> {
                 TransferBar bar = TransferBar.logging(node.showsBars(), "encrypting")) {
             Preview preview = files.preview("");
             Preview.printOmitted(preview.omitted(), System.err);
+            files.warnOfOutsideResources(System.err);
             bar.expect(preview.length());
             return files.share(client, options, bar);
         }
@@ -206,7 +208,7 @@ final class ShareCommand implements Callable<Integer> {
         boolean update = !zone.version().equals(ZoneVersion.FIRST.toString());
         System.err.println("shared " + ZoneText.size(zone.entries(), zone.bytes())
                 + (update ? " as version " + zone.version() + ", which added " + Sizes.bytes(zone.addedBytes()) : "")
-                + "; whoever has the link can read it with mesh get");
+                + "; whoever has the link can read it with mesh get or mesh open");
         if (zone.retainedBytes() > 0) {
             System.err.println(Sizes.bytes(zone.retainedBytes())
                     + " of deleted content can still be decrypted with the link; --fresh removes it");

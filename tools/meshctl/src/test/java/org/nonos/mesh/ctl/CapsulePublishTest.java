@@ -71,14 +71,12 @@ class CapsulePublishTest extends WithFakeNode {
     @Test
     void whatCannotBeReadIsToldInASentence() throws IOException {
         Path empty = Files.createFile(folder.resolve("empty"));
-        Path link = Files.createSymbolicLink(folder.resolve("link"), empty);
+        Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of(".."));
 
-        assertThat(publish(folder.toString()))
-                .isEqualTo(new Ran(
-                        1,
-                        "",
-                        "error: " + link
-                                + " is a link or a device; put a copy in its place, or publish a tar of the folder\n"));
+        Ran refused = publish(folder.toString());
+        assertThat(refused.status()).isOne();
+        assertThat(refused.out()).isEmpty();
+        assertThat(refused.err()).endsWith(link + " is a link to .., which lies outside the folder\n");
         assertThat(publish(empty.toString()))
                 .isEqualTo(new Ran(1, "", "error: " + empty + " is empty; a capsule has at least one byte\n"));
         assertThat(node.calls()).isEmpty();

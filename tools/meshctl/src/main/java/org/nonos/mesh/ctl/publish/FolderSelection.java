@@ -5,8 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -15,12 +21,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.view.Sizes;
 
 /**
  * What of a folder is chosen by names and patterns, before its content is read; {@link ScannedFolder} is the next step. Names are
  * relative to the folder, with slashes between their parts.
  */
 public final class FolderSelection {
+
+    /** Links to folders that hold links can multiply a small folder without end. */
+    private static final int MAX_LINKED_ENTRIES = 1 << 20;
+
+    private static final int MAX_LISTED_LINKS = 20;
 
     final SortedMap<String, FileVersion> files = new TreeMap<>();
     final SortedSet<String> folders = new TreeSet<>();
@@ -29,6 +41,10 @@ public final class FolderSelection {
     final boolean includeSecrets;
 
     private final IgnoreRules options;
+    private final Deque<FolderLink> links = new ArrayDeque<>();
+
+    /** What is left out where it lies is left out behind a link too. */
+    private final Map<Path, Omission> omittedPaths = new HashMap<>();
 
     private FolderSelection(IgnoreRules options, boolean includeSecrets) {
         this.options = options;
@@ -38,7 +54,8 @@ public final class FolderSelection {
     /**
      * @param excludes gitignore patterns, which take priority over those of .meshignore files
      * @param includeSecrets whether other programs' well-known secret files go along
-     * @throws CtlFailure for a link, a device or a bad name that is not excluded, and for a bad pattern
+     * @throws CtlFailure for a link that cannot be followed within the folder, a device or a bad name that is not excluded,
+     *     and for a bad pattern
      */
     public static FolderSelection of(Path folder, List<String> excludes, boolean includeSecrets) throws IOException {
         if (NodeSecrets.isDataFolder(folder)) {
@@ -48,32 +65,78 @@ public final class FolderSelection {
                             + " is a node's data folder, which is never published; mesh backup makes a private copy of it");
         }
         FolderSelection selection = new FolderSelection(IgnoreRules.ofOptions(excludes), includeSecrets);
-        selection.walk(folder.toRealPath(), "", IgnoreRules.NONE);
+        selection.walk(folder.toRealPath(), "", IgnoreRules.NONE, List.of());
+        selection.followLinks(folder.toRealPath());
         excludes.forEach(pattern -> selection.refuseShellPath(folder, pattern));
         return selection;
     }
 
-    private void walk(Path folder, String prefix, IgnoreRules inherited) throws IOException {
+    private void walk(Path folder, String prefix, IgnoreRules inherited, List<Path> followed) throws IOException {
         IgnoreRules rules = inherited.enter(folder, prefix);
         for (Path path : children(folder)) {
             String name = prefix + path.getFileName();
-            BasicFileAttributes attributes =
-                    Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-            Optional<Omission> omission = omission(path, name, attributes.isDirectory(), rules);
-            if (omission.isPresent()) {
-                omitted.put(attributes.isDirectory() ? name + "/" : name, omission.get());
+            boolean isFolder = Files.isDirectory(path);
+            Optional<Omission> omission =
+                    omission(path, name, isFolder, rules).or(() -> Optional.ofNullable(omittedPaths.get(path)));
+            if (omission.isEmpty()) {
+                add(name, path, rules, followed);
                 continue;
             }
-            refuseOdd(name, path, attributes);
-            if (attributes.isRegularFile()) {
-                files.put(name, FileVersion.of(path));
-            } else if (NodeSecrets.isDataFolder(path)) {
-                dataFolders.add(name);
-            } else {
-                folders.add(name);
-                walk(path, name + "/", rules);
+            omitted.put(isFolder ? name + "/" : name, omission.get());
+            if (followed.isEmpty()) {
+                omittedPaths.put(path, omission.get());
             }
         }
+    }
+
+    private void add(String name, Path path, IgnoreRules rules, List<Path> followed) throws IOException {
+        BasicFileAttributes attributes =
+                Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        refuseOdd(name, path, attributes);
+        if (attributes.isSymbolicLink()) {
+            links.add(new FolderLink(name, path, rules, followed));
+        } else if (attributes.isRegularFile()) {
+            files.put(name, FileVersion.of(path));
+        } else if (NodeSecrets.isDataFolder(path)) {
+            dataFolders.add(name);
+        } else {
+            folders.add(name);
+            walk(path, name + "/", rules, followed);
+        }
+    }
+
+    /** After the walk, when it is known what is left out. */
+    private void followLinks(Path root) throws IOException {
+        Set<String> problems = new LinkedHashSet<>();
+        int maxEntries = files.size() + folders.size() + MAX_LINKED_ENTRIES;
+        for (FolderLink link = links.poll(); link != null && problems.size() < MAX_LISTED_LINKS; link = links.poll()) {
+            link.problem(root).ifPresent(problems::add);
+            if (files.size() + folders.size() + links.size() > maxEntries) {
+                problems.add("its links repeat more than " + Sizes.count(MAX_LINKED_ENTRIES) + " files and folders");
+                break;
+            }
+            if (problems.isEmpty()) {
+                follow(link);
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "the folder has links that cannot be followed, so nothing was published; put copies in their place (cp -RL), or leave them out with --exclude:\n  "
+                            + String.join("\n  ", problems));
+        }
+    }
+
+    private void follow(FolderLink link) throws IOException {
+        Path target = link.path().toRealPath();
+        for (Path path = target; path != null; path = path.getParent()) {
+            Omission omission = omittedPaths.get(path);
+            if (omission != null) {
+                omitted.put(link.name() + (Files.isDirectory(target) ? "/" : ""), omission);
+                return;
+            }
+        }
+        add(link.name(), target, link.rules(), link.followedWithThis());
     }
 
     private static List<Path> children(Path folder) throws IOException {
@@ -117,10 +180,9 @@ public final class FolderSelection {
     }
 
     static void refuseOdd(String name, Path path, BasicFileAttributes attributes) {
-        if (!attributes.isRegularFile() && !attributes.isDirectory()) {
+        if (attributes.isOther()) {
             throw new CtlFailure(
-                    ExitCode.FAILED,
-                    path + " is a link or a device; put a copy in its place, or publish a tar of the folder");
+                    ExitCode.FAILED, path + " is a device, a pipe or a socket; leave it out with --exclude");
         }
         if (name.contains("\\") || name.contains("\ufffd")) {
             throw new CtlFailure(

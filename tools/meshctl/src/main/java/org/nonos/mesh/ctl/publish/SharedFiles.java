@@ -2,6 +2,7 @@ package org.nonos.mesh.ctl.publish;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -75,8 +76,12 @@ public final class SharedFiles implements AutoCloseable {
         return new CtlFailure(
                 failure.exitCode(),
                 String.valueOf(failure.getMessage())
-                        .replaceAll("(?<=so nothing was |which is never |relative to the )published", "shared")
-                        .replace("or publish a tar", "leave it out with --exclude, or share a tar"));
+                        .replaceAll("(?<=so nothing was |which is never |relative to the )published", "shared"));
+    }
+
+    /** Says what its pages will not be allowed to load. */
+    public void warnOfOutsideResources(PrintStream out) throws IOException {
+        OutsideResources.warn(content, out);
     }
 
     public Preview preview(String name) {

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.SequenceInputStream;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
@@ -127,6 +129,18 @@ public final class Source implements AutoCloseable {
     /** What of a folder is left out. */
     public SortedMap<String, Omission> omitted() {
         return folder == null ? Collections.emptySortedMap() : folder.omitted();
+    }
+
+    /** Whether it is a folder that {@code capsule start} may take for a site or web capsule. */
+    public boolean mayBeServed() {
+        return folder != null && Stream.of("index.html", "capsule.json").anyMatch(folder.files()::containsKey);
+    }
+
+    /** Says what its pages will not be allowed to load. */
+    public void warnOfOutsideResources(PrintStream out) throws IOException {
+        if (folder != null && mayBeServed()) {
+            OutsideResources.warn(folder, out);
+        }
     }
 
     /** In place of {@link #publish}; reads a pipe to its end. */
