@@ -24,7 +24,7 @@ mesh_of() {
 up() {
   local node=$1
   shift
-  MESH_DATA_DIR="$folder/$node" JAVA_TOOL_OPTIONS="-Xmx160m -XX:TieredStopAtLevel=1" exec "$mesh" up \
+  MESH_DATA_DIR="$folder/$node" JAVA_TOOL_OPTIONS=${node_options:--Xmx160m -XX:TieredStopAtLevel=1} exec "$mesh" up \
     --realm many-nodes --set mesh.gateway.loopback=true --set mesh.gateway.beacon-port=$((24000 + node)) \
     --set mesh.gateway.link-port=$((25000 + node)) --set mesh.gateway.admin-port=$((26000 + node)) \
     --set mesh.gateway.socks-port=0 "$@" >"$folder/$node.log" 2>&1

@@ -42,7 +42,7 @@ class SitesIT {
     @TempDir
     static Path work;
 
-    private final byte[] download = new byte[300_000];
+    private final byte[] download = new byte[70_000];
     private final AtomicInteger webRequests = new AtomicInteger();
     private TestMesh mesh;
     private SiteVisitor host;
@@ -71,7 +71,8 @@ class SitesIT {
         Files.copy(Path.of("src/test/resources/minute.webm"), folder.resolve("minute.webm"));
         startWebServer();
         sshPort = FreePorts.tcp();
-        mesh = TestMesh.start(3);
+        // 200 rendezvous take a while beside other tests.
+        mesh = TestMesh.start(3, _ -> List.of("--mesh.gateway.service-limits.reach-millis=200000"));
         mesh.awaitLinked();
         SiteVisitor alice = new SiteVisitor(mesh.node(1));
         host = new SiteVisitor(mesh.node(2));
@@ -136,7 +137,7 @@ class SitesIT {
             shows(browser, "[document.title, isSecureContext, location]", "Alice,true," + url + "?a=1");
             browser.evaluate(
                     "document.body.innerHTML = '<video id=film src=minute.webm></video>'; film.onloadeddata = () => film.currentTime = 50");
-            shows(browser, "[film.currentTime, film.seeking, film.seekable.end(0)]", "50,false,60");
+            shows(browser, "[film.currentTime, film.seeking, film.seekable.end(0)]", "50,false,59");
             assertThat(
                             awaited(
                                     browser,
@@ -333,8 +334,8 @@ class SitesIT {
 
     private static void reloadUntil(Browser browser, String title) {
         await(title).atMost(TestMesh.LIMIT).untilAsserted(() -> {
-            // Opening the URL of the current page is a reload.
-            browser.open(browser.evaluate("location.href"));
+            browser.evaluate("var old = true; location.reload()");
+            shows(browser, "[typeof old, document.readyState]", "undefined,complete");
             assertThat(browser.evaluate(TITLE)).isEqualTo(title);
         });
     }

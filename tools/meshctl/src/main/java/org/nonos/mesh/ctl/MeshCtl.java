@@ -92,8 +92,9 @@ public final class MeshCtl {
     static int run(String... args) {
         CommandLine line = new CommandLine(new MeshCtl());
         needed(args).forEach(line::addSubcommand);
-        // A remote command may begin with an at sign.
-        line.setExpandAtFiles(args.length == 0 || !args[0].equals("ssh"));
+        if (args.length > 0 && args[0].equals("ssh")) {
+            SshCommand.passArguments(line);
+        }
         line.setExitCodeExceptionMapper(e -> e instanceof CtlFailure failure ? failure.exitCode() : ExitCode.FAILED);
         line.setExecutionExceptionHandler((e, command, parsed) -> {
             PrintWriter err = command.getErr();

@@ -9,15 +9,11 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Runs the system's ssh with {@link ConnectCommand} as its proxy. */
-@Command(
-        name = "ssh",
-        modelTransformer = SshCommand.PassArguments.class,
-        description = "Runs ssh to a name or address in the mesh.")
+@Command(name = "ssh", description = "Runs ssh to a name or address in the mesh.")
 final class SshCommand implements Callable<Integer> {
 
     @Mixin
@@ -36,15 +32,11 @@ final class SshCommand implements Callable<Integer> {
     List<String> arguments = new ArrayList<>();
 
     /** From the first word that is no option of ours, all are ssh's. */
-    static final class PassArguments implements CommandLine.IModelTransformer {
-        @Override
-        public CommandSpec transform(CommandSpec command) {
-            command.parser()
-                    .stopAtPositional(true)
-                    .unmatchedOptionsArePositionalParams(true)
-                    .posixClusteredShortOptionsAllowed(false);
-            return command;
-        }
+    static void passArguments(CommandLine line) {
+        line.setStopAtPositional(true)
+                .setUnmatchedOptionsArePositionalParams(true)
+                .setPosixClusteredShortOptionsAllowed(false)
+                .setExpandAtFiles(false);
     }
 
     @Override
