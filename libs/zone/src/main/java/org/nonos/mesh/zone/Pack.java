@@ -15,7 +15,7 @@ record Pack(int number, Bytes32 capsuleId, byte[] key, int dataBytes) {
     /** The plaintext of one capsule chunk. */
     static final int CHUNK_BYTES = ShardLayout.CHUNK_BYTES - ZoneCipher.TAG_BYTES;
 
-    /** The plaintext of 1 GiB, the largest capsule that a node accepts by default. */
+    /** The plaintext of 1 GiB, the largest capsule that every release accepts by default. */
     static final int MAX_DATA_BYTES = 16_384 * CHUNK_BYTES;
 
     /** The length of the capsule for so much data. */

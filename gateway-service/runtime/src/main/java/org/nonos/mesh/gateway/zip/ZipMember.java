@@ -42,7 +42,7 @@ public record ZipMember(String name, boolean deflated, long bytes, long storedBy
 
     private static Decoded<ZipMember> of(long at, ByteBuffer fixed, ByteBuffer rest) {
         int nameBytes = fixed.getChar(28);
-        String name = new String(rest.array(), 0, nameBytes, UTF_8);
+        String name = new String(rest.array(), rest.arrayOffset(), nameBytes, UTF_8);
         ByteBuffer zip64 = zip64Field(rest.position(nameBytes));
         int method = fixed.getChar(10);
         long bytes = widen(fixed.getInt(24), zip64);

@@ -58,7 +58,7 @@ public record StateProperties(
 
     /** {@code mesh.state.limits.*}; reasons stand at {@link Limits}. */
     public record LimitSettings(
-            @DefaultValue("1073741824") long maxCapsuleBytes,
+            @DefaultValue("1342177280") long maxCapsuleBytes,
             @DefaultValue("100000") int maxManifests,
             @DefaultValue("100000") int maxReceipts,
             @DefaultValue("200000") int maxHolders,

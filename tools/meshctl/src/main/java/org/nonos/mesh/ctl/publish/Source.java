@@ -16,7 +16,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
@@ -133,7 +132,8 @@ public final class Source implements AutoCloseable {
 
     /** Whether it is a folder that {@code capsule start} may take for a site or web capsule. */
     public boolean mayBeServed() {
-        return folder != null && Stream.of("index.html", "capsule.json").anyMatch(folder.files()::containsKey);
+        return folder != null
+                && (folder.files().containsKey("index.html") || folder.files().containsKey("capsule.json"));
     }
 
     /** Says what its pages will not be allowed to load. */

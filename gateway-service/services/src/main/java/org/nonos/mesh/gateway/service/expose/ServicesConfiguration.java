@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
+import java.util.Optional;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
@@ -74,7 +75,7 @@ public class ServicesConfiguration {
 
     @Bean(destroyMethod = "")
     SocksServer gatewaySocks(
-            LocalNames localNames,
+            Optional<LocalNames> localNames,
             ServicesProperties properties,
             SharedCircuits gatewaySharedCircuits,
             OnionServices gatewayOnionServices,

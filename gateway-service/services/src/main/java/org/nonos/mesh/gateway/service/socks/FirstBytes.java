@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.socks;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +24,8 @@ enum FirstBytes {
     private static final int TLS_HANDSHAKE = 22;
 
     /** A script may choose any token as the method, but the browser then asks with OPTIONS first. */
-    private static final Pattern REQUEST = Pattern.compile("(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) /");
+    private static final List<String> REQUESTS =
+            List.of("GET /", "HEAD /", "POST /", "PUT /", "PATCH /", "DELETE /", "OPTIONS /");
 
     private static final Pattern BROWSER_HEADER =
             Pattern.compile("(?i)\n(origin:|sec-fetch-site:|user-agent: *mozilla/)");
@@ -46,9 +48,8 @@ enum FirstBytes {
         if (start.isEmpty()) {
             return Optional.of(NONE);
         }
-        Matcher request = REQUEST.matcher(start);
-        if (!request.lookingAt()) {
-            return request.hitEnd() && !last
+        if (REQUESTS.stream().noneMatch(start::startsWith)) {
+            return REQUESTS.stream().anyMatch(it -> it.startsWith(start)) && !last
                     ? Optional.empty()
                     : Optional.of(start.indexOf(TLS_HANDSHAKE) == 0 ? TLS : OTHER);
         }

@@ -56,7 +56,7 @@ public final class SocksServer implements AutoCloseable {
     private final int port;
     private final ServiceLimits limits;
     private final Reach reach;
-    private final LocalNames names;
+    private final Optional<LocalNames> localNames;
     private final EventLoop loop;
     private final Consumer<String> refusals;
     private final StrayRequests strays;
@@ -85,14 +85,14 @@ public final class SocksServer implements AutoCloseable {
             int port,
             ServiceLimits limits,
             Reach reach,
-            LocalNames names,
+            Optional<LocalNames> localNames,
             EventLoop loop,
             Consumer<String> refusals,
             StrayRequests strays) {
         this.port = port;
         this.limits = limits;
         this.reach = reach;
-        this.names = names;
+        this.localNames = localNames;
         this.loop = loop;
         this.refusals = refusals;
         this.strays = strays;
@@ -141,8 +141,9 @@ public final class SocksServer implements AutoCloseable {
         try (connection) {
             try {
                 long deadlineNanos = in(limits.socksHandshakeMillis());
-                if (FirstBytes.of(connection, deadlineNanos).isHttp()) {
-                    LocalPipe.run(connection, names.webPort());
+                if (localNames.isPresent()
+                        && FirstBytes.of(connection, deadlineNanos).isHttp()) {
+                    LocalPipe.run(connection, localNames.get().webPort());
                     return;
                 }
                 SocksRequest request = SocksRequest.read(connection.input(deadlineNanos), connection.output());
@@ -192,7 +193,8 @@ public final class SocksServer implements AutoCloseable {
                     SocksRefusal.OUTSIDE, request.host(), SocksReply.NOT_ALLOWED.encode(request.version()));
         }
         Function<SocksReply, byte[]> replies = reply -> reply.encode(request.version());
-        if (!names.isName(host)) {
+        LocalNames names = localNames.filter(it -> it.isName(host)).orElse(null);
+        if (names == null) {
             bridge(connection, request, address(host), replies);
         } else if (request.port() == SSH_PORT
                 || (request.port() != HTTP_PORT && !request.isolation().isEmpty())) {
@@ -202,12 +204,13 @@ public final class SocksServer implements AutoCloseable {
             bridge(connection, request, address, replies);
         } else {
             connection.output().write(replies.apply(SocksReply.SUCCEEDED));
-            connectByFirstBytes(connection, request, host);
+            connectByFirstBytes(connection, request, host, names);
         }
     }
 
     /** Any web page can make a browser ask for a name, so nothing is resolved until the program has shown that it is no browser. */
-    private void connectByFirstBytes(LocalConnection connection, SocksRequest request, String host) throws IOException {
+    private void connectByFirstBytes(LocalConnection connection, SocksRequest request, String host, LocalNames names)
+            throws IOException {
         FirstBytes first = FirstBytes.of(connection, in(limits.reachMillis()));
         if (first == FirstBytes.TLS) {
             throw new SocksRequest.Refused(SocksRefusal.TLS_TO_NAME, SocksRequest.TLS_ALERT);
