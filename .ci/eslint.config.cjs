@@ -2,6 +2,6 @@ const globals = require('globals');
 
 module.exports = [
   require('@eslint/js').configs.recommended,
-  { files: ['**/static/**'], languageOptions: { globals: globals.browser } },
-  { ignores: ['**/static/**'], languageOptions: { globals: globals.node } },
+  { files: ['**/static/**', '**/vite-app/src/**'], languageOptions: { globals: globals.browser } },
+  { ignores: ['**/static/**', '**/vite-app/src/**'], languageOptions: { globals: globals.node } },
 ];
