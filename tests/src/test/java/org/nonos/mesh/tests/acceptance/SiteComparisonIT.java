@@ -61,8 +61,8 @@ class SiteComparisonIT {
                         "Library Reference",
                         "library/os.html",
                         "os.environ",
-                        "search.html?q=zipapp",
-                        "Search finished"));
+                        "search.html?q=qzxqzx",
+                        "did not match"));
     }
 
     @Test
