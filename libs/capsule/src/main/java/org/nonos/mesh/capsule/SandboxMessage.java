@@ -23,7 +23,7 @@ public sealed interface SandboxMessage {
     /** Asks for one run, in a new instance. */
     record Run(Invocation invocation, byte[] input, Engine engine) implements SandboxMessage {}
 
-    /** Asks for a piece of a site's file. */
+    /** Asks for a piece of a site's file. For users of this library: a node reads sites without a runner. */
     record Read(String path, int offset) implements SandboxMessage {}
 
     /**

@@ -53,18 +53,11 @@ record SiteVisitor(DemoNode node) {
         return Browser.start(
                 Browser.program().orElseThrow(),
                 Files.createTempDirectory(Path.of("target").toAbsolutePath(), "browser"),
-                Stream.concat(
-                                Stream.of(
-                                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE *localhost, EXCLUDE 127.0.0.1"),
-                                Stream.of(flags))
-                        .toArray(String[]::new));
+                flags);
     }
 
     /** The value of an expression that may await, or the error that it throws. */
     static String awaited(Browser browser, String expression) {
-        browser.evaluate("var settled = undefined; (async () => " + expression
-                + ")().catch(e => e).then(it => settled = String(it))");
-        PageIT.shows(browser, "typeof settled", "string");
-        return browser.evaluate("settled");
+        return browser.resolve("(async () => " + expression + ")().catch(e => e).then(String)");
     }
 }

@@ -211,7 +211,7 @@ final class ShareCommand implements Callable<Integer> {
                 + "; whoever has the link can read it with mesh get or mesh open");
         if (zone.retainedBytes() > 0) {
             System.err.println(Sizes.bytes(zone.retainedBytes())
-                    + " of deleted content can still be decrypted with the link; --fresh removes it");
+                    + " of earlier versions can still be decrypted with the link; --fresh removes it");
         }
         System.err.println(ZoneText.availability(zone));
         if (zone.state().equals("local") && zone.wantedCopies() > 0) {
