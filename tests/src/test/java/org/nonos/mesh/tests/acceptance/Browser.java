@@ -89,6 +89,7 @@ final class Browser implements AutoCloseable {
                         "--window-size=1400,1000",
                         "--user-data-dir=" + profile)
                 .addArguments(flags);
+        options.setScriptTimeout(TestMesh.LIMIT);
         // Opens a blank page in place of the new-tab page, whose requests would count as ours.
         options.setExperimentalOption(
                 "prefs", Map.of("session.restore_on_startup", 4, "session.startup_urls", List.of("about:blank")));
