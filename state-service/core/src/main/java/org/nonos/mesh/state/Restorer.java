@@ -13,6 +13,7 @@ import org.nonos.mesh.state.catalogue.Outcome;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.fetch.Transfers;
 import org.nonos.mesh.state.intake.FoundContent;
+import org.nonos.mesh.state.offer.ReceiptOutbox;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.time.AnchorChain;
 
@@ -24,6 +25,7 @@ final class Restorer {
     private final ReceiptChecker checker;
     private final Transfers transfers;
     private final FoundContent foundContent;
+    private final ReceiptOutbox outbox;
 
     /** Of what has given way to others, because fewer records are kept than before. */
     private final List<Write> deletions = new ArrayList<>();
@@ -33,7 +35,9 @@ final class Restorer {
             AnchorChain cycles,
             ReceiptChecker checker,
             Transfers transfers,
-            FoundContent foundContent) {
+            FoundContent foundContent,
+            ReceiptOutbox outbox) {
+        this.outbox = outbox;
         this.catalogue = catalogue;
         this.cycles = cycles;
         this.checker = checker;
@@ -74,6 +78,12 @@ final class Restorer {
                     catalogue.privateRecords().add(receipt, writes);
                     return Outcome.NEW;
                 });
+            case Tables.OUTBOX ->
+                taken(checker.reread(value), receipt -> {
+                    outbox.restore(receipt);
+                    return Outcome.NEW;
+                });
+            case Tables.RING_USE -> catalogue.rings().restore(key, value) ? "" : "bad-ring-use";
             case Tables.PENDING_IDS -> catalogue.receipts().restoreIds(value) ? "" : "bad-ids";
             case Tables.HOLDER ->
                 taken(Holder.decode(value), holder -> catalogue.offer(holder, cycles.current(), writes));

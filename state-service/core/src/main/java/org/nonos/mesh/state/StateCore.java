@@ -50,6 +50,7 @@ import org.nonos.mesh.state.intake.RecordIntake.Result;
 import org.nonos.mesh.state.offer.Handovers;
 import org.nonos.mesh.state.offer.HolderOffers;
 import org.nonos.mesh.state.offer.OwnReceipts;
+import org.nonos.mesh.state.offer.ReceiptOutbox;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.reconcile.Neighbourhood;
@@ -75,6 +76,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final Timing timing;
     private final TimeOfDay time;
     private final OwnReceipts ownReceipts;
+    private final ReceiptOutbox outbox;
     private final WriteBuffer rows;
     private final Catalogue catalogue;
     private final AnchorChain cycles;
@@ -121,10 +123,11 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.cycles = new AnchorChain(proofCycles, nowMillis);
         this.intake = new RecordIntake(catalogue, cycles, checker, time);
         this.handovers = new Handovers(self, catalogue, sessions, random);
-        this.ownReceipts = new OwnReceipts(catalogue.receipts(), cycles, intake, checker, handovers);
         this.ranking = new SourceRanking(random);
         this.exchange = new RootExchange(catalogue, intake, sessions, limits, timing, time, cycles, ranking, random);
         this.neighbourhood = new Neighbourhood(self, catalogue, exchange);
+        this.outbox = new ReceiptOutbox(self, catalogue, sessions, ranking, neighbourhood.linked(), random);
+        this.ownReceipts = new OwnReceipts(catalogue.receipts(), cycles, intake, checker, handovers, outbox);
         this.lookups = new Lookups(self, catalogue, intake, sessions, cycles, random);
         this.foundContent = new FoundContent(catalogue, intake, time, limits);
         Transfer.Parts parts = new Transfer.Parts(
@@ -144,7 +147,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.transfers = new Transfers(parts, foundContent);
         this.ranges = new RangeReads(parts);
         this.responder = new Responder(catalogue, new OfferIntake(intake));
-        this.questions = new StateQuestions(catalogue, cycles, transfers, exchange);
+        this.questions = new StateQuestions(catalogue, cycles, transfers, exchange, outbox);
         this.publications = new Publications(catalogue, cycles, intake, time, questions);
         this.imports = new Imports(catalogue, intake, transfers, questions);
         this.offers = new HolderOffers(self, timing.holderLeaseCycles(), catalogue, cycles, handovers);
@@ -152,7 +155,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.damaged = new DamagedCapsules(catalogue, transfers);
         this.retention = new Retention(self, catalogue, transfers, cycles, random);
         this.denials = new Denials(catalogue, transfers, ranges, retention);
-        this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent);
+        this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent, outbox);
     }
 
     /**
@@ -281,7 +284,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         long dueMillis = idle
                 ? Math.min(
                         Math.min(exchange.dueMillis(), handovers.dueMillis()),
-                        intake.declined().dueMillis())
+                        Math.min(intake.declined().dueMillis(), outbox.dueMillis()))
                 : nowMillis;
         return Math.clamp(dueMillis, nowMillis, nowMillis + cycles.millisLeft(clocks.wallMillis())) - nowMillis;
     }

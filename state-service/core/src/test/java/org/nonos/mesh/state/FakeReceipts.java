@@ -1,5 +1,6 @@
 package org.nonos.mesh.state;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -10,6 +11,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.receipt.ReceiptRings;
 
 /** Receipts whose proof is one byte: quick, and just as forgeable as a test needs. */
 public final class FakeReceipts implements ReceiptChecker {
@@ -26,6 +28,8 @@ public final class FakeReceipts implements ReceiptChecker {
 
     /** Whether those without a name can be verified here. */
     public boolean knowsRings = true;
+    /** The members of the one ring that there is; empty for none to archive. */
+    public Optional<byte[]> ring = Optional.empty();
 
     public static ReceiptFacts published(NodeId prover, Bytes32 capsule, long cycle, long expires) {
         return read(encode(GOOD, prover, capsule, cycle, expires)).asOptional().orElseThrow();
@@ -115,5 +119,25 @@ public final class FakeReceipts implements ReceiptChecker {
     @Override
     public Decoded<ReceiptFacts> reread(byte[] encoded) {
         return read(encoded);
+    }
+
+    @Override
+    public Optional<ReceiptRings> rings() {
+        return Optional.of(new ReceiptRings() {
+            @Override
+            public Optional<Bytes32> rootIn(byte[] receipt) {
+                return ring.map(Hashes::sha256);
+            }
+
+            @Override
+            public Optional<byte[]> current(Bytes32 root) {
+                return ring.filter(_ -> knowsRings);
+            }
+
+            @Override
+            public Optional<ReceiptChecker> checkerWith(byte[] members) {
+                return ring.filter(it -> Arrays.equals(it, members)).map(_ -> new FakeReceipts());
+            }
+        });
     }
 }

@@ -18,6 +18,8 @@ import org.nonos.mesh.proof.bls.G2Point;
 import org.nonos.mesh.proof.bls.Scalar;
 import org.nonos.mesh.proof.chaumpedersen.ChaumPedersen;
 import org.nonos.mesh.proof.chaumpedersen.NamedProver;
+import org.nonos.mesh.proof.export.ReceiptExport;
+import org.nonos.mesh.proof.export.RingMembers;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.proof.receipt.ReceiptIssuer;
 import org.nonos.mesh.proof.receipt.ReceiptLimits;
@@ -30,6 +32,7 @@ import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.Triptych;
 import org.nonos.mesh.proof.triptych.TriptychLimits;
 import org.nonos.mesh.proof.triptych.UnnamedProver;
+import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -79,6 +82,15 @@ final class ProofTargets {
                         .holding(Oracle.nothingBut(List.of(slashing.encode())))
                         .within(Bound.HANDSHAKE)
                         .seededWith(slashing.encode()),
+                Target.of(
+                                "receipt-export",
+                                ReceiptExport.MAX_BYTES + 8,
+                                ReceiptExport::decode,
+                                "ReceiptExport.decode",
+                                "RingMembers.decode")
+                        .holding(Oracle.canonical(ReceiptExport::encode))
+                        .seededWith(
+                                new ReceiptExport(receipt, new RingMembers(List.of(member(90), member(91)))).encode()),
                 Target.of("proof-system-id", 64, ProofSystemId::decode, "ProofSystemId.decode")
                         .holding(Oracle.canonical(ProofSystemId::toArray))
                         .seededWith(ChaumPedersen.ID.toArray()),
@@ -177,5 +189,11 @@ final class ProofTargets {
         return input.length > PublicBytes.MAX_LENGTH
                 ? Decoded.refused("bad-public-inputs", "too long")
                 : NamedProver.decode(PublicBytes.of(input));
+    }
+
+    private static RingMembers.Member member(long seed) {
+        return new RingMembers.Member(
+                Samples.KEY.nodeId(),
+                new ProofKey(Samples.bytes(48, seed), Samples.bytes(32, seed), Samples.bytes(64, seed)));
     }
 }

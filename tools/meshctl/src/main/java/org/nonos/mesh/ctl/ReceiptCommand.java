@@ -5,10 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.receipt.EncodedJson;
 import org.nonos.mesh.admin.receipt.MadeReceiptJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
@@ -17,6 +19,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.proof.export.ReceiptExport;
 import org.nonos.mesh.protocol.text.TypedId;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -29,12 +32,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "receipt",
         mixinStandardHelpOptions = true,
-        description = "Makes, verifies, shows and imports proof receipts; mesh receipts lists them.",
+        description = "Makes, verifies, shows, imports and exports proof receipts; mesh receipts lists them.",
         subcommands = {
             ReceiptCommand.Prove.class,
             ReceiptCommand.Verify.class,
             ReceiptCommand.Show.class,
-            ReceiptCommand.Import.class
+            ReceiptCommand.Import.class,
+            ReceiptCommand.Export.class
         })
 final class ReceiptCommand {
 
@@ -77,7 +81,7 @@ final class ReceiptCommand {
                         id(capsuleId).orElse(capsuleId), TypedText.word(kind).toLowerCase(Locale.ROOT)));
                 ReceiptJson receipt = made.value().receipt();
                 if (output != null) {
-                    write(output, receipt);
+                    write(output, receipt.encoded());
                 }
                 node.show(System.out, made, answer -> {
                     print(receipt);
@@ -91,7 +95,7 @@ final class ReceiptCommand {
     @Command(
             name = "verify",
             mixinStandardHelpOptions = true,
-            description = "Lets the node verify a receipt; exit status 0 only if it is valid.")
+            description = "Verifies a receipt, an exported one without a node; exit status 0 only if it is valid.")
     static final class Verify implements Callable<Integer> {
 
         @Mixin
@@ -100,10 +104,24 @@ final class ReceiptCommand {
         @Parameters(paramLabel = "FILE|ID", description = "a file with a receipt's bytes, or the id of a stored one")
         String subject = "";
 
+        @Option(
+                names = "--key",
+                paramLabel = "FINGERPRINT",
+                description = "for an exported Groth16 receipt: the verifying key that you trust")
+        String key = "";
+
         @Override
         public Integer call() {
+            Optional<ReceiptFile.Content> file =
+                    Optional.of(Path.of(subject)).filter(Files::exists).map(ReceiptFile::read);
+            Optional<ReceiptExport> export = file.flatMap(ReceiptFile.Content::export);
+            if (export.isPresent()) {
+                return OfflineVerification.run(export.get(), TypedId.parse(key).asOptional(), node);
+            }
             try (NodeClient client = node.connect()) {
-                Answer<VerdictJson> verdict = client.exchange(ReceiptApi.verify(encodedOf(client, subject)));
+                String encoded = file.map(it -> HexFormat.of().formatHex(it.receipt()))
+                        .orElseGet(() -> encodedOf(client, subject));
+                Answer<VerdictJson> verdict = client.exchange(ReceiptApi.verify(encoded));
                 boolean valid = verdict.value().valid();
                 node.show(System.out, verdict, answer -> {
                     System.out.printf(
@@ -144,7 +162,7 @@ final class ReceiptCommand {
             try (NodeClient client = node.connect()) {
                 Answer<ReceiptJson> receipt = receipt(client, subject);
                 if (output != null) {
-                    write(output, receipt.value());
+                    write(output, receipt.value().encoded());
                 }
                 node.show(System.out, receipt, ReceiptCommand::print);
             }
@@ -173,6 +191,45 @@ final class ReceiptCommand {
                         System.out,
                         client.exchange(ReceiptApi.importReceipt(encoded(Path.of(file)))),
                         ReceiptCommand::print);
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "export",
+            mixinStandardHelpOptions = true,
+            description = "Writes a stored receipt with its ring, to be verified offline at any time.")
+    static final class Export implements Callable<Integer> {
+        @Mixin
+        NodeOptions node = new NodeOptions();
+
+        @Parameters(paramLabel = "RECEIPT", description = "its id: 64 hexadecimal digits")
+        String receiptId = "";
+
+        @Option(
+                names = {"-o", "--output"},
+                required = true,
+                paramLabel = "FILE",
+                description = "the file to write")
+        Path output = Path.of("");
+
+        @Override
+        public Integer call() {
+            try (NodeClient client = node.connect()) {
+                Answer<EncodedJson> answer =
+                        client.exchange(ReceiptApi.export(id(receiptId).orElse(receiptId)));
+                String encoded = Objects.requireNonNull(answer.value().encoded());
+                write(output, encoded);
+                String key = ReceiptExport.decode(HexFormat.of().parseHex(encoded))
+                        .asOptional()
+                        .flatMap(ReceiptExport::keyFingerprint)
+                        .map(it -> " --key " + it.hex())
+                        .orElse("");
+                node.show(
+                        System.out,
+                        answer,
+                        _ -> System.out.println("exported; to check it: mesh receipt verify " + output + key));
             }
             return ExitCode.OK;
         }
@@ -215,12 +272,12 @@ final class ReceiptCommand {
     }
 
     private static String encoded(Path file) {
-        return HexFormat.of().formatHex(ReceiptFile.read(file));
+        return HexFormat.of().formatHex(ReceiptFile.read(file).receipt());
     }
 
-    private static void write(Path file, ReceiptJson receipt) {
+    private static void write(Path file, String encoded) {
         try {
-            Files.write(file, HexFormat.of().parseHex(receipt.encoded()));
+            Files.write(file, HexFormat.of().parseHex(encoded));
         } catch (IOException e) {
             throw FileTrouble.writing(file, e);
         }

@@ -5,7 +5,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.proof.export.ReceiptExport;
 import org.nonos.mesh.protocol.text.SavedBytes;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -23,20 +25,37 @@ final class ReceiptFile {
     private static final int MAX_RECEIPT_BYTES = 16_384;
 
     /** Printed, and with what JSON says about it, in UTF-16. */
-    private static final int MAX_FILE_BYTES = 8 * MAX_RECEIPT_BYTES;
+    private static final int MAX_FILE_BYTES = 8 * ReceiptExport.MAX_BYTES;
 
     private static final String ENCODED = "encoded";
 
     private ReceiptFile() {}
 
-    static byte[] read(Path file) {
+    /** What a file holds: a receipt, and the export around it if there is one. */
+    record Content(byte[] receipt, Optional<ReceiptExport> export) {}
+
+    static Content read(Path file) {
+        byte[] bytes = bytes(file);
+        return switch (ReceiptExport.decode(bytes)) {
+            case Decoded.Ok<ReceiptExport>(ReceiptExport export) ->
+                new Content(export.receipt().encode(), Optional.of(export));
+            case Decoded.Refused<ReceiptExport> no
+            when no.code().equals(ReceiptExport.NO_EXPORT) ->
+                new Content(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_RECEIPT_BYTES)), Optional.empty());
+            case Decoded.Refused<ReceiptExport> no ->
+                throw new CtlFailure(
+                        ExitCode.FAILED, file + " is a damaged export (" + no.detail() + "); copy it again");
+        };
+    }
+
+    private static byte[] bytes(Path file) {
         byte[] saved = saved(file);
         Decoded<byte[]> receipt =
                 SavedText.decode(saved) instanceof Decoded.Ok<String>(String text) ? parse(text) : Decoded.ok(saved);
         return switch (receipt) {
             case Decoded.Ok<byte[]>(byte[] bytes)
             when bytes.length == 0 -> throw new CtlFailure(ExitCode.FAILED, file + " holds no receipt: it is empty");
-            case Decoded.Ok<byte[]>(byte[] bytes) -> Arrays.copyOf(bytes, Math.min(bytes.length, MAX_RECEIPT_BYTES));
+            case Decoded.Ok<byte[]>(byte[] bytes) -> bytes;
             case Decoded.Refused<byte[]>(String code, String detail) ->
                 throw new CtlFailure(ExitCode.FAILED, file + " holds no receipt: " + detail);
         };

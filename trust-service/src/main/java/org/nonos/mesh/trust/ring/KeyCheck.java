@@ -1,10 +1,8 @@
 package org.nonos.mesh.trust.ring;
 
-import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.bls.G1Point;
-import org.nonos.mesh.proof.chaumpedersen.CommitmentBinding;
-import org.nonos.mesh.proof.groth16.MemberKey;
+import org.nonos.mesh.proof.export.RingMembers;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -15,12 +13,7 @@ public interface KeyCheck {
 
     /** About 0.15 ms a key. */
     static KeyCheck of(RealmTag realm) {
-        return (node, key) -> {
-            PublicBytes commitment = PublicBytes.of(key.commitment());
-            return G1Point.decode(key.commitment()).isOk()
-                    && MemberKey.decodeLeaf(key.leaf()).isPresent()
-                    && CommitmentBinding.holds(
-                            node, realm, commitment, PublicBytes.of(key.leaf()), PublicBytes.of(key.binding()));
-        };
+        return (node, key) ->
+                G1Point.decode(key.commitment()).isOk() && new RingMembers.Member(node, key).isBound(realm);
     }
 }

@@ -24,8 +24,8 @@ public record RingView(
         List<Member> members,
         List<NodeId> proposers) {
 
-    /** A member with its proof key, 48 bytes, and its leaf, 32. */
-    public record Member(NodeId node, byte[] commitment, byte[] leaf) {}
+    /** A member with its proof key, 48 bytes, its leaf, 32, and its signature over both, 64. */
+    public record Member(NodeId node, byte[] commitment, byte[] leaf, byte[] binding) {}
 
     /** Made as they are read: all rings are shown whenever one changes. */
     private static final class Members extends AbstractList<Member> {
@@ -43,7 +43,8 @@ public record RingView(
             return new Member(
                     nodes.get(index),
                     keys.get(index).commitment(),
-                    keys.get(index).leaf());
+                    keys.get(index).leaf(),
+                    keys.get(index).binding());
         }
 
         @Override

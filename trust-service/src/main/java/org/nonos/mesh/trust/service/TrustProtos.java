@@ -79,7 +79,8 @@ final class TrustProtos {
             out.addMembers(RingMember.newBuilder()
                     .setNodeId(ByteString.copyFrom(member.node().toArray()))
                     .setCommitment(ByteString.copyFrom(member.commitment()))
-                    .setLeaf(ByteString.copyFrom(member.leaf())));
+                    .setLeaf(ByteString.copyFrom(member.leaf()))
+                    .setBinding(ByteString.copyFrom(member.binding())));
         }
         ring.proposers().forEach(node -> out.addProposers(ByteString.copyFrom(node.toArray())));
         return out.build();

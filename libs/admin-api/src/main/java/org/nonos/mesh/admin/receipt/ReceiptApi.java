@@ -39,4 +39,9 @@ public final class ReceiptApi {
     public static Call<ReceiptJson> importReceipt(String encoded) {
         return Call.post(ReceiptJson.class, "receipts/import").json(new EncodedJson(encoded));
     }
+
+    /** A stored receipt with all that verifies it offline. */
+    public static Call<EncodedJson> export(String receiptId) {
+        return Call.get(EncodedJson.class, "receipts/{id}/export", receiptId);
+    }
 }

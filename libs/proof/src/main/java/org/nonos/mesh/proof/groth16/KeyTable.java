@@ -18,6 +18,7 @@ public final class KeyTable implements KeySource {
     public static final int MAX_KEYS = 8;
 
     private final Map<Bytes32, VerifyingKey> verifying = new NewestMap<>(MAX_KEYS);
+    private final Map<Bytes32, byte[]> encoded = new NewestMap<>(MAX_KEYS);
     private @Nullable Bytes32 provingId;
     private @Nullable ProvingKey proving;
 
@@ -27,6 +28,7 @@ public final class KeyTable implements KeySource {
         ProvingKey proves = new ProvingKey(key, circuit);
         synchronized (this) {
             verifying.put(key.id(), verifies);
+            encoded.put(key.id(), VerifyingKeyCodec.encode(key));
             provingId = key.id();
             proving = proves;
         }
@@ -55,5 +57,10 @@ public final class KeyTable implements KeySource {
 
     public synchronized int size() {
         return verifying.size();
+    }
+
+    /** A key that was {@link #put}, as {@link VerifyingKeyCodec} encodes it. */
+    public synchronized Optional<byte[]> encoded(Bytes32 id) {
+        return Optional.ofNullable(encoded.get(id)).map(byte[]::clone);
     }
 }

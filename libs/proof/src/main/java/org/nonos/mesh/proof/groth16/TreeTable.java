@@ -63,4 +63,12 @@ public final class TreeTable implements RootSource {
     public synchronized int size() {
         return entries.size();
     }
+
+    /** The root of the ring whose tree has this root. */
+    public synchronized Optional<Bytes32> ringOf(Bytes32 treeRoot) {
+        return entries.entrySet().stream()
+                .filter(it -> Bytes32.of(it.getValue().tree().root().encode()).equals(treeRoot))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
 }

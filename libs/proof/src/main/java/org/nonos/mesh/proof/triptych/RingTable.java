@@ -23,6 +23,7 @@ public final class RingTable implements RingSource {
     private static final int MAX_READY = 8;
 
     private final Map<Bytes32, Entry> entries = new NewestMap<>(MAX_RINGS);
+    private final Map<Bytes32, byte[]> members = new NewestMap<>(MAX_RINGS);
     private final Deque<Ring> ready = new ArrayDeque<>();
     private Optional<Ring> chosen = Optional.empty();
 
@@ -66,6 +67,7 @@ public final class RingTable implements RingSource {
 
     public synchronized void remove(Bytes32 root) {
         entries.remove(root);
+        members.remove(root);
         ready.removeIf(ring -> ring.root().equals(root));
     }
 
@@ -88,5 +90,15 @@ public final class RingTable implements RingSource {
 
     public synchronized int size() {
         return entries.size();
+    }
+
+    /** Keeps a ring's encoded members, by which nodes that never knew it can verify. */
+    public synchronized void putMembers(Bytes32 root, byte[] encoded) {
+        members.put(root, encoded);
+    }
+
+    /** What {@link #putMembers} was given; not to be changed. */
+    public synchronized Optional<byte[]> members(Bytes32 root) {
+        return Optional.ofNullable(members.get(root));
     }
 }

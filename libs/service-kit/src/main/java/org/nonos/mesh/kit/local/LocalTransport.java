@@ -18,7 +18,7 @@ import org.nonos.mesh.protocol.layer.Layer;
  */
 public sealed interface LocalTransport {
 
-    int MAX_MESSAGE_BYTES = 4 * 1024 * 1024;
+    int MAX_MESSAGE_BYTES = 6 * 1024 * 1024;
 
     ServerBuilder<?> server();
 

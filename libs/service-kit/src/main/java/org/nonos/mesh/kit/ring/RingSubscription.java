@@ -17,8 +17,10 @@ import org.nonos.mesh.local.trust.TrustGrpc;
 import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.bls.Bls12381;
+import org.nonos.mesh.proof.export.RingMembers;
 import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.RingTable;
+import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -104,7 +106,24 @@ public final class RingSubscription {
             known.put(root, ring);
         }
         table.put(ring, owners);
+        if (view.getMembersList().stream().allMatch(it -> it.getBinding().size() == ProofKey.BINDING_BYTES)) {
+            table.putMembers(
+                    root,
+                    new RingMembers(view.getMembersList().stream()
+                                    .map(RingSubscription::member)
+                                    .toList())
+                            .encode());
+        }
         trees.put(ring, view.getMembersList());
         return true;
+    }
+
+    private static RingMembers.Member member(RingMember view) {
+        return new RingMembers.Member(
+                NodeId.of(view.getNodeId().toByteArray()),
+                new ProofKey(
+                        view.getCommitment().toByteArray(),
+                        view.getLeaf().toByteArray(),
+                        view.getBinding().toByteArray()));
     }
 }

@@ -172,6 +172,9 @@ public sealed interface StateInput {
 
     record AskTransfer(String transferId, Ask<Reply<TransferInfo>> ask) implements Asked {}
 
+    /** The encoded members of an archived ring. */
+    record AskRing(Bytes32 root, Ask<Optional<byte[]>> ask) implements Asked {}
+
     record AskRoots(Ask<RootsInfo> ask) implements Asked {}
 
     record AskRunning(Ask<List<Running>> ask) implements Asked {}

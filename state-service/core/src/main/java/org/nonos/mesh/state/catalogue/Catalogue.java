@@ -45,6 +45,7 @@ public final class Catalogue {
     private final ManifestTable manifests;
     private final ReceiptTable receipts;
     private final HolderTable holders;
+    private final RingArchive rings;
     private final RunningTable running;
     private final PrivateRecords privateRecords;
     private final TreeMap<Bytes32, Long> held = new TreeMap<>();
@@ -75,6 +76,7 @@ public final class Catalogue {
         this.manifestCycles = MANIFEST_DAYS * cyclesPerDay;
         this.manifests = new ManifestTable(limits.maxManifests());
         this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps, rows, checker);
+        this.rings = new RingArchive(rows, checker.rings());
         this.holders = new HolderTable(limits, cyclesPerDay);
         this.running = new RunningTable(limits.maxRunning());
         this.privateRecords = new PrivateRecords(limits, cyclesPerDay);
@@ -199,6 +201,7 @@ public final class Catalogue {
             }
         }
         receipts.expire(currentCycle);
+        rings.expire(currentCycle);
         holders.expire(currentCycle, writes);
         privateRecords.holders().expire(currentCycle, new ArrayList<>());
         privateRecords
@@ -236,6 +239,10 @@ public final class Catalogue {
 
     public ReceiptTable receipts() {
         return receipts;
+    }
+
+    public RingArchive rings() {
+        return rings;
     }
 
     public PrivateRecords privateRecords() {

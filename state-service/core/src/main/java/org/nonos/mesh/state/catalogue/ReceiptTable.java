@@ -170,7 +170,8 @@ public final class ReceiptTable {
         return holds(receipt) ? Outcome.KNOWN : take(receipt, currentCycle);
     }
 
-    private boolean holds(ReceiptFacts receipt) {
+    /** In the tree or beside it; reads nothing from the store. */
+    public boolean holds(ReceiptFacts receipt) {
         return tree.contains(receipt.id()) || outside.contains(receipt);
     }
 

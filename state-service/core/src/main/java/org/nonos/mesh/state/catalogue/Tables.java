@@ -33,6 +33,12 @@ public final class Tables {
 
     /** As {@link #RECEIPT}, for {@link PrivateRecords}. */
     public static final String PRIVATE_RECEIPT = "private_receipt";
+    /** Receipt id → an anonymous receipt of this node that has not come back from the mesh. */
+    public static final String OUTBOX = "outbox";
+    /** Ring root → its members, read when needed. */
+    static final String RING = "ring";
+    /** Ring root → {@code last cycle in which a receipt needs it i64 | bytes charged i32}. */
+    public static final String RING_USE = "ring_use";
 
     /** Receipt id → receipt, of those that are read when needed. */
     public static final String PENDING = "pending";
@@ -107,7 +113,9 @@ public final class Tables {
             RUNNING,
             LOST,
             MARK,
-            DENIED);
+            DENIED,
+            OUTBOX,
+            RING_USE);
 
     private static final byte[] ANCHOR_KEY = "anchor".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] RECORDS_KEY = "records".getBytes(StandardCharsets.US_ASCII);

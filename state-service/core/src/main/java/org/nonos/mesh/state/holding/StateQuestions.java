@@ -1,6 +1,8 @@
 package org.nonos.mesh.state.holding;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -16,6 +18,7 @@ import org.nonos.mesh.state.catalogue.Catalogue;
 import org.nonos.mesh.state.catalogue.DenyList;
 import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.fetch.Transfers;
+import org.nonos.mesh.state.offer.ReceiptOutbox;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.reconcile.RootExchange;
 import org.nonos.mesh.state.time.AnchorChain;
@@ -27,8 +30,11 @@ public final class StateQuestions {
     private final AnchorChain cycles;
     private final Transfers transfers;
     private final RootExchange exchange;
+    private final ReceiptOutbox outbox;
 
-    public StateQuestions(Catalogue catalogue, AnchorChain cycles, Transfers transfers, RootExchange exchange) {
+    public StateQuestions(
+            Catalogue catalogue, AnchorChain cycles, Transfers transfers, RootExchange exchange, ReceiptOutbox outbox) {
+        this.outbox = outbox;
         this.catalogue = catalogue;
         this.cycles = cycles;
         this.transfers = transfers;
@@ -55,9 +61,14 @@ public final class StateQuestions {
             }
             case StateInput.AskCapsule(Bytes32 id, var ask) -> new Answer<>(ask, capsule(id));
             case StateInput.AskReceipts(var after, int limit, var ask) -> {
-                List<ReceiptFacts> receipts = catalogue.receipts().after(after, limit);
-                yield new Answer<>(
-                        ask, RecordPage.of(receipts, limit, catalogue.receipts().size(), ReceiptFacts::id));
+                List<ReceiptFacts> receipts = Stream.concat(
+                                catalogue.receipts().after(after, limit).stream(), outbox.after(after))
+                        .sorted(Comparator.comparing(ReceiptFacts::id))
+                        .limit(limit)
+                        .toList();
+                int total = catalogue.receipts().size()
+                        + (int) outbox.after(Optional.empty()).count();
+                yield new Answer<>(ask, RecordPage.of(receipts, limit, total, ReceiptFacts::id));
             }
             case StateInput.AskReceipt(Bytes32 id, var ask) -> new Answer<>(ask, receipt(id));
             case StateInput.AskRequiredReceipts(Bytes32 id, var ask) ->
@@ -68,6 +79,8 @@ public final class StateQuestions {
                                         catalogue.receipts().requiredOf(id).stream())
                                 .distinct()
                                 .toList());
+            case StateInput.AskRing(Bytes32 root, var ask) ->
+                new Answer<>(ask, catalogue.rings().get(root));
             case StateInput.AskDenied(var ask) ->
                 new Answer<>(ask, catalogue.denied().hashes());
             case StateInput.AskAllowed(Bytes32 id, var ask) ->
@@ -96,7 +109,8 @@ public final class StateQuestions {
     }
 
     private Reply<ReceiptFacts> receipt(Bytes32 id) {
-        ReceiptFacts receipt = catalogue.receipts().get(id);
+        ReceiptFacts receipt =
+                outbox.get(id).orElseGet(() -> catalogue.receipts().get(id));
         return receipt == null ? Reply.refused(Why.NOT_FOUND, "No such receipt is known here.") : Reply.given(receipt);
     }
 

@@ -40,7 +40,7 @@ public final class DeclinedRecords {
     }
 
     /** It may be kept now. */
-    void forget(Bytes32 id) {
+    public void forget(Bytes32 id) {
         if (declined.remove(id.start()) != null) {
             forgotten++;
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
@@ -30,6 +31,9 @@ import org.nonos.mesh.state.time.TimeOfDay;
  * matter which peer brought them. What this node's gossip layer has verified is not verified again.
  */
 public final class RecordIntake {
+
+    /** Up to this age, the trust layer alone decides which rings count. */
+    private static final int TRUSTED_RING_CYCLES = 1_440;
 
     private final Catalogue catalogue;
     private final AnchorChain cycles;
@@ -123,17 +127,42 @@ public final class RecordIntake {
         return receipt(checker.check(encoded, cycles.current()), expiredToo, out);
     }
 
-    /** Receipts of one peer, verified together; one result each, in order. What is left is not asked for again soon. */
-    public List<Result> receipts(List<byte[]> encoded, Effects<StateEffect> out) {
+    /**
+     * Receipts of one peer, verified together; one result each, in order. What is left is not asked for again soon.
+     *
+     * @param needsRing gets those that are so old that only an archive can have their ring
+     */
+    public List<Result> receipts(List<byte[]> encoded, Consumer<ReceiptFacts> needsRing, Effects<StateEffect> out) {
         List<ReceiptChecker.Checked> checked = checker.checkAll(encoded, cycles.current());
         List<Result> results = new ArrayList<>();
         for (int i = 0; i < checked.size(); i++) {
             Result result = receipt(checked.get(i), false, out);
             results.add(result);
             if (result == Result.LEFT) {
-                checker.reread(encoded.get(i))
-                        .asOptional()
-                        .ifPresent(receipt -> declined.add(receipt.id(), time.steadyMillis()));
+                boolean ringUnknown = checked.get(i).lacksRing();
+                checker.reread(encoded.get(i)).asOptional().ifPresent(receipt -> {
+                    declined.add(receipt.id(), time.steadyMillis());
+                    if (ringUnknown && receipt.cycle() < cycles.current() - TRUSTED_RING_CYCLES) {
+                        needsRing.accept(receipt);
+                    }
+                });
+            }
+        }
+        return results;
+    }
+
+    /** Receipts with the members of their ring, both from a peer; no results if the members cannot be read. */
+    public List<Result> receiptsWithRing(List<byte[]> encoded, byte[] members, Effects<StateEffect> out) {
+        List<ReceiptChecker.Checked> all = checker.rings()
+                .flatMap(rings -> rings.checkerWith(members))
+                .map(it -> it.checkAll(encoded, cycles.current()))
+                .orElse(List.of());
+        List<Result> results = new ArrayList<>();
+        for (ReceiptChecker.Checked checked : all) {
+            results.add(receipt(checked, false, out));
+            if (results.getLast() == Result.NEW
+                    && checked instanceof ReceiptChecker.Checked.Good(ReceiptFacts receipt)) {
+                catalogue.rings().keepFetched(receipt, members);
             }
         }
         return results;
@@ -214,7 +243,8 @@ public final class RecordIntake {
         return Result.NEW;
     }
 
-    private static void stored(ReceiptFacts receipt, Effects<StateEffect> out) {
+    private void stored(ReceiptFacts receipt, Effects<StateEffect> out) {
+        catalogue.rings().keepFor(receipt);
         out.add(new Notify(
                 "receipt-verified",
                 Map.of(

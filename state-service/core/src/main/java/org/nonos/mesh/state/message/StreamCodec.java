@@ -52,6 +52,7 @@ public final class StreamCodec {
     public static final int MAX_PREFIXES = 32;
 
     public static final int MAX_OFFERED = 16;
+    public static final int RING_PART_BYTES = 64_000;
 
     /** Cells of a sketch in one message. */
     public static final int MAX_CELLS = 5_000;
@@ -66,6 +67,7 @@ public final class StreamCodec {
     private static final int GET_PADDING = 9;
     private static final int GET_SKETCH = 10;
     private static final int GET_STARTING = 11;
+    private static final int GET_RING = 12;
     private static final int TREE_NODES = 129;
     private static final int MANIFESTS = 130;
     private static final int RECEIPTS = 131;
@@ -74,6 +76,7 @@ public final class StreamCodec {
     private static final int SHARD = 136;
     private static final int PADDING = 137;
     private static final int SKETCH = 138;
+    private static final int RING_PART = 140;
     private static final int REFUSED = 255;
 
     private static final int EMPTY_NODE = 0;
@@ -138,6 +141,10 @@ public final class StreamCodec {
                 head(writer, OFFER_REPLY, request).u16(outcomes.size());
                 outcomes.forEach(outcome -> writer.u8(OUTCOMES.indexOf(outcome)));
             }
+            case StreamMessage.GetRing(int request, Bytes32 root, int part) ->
+                head(writer, GET_RING, request).bytes32(root).u8(part);
+            case StreamMessage.RingPart(int request, byte[] bytes) ->
+                head(writer, RING_PART, request).var(bytes);
             case Shard shard -> fill(writeShardHead(writer, shard).bytes(shard.content()), shard.messageBytes());
             case GetPadding(int request, Bytes32 capsule) ->
                 head(writer, GET_PADDING, request).bytes32(capsule);
@@ -191,6 +198,8 @@ public final class StreamCodec {
             case OFFER_REPLY ->
                 new OfferReply(request, readList(reader, MAX_OFFERED, () -> readOneOf(reader, OUTCOMES)));
             case SHARD -> readShard(reader, request, bytes.length);
+            case GET_RING -> new StreamMessage.GetRing(request, reader.bytes32(), reader.u8());
+            case RING_PART -> new StreamMessage.RingPart(request, reader.var(RING_PART_BYTES));
             case GET_PADDING -> new GetPadding(request, reader.bytes32());
             case PADDING -> {
                 readZeros(reader);

@@ -146,4 +146,10 @@ public sealed interface StreamMessage {
 
     /** The request is not served; the stream goes on. */
     record Refused(int request, Refusal refusal) implements StreamMessage {}
+
+    /** Asks for a part of an archived ring's encoded members, counted from 0. */
+    record GetRing(int request, Bytes32 root, int part) implements StreamMessage {}
+
+    /** Every part but the last has {@value StreamCodec#RING_PART_BYTES} bytes. */
+    record RingPart(int request, byte[] bytes) implements StreamMessage {}
 }

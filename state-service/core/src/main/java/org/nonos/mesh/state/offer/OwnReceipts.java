@@ -28,6 +28,8 @@ public final class OwnReceipts {
     private final RecordIntake intake;
     private final ReceiptChecker checker;
     private final Handovers handovers;
+    private final ReceiptOutbox outbox;
+
     private final Outstanding attesting = new Outstanding();
 
     public OwnReceipts(
@@ -35,7 +37,9 @@ public final class OwnReceipts {
             AnchorChain cycles,
             RecordIntake intake,
             ReceiptChecker checker,
-            Handovers handovers) {
+            Handovers handovers,
+            ReceiptOutbox outbox) {
+        this.outbox = outbox;
         this.handovers = handovers;
         this.receipts = receipts;
         this.cycles = cycles;
@@ -48,6 +52,7 @@ public final class OwnReceipts {
      * forgotten, and each node has its own opinion of them.
      */
     public void tick(long nowMillis, Effects<StateEffect> out) {
+        outbox.tick(cycles.current(), nowMillis, out);
         if (isIdle()) {
             return;
         }
@@ -65,14 +70,22 @@ public final class OwnReceipts {
 
     /** One that the core has asked for. */
     public void issued(ReceiptFacts receipt, Effects<StateEffect> out) {
-        if (intake.ownReceipt(receipt, out) == Result.NEW) {
+        if (take(receipt, out) == Result.NEW) {
             spread(receipt, out);
         }
     }
 
     /** One that the operator has just had made. */
     public Reply<ReceiptFacts> attest(ReceiptFacts receipt, Effects<StateEffect> out) {
-        return outcome(intake.ownReceipt(receipt, out), receipt, out);
+        return outcome(take(receipt, out), receipt, out);
+    }
+
+    /** An anonymous one is never {@code NEW}: this node must not spread it. */
+    private Result take(ReceiptFacts receipt, Effects<StateEffect> out) {
+        if (receipt.prover().isPresent()) {
+            return intake.ownReceipt(receipt, out);
+        }
+        return outbox.add(receipt, out) ? Result.KNOWN : Result.LEFT;
     }
 
     /** Bytes of unknown origin: verified in full, as if a peer had sent them; nobody is blamed for false ones. */
@@ -84,7 +97,10 @@ public final class OwnReceipts {
             case ReceiptChecker.Checked.Good(ReceiptFacts receipt) ->
                 receipt.expiresCycle() < currentCycle
                         ? Reply.refused(Why.BAD_REQUEST, "The receipt is refused: expired.")
-                        : outcome(intake.receipt(receipt, out), receipt, out);
+                        : outcome(
+                                outbox.get(receipt.id()).isPresent() ? Result.KNOWN : intake.receipt(receipt, out),
+                                receipt,
+                                out);
         };
     }
 

@@ -2,6 +2,7 @@ package org.nonos.mesh.state.receipt;
 
 import java.util.List;
 import java.util.Optional;
+import org.nonos.mesh.proof.receipt.InvalidReason;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -19,6 +20,11 @@ public interface ReceiptChecker {
          * @param misbehaviour whether no honest node would have passed it on
          */
         record Bad(String code, boolean misbehaviour) implements Checked {}
+
+        /** Whether it may verify once its ring is known. */
+        default boolean lacksRing() {
+            return this instanceof Bad bad && bad.code().equals(InvalidReason.RING_UNKNOWN.code());
+        }
     }
 
     /** Verifies a receipt in full. That it has expired is no fault here; the caller asks that itself. */
@@ -46,4 +52,9 @@ public interface ReceiptChecker {
 
     /** Reads a receipt that this node verified before it stored it. */
     Decoded<ReceiptFacts> reread(byte[] encoded);
+
+    /** Empty for a checker that cannot hand rings over. */
+    default Optional<ReceiptRings> rings() {
+        return Optional.empty();
+    }
 }

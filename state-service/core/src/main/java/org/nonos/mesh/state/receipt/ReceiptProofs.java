@@ -20,9 +20,17 @@ public final class ReceiptProofs implements ReceiptChecker {
 
     private final ReceiptVerifier verifier;
     private final Function<PublicBytes, Optional<NodeId>> owners;
+    private final Optional<ReceiptRings> rings;
 
     /** @param owners tells whose a key or leaf is that two receipts expose */
     public ReceiptProofs(ReceiptVerifier verifier, Function<PublicBytes, Optional<NodeId>> owners) {
+        this(verifier, owners, Optional.empty());
+    }
+
+    /** With the rings to archive. */
+    public ReceiptProofs(
+            ReceiptVerifier verifier, Function<PublicBytes, Optional<NodeId>> owners, Optional<ReceiptRings> rings) {
+        this.rings = rings;
         this.verifier = verifier;
         this.owners = owners;
     }
@@ -105,5 +113,10 @@ public final class ReceiptProofs implements ReceiptChecker {
                 verifier.slotOf(receipt),
                 said.anchor(),
                 encoded);
+    }
+
+    @Override
+    public Optional<ReceiptRings> rings() {
+        return rings;
     }
 }

@@ -23,6 +23,7 @@ import org.nonos.mesh.state.message.StreamMessage.GetStarting;
 import org.nonos.mesh.state.message.StreamMessage.Records;
 import org.nonos.mesh.state.message.StreamMessage.RecordsReply;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
 
 /**
  * What a peer has and this node lacks, from being found to being stored. Each record is verified as it comes, receipts
@@ -41,6 +42,7 @@ final class MissingRecords {
     private final Map<Records, Wanted> wanted = Map.of(Records.MANIFESTS, new Wanted(), Records.RECEIPTS, new Wanted());
     private final Deque<Bytes32> holdersWanted = new ArrayDeque<>();
     private final Map<Bytes32, Manifest> unoffered = new LinkedHashMap<>();
+    private final MissingRings rings = new MissingRings();
     private int learned;
 
     /** By whole ids, as a walk finds them, or by their first bytes, as a sketch does. */
@@ -99,6 +101,9 @@ final class MissingRecords {
             return holdersWanted.isEmpty() ? null : new GetAbout(request, records, holdersWanted.removeFirst());
         }
         Wanted missing = wanted(records);
+        if (!rings.isEmpty() && (rings.isFull() || missing.size() == 0)) {
+            return rings.next(request);
+        }
         if (!missing.ids().isEmpty()) {
             return new GetRecords(request, records, take(missing.ids(), records.most()));
         }
@@ -114,11 +119,12 @@ final class MissingRecords {
     }
 
     boolean hasReceipts() {
-        return wanted(Records.RECEIPTS).size() > 0;
+        return wanted(Records.RECEIPTS).size() > 0 || !rings.isEmpty();
     }
 
     /** The next reconciliation finds them again. */
     void leaveReceipts() {
+        rings.clear();
         wanted(Records.RECEIPTS).ids().clear();
         wanted(Records.RECEIPTS).starts().clear();
     }
@@ -177,12 +183,39 @@ final class MissingRecords {
     private boolean takeReceipts(List<byte[]> encoded, long nowMillis, Effects<StateEffect> out) {
         for (List<byte[]> batch : ProofAllowance.batches(encoded)) {
             allowance.charge(peer, batch, nowMillis);
-            List<Result> results = intake.receipts(batch, out);
+            List<Result> results = intake.receipts(batch, this::needsRing, out);
             results.forEach(this::learn);
             if (results.contains(Result.FALSE)) {
                 allowance.fine(peer, batch, nowMillis);
                 return false;
             }
+        }
+        return true;
+    }
+
+    private void needsRing(ReceiptFacts receipt) {
+        catalogue.rings().rootIn(receipt).ifPresent(root -> rings.add(root, receipt));
+    }
+
+    /** The reply to a request for a ring; false when no honest peer gives it. */
+    boolean takeRing(StreamMessage reply, long nowMillis, Effects<StateEffect> out) {
+        return (reply instanceof StreamMessage.RingPart || reply instanceof StreamMessage.Refused)
+                && rings.take(reply)
+                        .map(ring -> verifyWith(ring, nowMillis, out))
+                        .orElse(true);
+    }
+
+    private boolean verifyWith(MissingRings.Fetched ring, long nowMillis, Effects<StateEffect> out) {
+        allowance.chargeRing(peer, ring.members(), nowMillis);
+        allowance.charge(peer, ring.receipts(), nowMillis);
+        List<Result> results = intake.receiptsWithRing(ring.receipts(), ring.members(), out);
+        results.forEach(this::learn);
+        if (results.isEmpty() || results.contains(Result.FALSE)) {
+            allowance.fine(peer, ring.receipts(), nowMillis);
+            return false;
+        }
+        if (results.contains(Result.NEW)) {
+            ring.postponed().forEach(intake.declined()::forget);
         }
         return true;
     }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.reconcile;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,6 +38,11 @@ public final class Neighbourhood {
     public void linkDown(NodeId peer) {
         linked.remove(peer);
         exchange.linkDown(peer);
+    }
+
+    /** A live view. */
+    public Set<NodeId> linked() {
+        return Collections.unmodifiableSet(linked);
     }
 
     public void linksLost() {

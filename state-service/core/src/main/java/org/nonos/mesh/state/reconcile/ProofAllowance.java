@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nonos.mesh.proof.budget.VerificationCost;
 import org.nonos.mesh.proof.budget.WorkBudget;
+import org.nonos.mesh.proof.export.RingMembers;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.state.api.Limits;
 
@@ -52,6 +53,11 @@ final class ProofAllowance {
 
     void charge(NodeId peer, List<byte[]> receipts, long nowMillis) {
         budget.charge(peer, units(receipts), rate, nowMillis);
+    }
+
+    /** A unit for each member: its signature, its point and its share of the tree. */
+    void chargeRing(NodeId peer, byte[] members, long nowMillis) {
+        budget.charge(peer, members.length / RingMembers.MEMBER_BYTES, rate, nowMillis);
     }
 
     /** One of the receipts was false: the rest of the multiple. */

@@ -193,6 +193,7 @@ final class Reconciliation implements Sessions.SessionUser {
     private boolean take(StreamMessage request, StreamMessage reply, long nowMillis, Effects<StateEffect> out) {
         return switch (request) {
             case GetTree(int _, Tree tree, List<?> _) -> take(tree, request, reply);
+            case StreamMessage.GetRing _ -> missing.takeRing(reply, nowMillis, out);
             case GetSketch asked -> take(asked.tree(), request, reply);
             default ->
                 reply instanceof StreamMessage.Refused

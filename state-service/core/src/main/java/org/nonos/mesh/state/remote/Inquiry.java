@@ -2,6 +2,7 @@ package org.nonos.mesh.state.remote;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -27,12 +28,19 @@ public final class Inquiry implements Sessions.SessionUser {
 
     private long session;
     private boolean sent;
+    private Predicate<Way> acceptable = _ -> true;
 
     public Inquiry(Sessions sessions, List<StreamMessage> requests, long deadlineMillis, Listener listener) {
         this.sessions = sessions;
         this.requests = requests;
         this.deadlineMillis = deadlineMillis;
         this.listener = listener;
+    }
+
+    /** Over any other way nothing is sent, and the inquiry ends without replies. */
+    public Inquiry onlyOver(Predicate<Way> ways) {
+        acceptable = ways;
+        return this;
     }
 
     public void start(NodeId node, Effects<StateEffect> out) {
@@ -53,7 +61,9 @@ public final class Inquiry implements Sessions.SessionUser {
 
     @Override
     public void opened(Way way, long nowMillis, Effects<StateEffect> out) {
-        if (!sent) {
+        if (!sent && !acceptable.test(way)) {
+            end(List.of(), out);
+        } else if (!sent) {
             sent = true;
             requests.forEach(request -> sessions.send(session, request, out));
         }

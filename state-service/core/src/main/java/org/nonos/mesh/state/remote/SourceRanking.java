@@ -1,9 +1,11 @@
 package org.nonos.mesh.state.remote;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
@@ -41,6 +43,11 @@ public final class SourceRanking {
 
     public void scored(StateInput.TrustChanged score) {
         trust.put(score.node(), score);
+    }
+
+    /** The nodes that trust has reported. */
+    public Set<NodeId> scoredNodes() {
+        return Collections.unmodifiableSet(trust.keySet());
     }
 
     public void tallied(PrivateScore score) {

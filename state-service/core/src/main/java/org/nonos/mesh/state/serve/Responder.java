@@ -1,5 +1,6 @@
 package org.nonos.mesh.state.serve;
 
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -91,6 +92,8 @@ public final class Responder {
             }
             case StreamMessage.OfferRecords offer -> reply(stream, offers.take(offer, nowMillis, out), out);
             case StreamMessage.OfferReply m -> notARequest(stream, m, out);
+            case StreamMessage.GetRing asked -> reply(stream, ringPart(asked), out);
+            case StreamMessage.RingPart m -> notARequest(stream, m, out);
             case SketchReply m -> notARequest(stream, m, out);
             case TreeNodes m -> notARequest(stream, m, out);
             case RecordsReply m -> notARequest(stream, m, out);
@@ -112,6 +115,18 @@ public final class Responder {
         Sketch sketch = Sketch.of(
                 asked.key(), asked.first(), asked.cells(), element -> tree.forEachStart(asked.prefix(), element));
         reply(stream, new SketchReply(asked.request(), keys, sketch), out);
+    }
+
+    private StreamMessage ringPart(StreamMessage.GetRing asked) {
+        int from = asked.part() * StreamCodec.RING_PART_BYTES;
+        return catalogue
+                .rings()
+                .get(asked.root())
+                .filter(ring -> from <= ring.length)
+                .<StreamMessage>map(ring -> new StreamMessage.RingPart(
+                        asked.request(),
+                        Arrays.copyOfRange(ring, from, Math.min(ring.length, from + StreamCodec.RING_PART_BYTES))))
+                .orElseGet(() -> new StreamMessage.Refused(asked.request(), Refusal.NOT_HELD));
     }
 
     private List<Bytes32> starting(Records records, List<Long> starts) {

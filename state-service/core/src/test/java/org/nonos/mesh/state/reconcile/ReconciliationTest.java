@@ -88,7 +88,8 @@ class ReconciliationTest {
     void whatWasDeclinedIsAskedForAgainOnceItMayVerify() {
         other.receipts.knowsRings = false;
         for (int i = 0; i < 20; i++) {
-            one.step(new StateInput.ReceiptIssued(FakeReceipts.inSlot(id(i), id(i), cycle, cycle + 1_000)));
+            one.step(new StateInput.ImportReceipt(
+                    FakeReceipts.inSlot(id(i), id(i), cycle, cycle + 1_000).encoded(), _ -> true));
         }
         mesh.link(one, other);
         mesh.run(20_000);

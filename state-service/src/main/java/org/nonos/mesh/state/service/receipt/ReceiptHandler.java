@@ -2,6 +2,7 @@ package org.nonos.mesh.state.service.receipt;
 
 import io.grpc.Status;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.ReceiptVerdict;
@@ -77,6 +78,12 @@ public final class ReceiptHandler {
         long cycle = roots.roots().cycle();
         long began = System.nanoTime();
         ReceiptChecker.Checked checked = receipts.checker().check(encoded, cycle);
+        if (checked.lacksRing()) {
+            checked = ringOf(encoded)
+                    .flatMap(receipts.rings()::checkerWith)
+                    .map(it -> it.check(encoded, cycle))
+                    .orElse(checked);
+        }
         ReceiptVerdict.Builder verdict =
                 ReceiptVerdict.newBuilder().setVerifyingMicros((System.nanoTime() - began) / NANOS_PER_MICRO);
         return switch (checked) {
@@ -91,5 +98,24 @@ public final class ReceiptHandler {
 
     public ReceiptView bring(byte[] encoded) {
         return StateViews.explained(core.request(ask -> new StateInput.ImportReceipt(encoded, ask)));
+    }
+
+    /** A stored receipt with all that verifies it offline. */
+    public byte[] export(Bytes32 id) {
+        ReceiptFacts receipt = core.request(ask -> new StateInput.AskReceipt(id, ask));
+        return receipts.rings()
+                .export(receipt.encoded(), ringOf(receipt.encoded()))
+                .orElseThrow(() -> Status.FAILED_PRECONDITION
+                        .withDescription(
+                                "This node no longer has the receipt's ring or key; export it at another node.")
+                        .asRuntimeException());
+    }
+
+    private Optional<byte[]> ringOf(byte[] receipt) {
+        return receipts.rings()
+                .rootIn(receipt)
+                .flatMap(root -> receipts.rings()
+                        .current(root)
+                        .or(() -> core.<Optional<byte[]>>ask(ask -> new StateInput.AskRing(root, ask))));
     }
 }

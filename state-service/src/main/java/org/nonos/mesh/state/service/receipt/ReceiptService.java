@@ -25,6 +25,7 @@ import org.nonos.mesh.proof.triptych.TriptychLimits;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.state.receipt.ProofRings;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.receipt.ReceiptProofs;
@@ -75,7 +76,12 @@ public final class ReceiptService {
         ProofSystems all = members.beside(known.named(), known.unnamed());
         return new ReceiptProofs(
                 new ReceiptVerifier(realm, all, ReceiptLimits.DEFAULTS),
-                key -> rings.ownerOf(key).or(() -> members.trees().ownerOf(key)));
+                key -> rings.ownerOf(key).or(() -> members.trees().ownerOf(key)),
+                Optional.of(rings()));
+    }
+
+    ProofRings rings() {
+        return new ProofRings(realm, rings, members.trees(), members.keys(), members.circuit());
     }
 
     public Optional<String> problem() {

@@ -276,6 +276,16 @@ public final class StateRpc extends StateGrpc.StateImplBase {
         reply(answer, () -> runtime.engine().receipts().bring(encoded(request)));
     }
 
+    @Override
+    public void exportReceipt(ReceiptRequest request, StreamObserver<ReceiptBytes> answer) {
+        reply(
+                answer,
+                () -> ReceiptBytes.newBuilder()
+                        .setEncoded(
+                                ByteString.copyFrom(runtime.engine().receipts().export(id(request.getReceiptId()))))
+                        .build());
+    }
+
     private static byte[] encoded(ReceiptBytes request) {
         if (request.getEncoded().isEmpty() || request.getEncoded().size() > Receipt.MAX_BYTES) {
             throw Status.INVALID_ARGUMENT
