@@ -1,4 +1,4 @@
-package org.nonos.mesh.zone;
+package org.nonos.mesh.protocol.identity;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -15,13 +15,13 @@ import java.util.HexFormat;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
 /** The JDK's Ed25519 (RFC 8032) and ML-DSA-65 (FIPS 204), with raw public keys and the caller's randomness. */
-enum SignatureAlgorithm {
+public enum SignatureAlgorithm {
     ED25519("Ed25519", 32, 64, "302a300506032b6570032100"),
     ML_DSA_65("ML-DSA-65", 1_952, 3_309, "308207b2300b0609608648016503040312038207a100");
 
-    final int keyBytes;
-    final int signatureBytes;
-    final String standardName;
+    public final int keyBytes;
+    public final int signatureBytes;
+    public final String standardName;
     private final String x509PrefixHex;
 
     SignatureAlgorithm(String standardName, int keyBytes, int signatureBytes, String x509PrefixHex) {
@@ -32,7 +32,7 @@ enum SignatureAlgorithm {
     }
 
     /** Both standards define a key pair by a seed of 32 bytes. */
-    KeyPair keyPair(byte[] seed) {
+    public KeyPair keyPair(byte[] seed) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(standardName);
             generator.initialize(new NamedParameterSpec(standardName), new FixedBytes(seed));
@@ -42,13 +42,14 @@ enum SignatureAlgorithm {
         }
     }
 
-    byte[] publicKey(KeyPair pair) {
+    /** Without the X.509 prefix. */
+    public byte[] publicKey(KeyPair pair) {
         byte[] x509 = pair.getPublic().getEncoded();
         return Arrays.copyOfRange(x509, x509.length - keyBytes, x509.length);
     }
 
     /** @param randomBytes 32 bytes for ML-DSA's hedged signing */
-    byte[] sign(KeyPair pair, byte[] message, byte[] randomBytes) {
+    public byte[] sign(KeyPair pair, byte[] message, byte[] randomBytes) {
         try {
             Signature signer = Signature.getInstance(standardName);
             signer.initSign(pair.getPrivate(), new FixedBytes(randomBytes));
@@ -59,7 +60,8 @@ enum SignatureAlgorithm {
         }
     }
 
-    boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
+    /** False for a malformed key or signature too. */
+    public boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
         byte[] x509 = new ByteWriter()
                 .bytes(HexFormat.of().parseHex(x509PrefixHex))
                 .bytes(publicKey)
