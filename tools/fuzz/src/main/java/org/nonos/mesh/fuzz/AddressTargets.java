@@ -93,6 +93,9 @@ final class AddressTargets {
                 Target.of("hello", Hello.MAX_BYTES + 8, Hello::decode, "Hello.decode")
                         .holding((decoder, input, answer) -> hello(input, answer))
                         .seededWith(
+                                hello(List.of())
+                                        .with(new Hello.KeyOffer(Samples.hash(55), true))
+                                        .encode(),
                                 hello(List.of("192.0.2.7:4051", "[2001:db8::7]:4051"))
                                         .encode(),
                                 hello(List.of()).encode()),

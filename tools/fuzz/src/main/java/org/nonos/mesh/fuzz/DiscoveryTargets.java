@@ -112,6 +112,7 @@ final class DiscoveryTargets {
                         .seededWith(
                                 frame(invitation),
                                 frame(new Invitation(plain, Samples.TIME)
+                                        .withKeyHash(Samples.hash(56))
                                         .with(new Bridge("obfs4", "cert=a", endpoint("192.0.2.7:8443")))
                                         .uri(Samples.KEY))),
                 Target.<Invitation>of(

@@ -17,6 +17,7 @@ public final class Targets {
                     AddressTargets.all(),
                     OnionTargets.all(),
                     ProofTargets.all(),
+                    IdentityTargets.all(),
                     CeremonyTargets.all(),
                     Groth16Targets.all(),
                     SnarkjsTargets.all(),

@@ -31,7 +31,7 @@ final class EventCommand {
     @Command(
             name = "send",
             mixinStandardHelpOptions = true,
-            description = "Notifies every node that is online, under this node's address. It cannot be undone.")
+            description = "Notifies every node, under this node's address. It cannot be undone.")
     static final class Send implements Callable<Integer> {
         @Mixin
         NodeOptions node = new NodeOptions();

@@ -85,4 +85,30 @@ final class PeersCommand implements Callable<Integer> {
     int bans(@Mixin NodeOptions node) {
         return node.ask(PeerApi.bans(), all -> all.items().forEach(ban -> System.out.println(ban.onionAddress())));
     }
+
+    @Command(
+            name = "pins",
+            mixinStandardHelpOptions = true,
+            description = "Lists the post-quantum keys that other nodes must prove.")
+    int pins(@Mixin NodeOptions node) {
+        return node.ask(PeerApi.pins(), all -> {
+            Table pins = new Table("NODE", "KEY", "SOURCE", "REFUSED LINKS");
+            all.items()
+                    .forEach(pin -> pins.row(
+                            pin.onionAddress(),
+                            Sizes.brief(pin.keyHash()),
+                            pin.source(),
+                            Long.toString(pin.refusedLinks())));
+            pins.print(System.out, "");
+        });
+    }
+
+    @Command(
+            name = "unpin",
+            mixinStandardHelpOptions = true,
+            description = "Forgets the post-quantum key of a node that went back to an earlier release.")
+    int unpin(
+            @Mixin NodeOptions node, @Parameters(paramLabel = "NODE", description = "its onion address") String other) {
+        return node.change("unpinned", PeerApi.unpin(other.strip()));
+    }
 }

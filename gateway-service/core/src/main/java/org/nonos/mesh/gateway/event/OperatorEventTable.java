@@ -35,11 +35,6 @@ public final class OperatorEventTable {
         this.self = self;
     }
 
-    /** As {@link #add}, if the bytes are a well-signed event. */
-    public void heard(byte[] payload, long wallMillis) {
-        OperatorEvent.decode(payload).asOptional().ifPresent(event -> add(event, wallMillis));
-    }
-
     /** @param event verified; ignored if it is here already, too old, or of the future */
     public void add(OperatorEvent event, long wallMillis) {
         if (hasEnded(event, wallMillis) || event.atMillis() > wallMillis + MAX_AHEAD_MILLIS) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
+import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
 import org.nonos.mesh.gateway.service.attach.Attachments;
 import org.nonos.mesh.gateway.service.attach.CircuitConversations;
@@ -27,6 +28,7 @@ import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.key.PinStore;
 import org.nonos.mesh.gateway.service.link.BanStore;
 import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
@@ -42,6 +44,7 @@ import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.local.gateway.GatewayGrpc;
 import org.nonos.mesh.onion.relay.RelayCryptography;
+import org.nonos.mesh.protocol.identity.PostQuantumSigner;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +53,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
 
 /** Wires the gateway's core: keys, links and forwarding. Features add themselves; see {@link GatewayFeature}. */
@@ -107,6 +111,32 @@ public class GatewayAutoConfiguration {
         return new InvitationFilter() {};
     }
 
+    /** Wraps the filter of a feature, or the plain one. */
+    @Bean
+    @Primary
+    InvitationFilter gatewayInvitations(
+            HybridIdentity gatewayHybridIdentity, PinStore gatewayPins, Links gatewayLinks, InvitationFilter next) {
+        return new PinningInvitations(gatewayHybridIdentity, gatewayPins, gatewayLinks, next);
+    }
+
+    @Bean
+    PinStore gatewayPins(IdentityCustody gatewayIdentity) {
+        return new PinStore(gatewayIdentity.folder().path());
+    }
+
+    @Bean
+    HybridIdentity gatewayHybridIdentity(
+            GatewayProperties properties,
+            IdentityCustody gatewayIdentity,
+            PinStore gatewayPins,
+            SecureRandom gatewayRandom) {
+        return new HybridIdentity(
+                gatewayIdentity.key(),
+                new PostQuantumSigner(gatewayIdentity.key(), gatewayRandom),
+                gatewayPins.table(),
+                properties.pinnable());
+    }
+
     @Bean
     LayerCalls gatewayLayerCalls(LocalChannels channels) {
         return new LayerCalls(channels);
@@ -126,7 +156,7 @@ public class GatewayAutoConfiguration {
     Links gatewayLinks(
             MeshProperties mesh,
             GatewayProperties properties,
-            IdentityCustody gatewayIdentity,
+            HybridIdentity gatewayHybridIdentity,
             SecureRandom gatewayRandom,
             Refusals gatewayRefusals,
             HiddenMode hidden,
@@ -135,7 +165,7 @@ public class GatewayAutoConfiguration {
                 hidden.isOn() ? properties.linkSettings().hiding() : properties.linkSettings(),
                 properties.limits(),
                 mesh.meshRealm(),
-                gatewayIdentity.key(),
+                gatewayHybridIdentity,
                 gatewayRandom,
                 System::currentTimeMillis,
                 gatewayRefusals::count,

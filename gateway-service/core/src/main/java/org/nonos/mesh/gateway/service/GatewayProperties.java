@@ -31,6 +31,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     interfaces
  * @param loopback a mesh of nodes on this machine only: links and beacons stay on the loopback interface
  * @param requirePostQuantum false also allows links whose key exchange a quantum computer could open
+ * @param pinnable false asks peers to forget this node's post-quantum key, before a return to a release without one
  * @param dialHostNames whether endpoints that peers advertise may be names, which asks name servers
  * @param portMapping whether the router is asked to pass the link port on, where no endpoints are advertised
  * @param router its IPv4 address; empty: that of the default route
@@ -53,6 +54,7 @@ public record GatewayProperties(
         @DefaultValue List<String> advertisedEndpoints,
         @DefaultValue("false") boolean loopback,
         @DefaultValue("true") boolean requirePostQuantum,
+        @DefaultValue("true") boolean pinnable,
         @DefaultValue("false") boolean dialHostNames,
         @DefaultValue("true") boolean portMapping,
         @DefaultValue("") String router,

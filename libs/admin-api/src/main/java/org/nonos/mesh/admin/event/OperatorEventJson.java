@@ -1,6 +1,7 @@
 package org.nonos.mesh.admin.event;
 
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A signed notice of an operator to all nodes.
@@ -8,6 +9,7 @@ import java.util.Map;
  * @param own whether this node sent it
  * @param atMillis by the issuer's clock
  * @param attributes all but the text
+ * @param postQuantum whether the key pinned for its issuer signed it too
  */
 public record OperatorEventJson(
         String eventId,
@@ -17,4 +19,18 @@ public record OperatorEventJson(
         long heardAtMillis,
         String type,
         String text,
-        Map<String, String> attributes) {}
+        Map<String, String> attributes,
+        @Nullable Boolean postQuantum) {
+    /** As earlier releases report it. */
+    public OperatorEventJson(
+            String eventId,
+            String issuer,
+            boolean own,
+            long atMillis,
+            long heardAtMillis,
+            String type,
+            String text,
+            Map<String, String> attributes) {
+        this(eventId, issuer, own, atMillis, heardAtMillis, type, text, attributes, null);
+    }
+}

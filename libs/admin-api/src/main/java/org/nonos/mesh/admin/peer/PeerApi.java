@@ -45,6 +45,16 @@ public final class PeerApi {
         return Call.delete("bans/{node}", node);
     }
 
+    /** All pinned post-quantum keys. */
+    public static Call<Page<PinJson>> pins() {
+        return Call.page(PinJson.class, "pins");
+    }
+
+    /** Forgets a node's post-quantum key. */
+    public static Call<NoContent> unpin(String node) {
+        return Call.delete("pins/{node}", node);
+    }
+
     /** Makes an invitation. */
     public static Call<InvitationJson> invite() {
         return Call.post(InvitationJson.class, "invitations").repeatable();

@@ -37,6 +37,12 @@ public final class TokenBucket {
         return tokens >= 0 ? 0 : (long) Math.ceil(-tokens / perMilli);
     }
 
+    /** Whether one token is there. */
+    public boolean has(long nowMillis) {
+        refill(nowMillis);
+        return tokens >= 1;
+    }
+
     public boolean isFull(long nowMillis) {
         refill(nowMillis);
         return tokens >= limit;

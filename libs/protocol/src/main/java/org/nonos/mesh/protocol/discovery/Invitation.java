@@ -7,6 +7,7 @@ import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
@@ -15,8 +16,9 @@ import org.nonos.mesh.protocol.wire.Decoded;
  *
  * @param expiresAtMillis UTC; an invitation holds longer than the record in it, whose age is not asked
  * @param bridge by which the inviter is to be dialled
+ * @param keyHash of the post-quantum key that the inviter must prove on the link
  */
-public record Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridge> bridge) {
+public record Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridge> bridge, Optional<Bytes32> keyHash) {
 
     public static final String PREFIX = "nonos-mesh:1:";
     public static final int MAX_BYTES = NodeRecord.MAX_BYTES + 256;
@@ -32,14 +34,25 @@ public record Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridg
         this(record, expiresAtMillis, Optional.empty());
     }
 
+    /** Without a post-quantum key. */
+    public Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridge> bridge) {
+        this(record, expiresAtMillis, bridge, Optional.empty());
+    }
+
+    /** The same, naming the inviter's post-quantum key. */
+    public Invitation withKeyHash(Bytes32 own) {
+        return new Invitation(record, expiresAtMillis, bridge, Optional.of(own));
+    }
+
     public Invitation with(Bridge own) {
-        return new Invitation(record, expiresAtMillis, Optional.of(own));
+        return new Invitation(record, expiresAtMillis, Optional.of(own), keyHash);
     }
 
     /** The text to pass on. */
     public String uri(Signer signer) {
         TlvWriter out = new TlvWriter(FrameType.INVITATION).sender(record.nodeId());
         bridge.ifPresent(it -> out.put(TlvType.BRIDGE, it.encode()));
+        keyHash.ifPresent(it -> out.put(TlvType.POST_QUANTUM_KEY_HASH, it.toArray()));
         byte[] frame = out.put(TlvType.CARRIED_RECORD, record.encode())
                 .put(TlvType.EXPIRY, new ByteWriter(8).u63(expiresAtMillis).toArray())
                 .sign(signer, SignatureDomain.INVITATION);
@@ -73,10 +86,11 @@ public record Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridg
         Optional<Bridge> bridge = named == null
                 ? Optional.empty()
                 : in.take(Bridge.decode(named).then(it -> Decoded.ok(Optional.of(it))), Optional.empty());
+        Optional<Bytes32> keyHash = Optional.ofNullable(in.may32(TlvType.POST_QUANTUM_KEY_HASH));
         return in.finish(() -> carried)
                 .then(NodeRecord::decode)
                 .then(record -> record.nodeId().equals(inviter)
-                        ? Decoded.ok(new Invitation(record, expiresAtMillis, bridge))
+                        ? Decoded.ok(new Invitation(record, expiresAtMillis, bridge, keyHash))
                         : Decoded.refused("bad-node-id", "the record in it is another node's"))
                 .then(it -> new Unverified<>(it, inviter, SignatureDomain.INVITATION, frame).verify());
     }

@@ -14,6 +14,7 @@ final class TlvType {
     static final int CAPABILITIES = 0x03;
     static final int OVERLAY_ENDPOINTS = 0x22;
     static final int BRIDGE = 0x23;
+    static final int POST_QUANTUM_KEY_HASH = 0x24;
     static final int REALM_TAG = 0x31;
     static final int ENDPOINT = 0x32;
     static final int ONION_KEY = 0x33;

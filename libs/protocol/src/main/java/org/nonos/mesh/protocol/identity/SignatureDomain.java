@@ -20,7 +20,8 @@ public enum SignatureDomain {
     ROLL_LINE("roll-line"),
     AIR_BEACON("air-beacon"),
     AIR_SYMBOL("air-symbol"),
-    CHEQUE("cheque");
+    CHEQUE("cheque"),
+    POST_QUANTUM_KEY("post-quantum-key");
 
     private final String label;
 

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -13,16 +14,23 @@ import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
  * The first frame in each direction: {@code version u8 | realm tag 8 | boot id 8 | dial sequence u63 | share 32 | count u8
- * | endpoints (length u16, text)}. Bytes after the endpoints belong to newer versions and are skipped.
+ * | endpoints (length u16, text)}. Version 3 appends a {@link KeyOffer}; further bytes belong to newer versions and are skipped.
  *
  * @param realmTagHex the realm's tag, sixteen hexadecimal digits
  * @param bootId drawn at random when the sender's process started or lost an address: another one means that its old link is dead
  * @param dialSequence grows with every dial of the sender; only the dialler's counts. Ties between links are broken by it
  * @param share drawn at random for this link: the secret from which both ends make circuit ids is made of both shares
  * @param endpoints "host:port" where the sender accepts links, at most {@link #MAX_ENDPOINTS}; unproven
+ * @param keyOffer from version 3 on; an {@link IdentityProof} follows if both ends make one
  */
 public record Hello(
-        int version, String realmTagHex, long bootId, long dialSequence, Bytes32 share, List<String> endpoints) {
+        int version,
+        String realmTagHex,
+        long bootId,
+        long dialSequence,
+        Bytes32 share,
+        List<String> endpoints,
+        Optional<KeyOffer> keyOffer) {
 
     public static final int VERSION = 2;
     public static final int MAX_ENDPOINTS = 8;
@@ -31,12 +39,33 @@ public record Hello(
     /** No honest HELLO is longer, newer versions' extra fields included. */
     public static final int MAX_BYTES = 4096;
 
+    private static final int KEY_OFFER_VERSION = 3;
+
+    /**
+     * {@code key hash 32 | has peer's key u8}.
+     *
+     * @param keyHash of the sender's post-quantum key
+     * @param hasPeerKey whether the receiver may leave its key out of its proof
+     */
+    public record KeyOffer(Bytes32 keyHash, boolean hasPeerKey) {}
+
     public Hello {
         if (version < VERSION || version > 255 || dialSequence < 0 || endpoints.size() > MAX_ENDPOINTS) {
             throw new IllegalArgumentException(
                     "hello of version " + version + " with " + endpoints.size() + " endpoints");
         }
         endpoints = List.copyOf(endpoints);
+    }
+
+    /** Without a post-quantum key. */
+    public Hello(
+            int version, String realmTagHex, long bootId, long dialSequence, Bytes32 share, List<String> endpoints) {
+        this(version, realmTagHex, bootId, dialSequence, share, endpoints, Optional.empty());
+    }
+
+    /** The same in version 3. */
+    public Hello with(KeyOffer offer) {
+        return new Hello(KEY_OFFER_VERSION, realmTagHex, bootId, dialSequence, share, endpoints, Optional.of(offer));
     }
 
     public static Hello of(Realm realm, long bootId, long dialSequence, Bytes32 share, List<String> endpoints) {
@@ -68,6 +97,7 @@ public record Hello(
                 .bytes32(share)
                 .u8(endpoints.size());
         endpoints.forEach(out::text);
+        keyOffer.ifPresent(offer -> out.bytes32(offer.keyHash()).u8(offer.hasPeerKey() ? 1 : 0));
         return out.toArray();
     }
 
@@ -92,10 +122,13 @@ public record Hello(
         for (int i = 0; i < count && !in.failed(); i++) {
             endpoints.add(in.text(MAX_ENDPOINT_BYTES));
         }
+        Optional<KeyOffer> offer = version >= KEY_OFFER_VERSION && in.remaining() > Bytes32.LENGTH
+                ? Optional.of(new KeyOffer(in.bytes32(), in.flag()))
+                : Optional.empty();
         if (version > VERSION) {
             in.bytes(in.remaining());
         }
-        return in.finish(
-                () -> new Hello(version, HexFormat.of().formatHex(realm), bootId, dialSequence, share, endpoints));
+        return in.finish(() ->
+                new Hello(version, HexFormat.of().formatHex(realm), bootId, dialSequence, share, endpoints, offer));
     }
 }

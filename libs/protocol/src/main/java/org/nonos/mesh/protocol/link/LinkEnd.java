@@ -63,7 +63,13 @@ public enum LinkEnd {
     OTHER,
 
     /** This machine has lost the address from which the link ran. */
-    ADDRESS_LOST;
+    ADDRESS_LOST,
+    /** The peer's post-quantum key is pinned, and it offered none. */
+    PINNED_KEY_MISSING,
+    /** It offered another one. */
+    PINNED_KEY_CHANGED,
+    /** It did not prove the post-quantum key that it offered. */
+    POST_QUANTUM_PROOF;
 
     private static final Map<String, LinkEnd> BY_CODE =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(LinkEnd::code, Function.identity()));

@@ -12,7 +12,11 @@ public enum LinkMessage {
     CLOCK(6),
     /** The sender takes {@link #SHORT_CELL}, and bears long silence. */
     RESTS(7),
-    SHORT_CELL(8);
+    SHORT_CELL(8),
+    /** An {@link IdentityProof}. */
+    IDENTITY(9),
+    /** Reconciles operator events. */
+    EVENTS(10);
 
     private final int wireNumber;
 

@@ -41,6 +41,15 @@ public final class ByteReader {
         return need(1) ? bytes[at++] & 0xff : 0;
     }
 
+    /** One byte that is 0 or 1. */
+    public boolean flag() {
+        int value = u8();
+        if (value > 1) {
+            fail("bad-flag", "the byte before " + at + " is neither 0 nor 1");
+        }
+        return value == 1;
+    }
+
     public int u16() {
         return (int) number(2);
     }

@@ -176,7 +176,8 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
         }
     }
 
-    private static void createPrivate(Path path) throws IOException {
+    /** Creates a folder that only its owner may use, unless it exists. */
+    public static void createPrivate(Path path) throws IOException {
         if (!Files.exists(path)) {
             if (POSIX) {
                 Files.createDirectories(

@@ -13,7 +13,7 @@ import org.nonos.mesh.local.gateway.SignResponse;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.SignatureDomain;
 
-/** Uses of the identity key that other layers may ask for. Link certificates are the gateway's own affair. */
+/** Uses of the identity key that other layers may ask for. Link certificates and the post-quantum key are the gateway's own affair. */
 public final class KeyService {
 
     private static final int MAX_MESSAGE_BYTES = 256 * 1024;
@@ -30,7 +30,9 @@ public final class KeyService {
 
     SignResponse sign(SignRequest request) throws StatusException {
         Optional<SignatureDomain> domain = SignatureDomain.ofLabel(request.getDomain());
-        if (domain.isEmpty() || domain.get() == SignatureDomain.LINK_CERTIFICATE) {
+        if (domain.isEmpty()
+                || domain.get() == SignatureDomain.LINK_CERTIFICATE
+                || domain.get() == SignatureDomain.POST_QUANTUM_KEY) {
             throw Status.PERMISSION_DENIED
                     .withDescription("this node signs nothing for the domain that was named")
                     .asException();

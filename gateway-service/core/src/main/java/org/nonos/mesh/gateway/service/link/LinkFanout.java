@@ -48,4 +48,9 @@ public final class LinkFanout implements LinkListener {
     public void dialFailed(NodeId peer, LinkEnd reason) {
         listeners.forEach(l -> l.dialFailed(peer, reason));
     }
+
+    @Override
+    public void events(Link link, byte[] payload) {
+        listeners.forEach(l -> l.events(link, payload));
+    }
 }

@@ -12,11 +12,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
+import org.nonos.mesh.gateway.identity.IdentityHandshake;
 import org.nonos.mesh.gateway.link.LinkClaim;
 import org.nonos.mesh.gateway.link.ShortCells;
 import org.nonos.mesh.onion.cell.Cell;
@@ -33,7 +36,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * One connection's life on its event loop: TLS, then both HELLOs, then frames. Nothing that a peer sends before its
+ * One connection's life on its event loop: TLS, both HELLOs, both post-quantum proofs, then frames. Nothing that a peer sends before its
  * identity is proven and its HELLO heard goes any further than here.
  */
 final class LinkHandler extends ChannelInboundHandlerAdapter {
@@ -41,6 +44,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private enum Stage {
         TLS,
         HELLO,
+        PROOF,
         UP,
         CLOSED
     }
@@ -61,6 +65,9 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private LinkEnd closeReason = LinkEnd.PEER_CLOSED;
     private @Nullable NettyLink link;
     private @Nullable NodeId peer;
+    /** Takes the next frame until the link is up. */
+    private Consumer<Frame> expected = _ -> {};
+
     private long heardAtMillis;
 
     LinkHandler(LinkNode node, LinkTable table, LinkDialer dialer, Opening opening) {
@@ -100,13 +107,56 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             refuse(context, refusal);
             return;
         }
-        stage = Stage.HELLO;
-        Hello hello = node.hello().with(opening.dialSequence(), share);
-        context.writeAndFlush(FrameBytes.of(context.alloc(), gatewayFrame(LinkMessage.HELLO, hello.encode())));
+        LinkTls.channelBinding(context.pipeline().get(SslHandler.class))
+                .ifPresentOrElse(
+                        session -> greet(context, proven, new IdentityHandshake(node.identity(), proven, session)),
+                        () -> refuse(context, LinkEnd.TLS_HANDSHAKE));
+    }
+
+    private void greet(ChannelHandlerContext context, NodeId proven, IdentityHandshake handshake) {
+        byte[] own = node.hello()
+                .with(opening.dialSequence(), share)
+                .with(handshake.offer())
+                .encode();
+        // An earlier release counts a link as up at our HELLO. If it may be refused, it should see a failed dial and
+        // back off.
+        boolean waits =
+                opening.inbound() && node.identity().pins().hashOf(proven).isPresent();
+        expect(
+                context,
+                Stage.HELLO,
+                frame -> readHello(context, frame).ifPresent(hello -> {
+                    Optional<LinkEnd> refusal = handshake.checkOffer(hello.keyOffer());
+                    if (refusal.isPresent()) {
+                        write(context, LinkMessage.GOODBYE, new byte[0]);
+                        refuse(context, refusal.get());
+                        return;
+                    }
+                    if (waits) {
+                        write(context, LinkMessage.HELLO, own);
+                    }
+                    hello(context, proven, hello, handshake);
+                }));
+        if (!waits) {
+            write(context, LinkMessage.HELLO, own);
+        }
+    }
+
+    private static void write(ChannelHandlerContext context, LinkMessage message, byte[] payload) {
+        context.writeAndFlush(FrameBytes.of(context.alloc(), gatewayFrame(message, payload)));
+    }
+
+    private boolean isGreeting() {
+        return stage == Stage.HELLO || stage == Stage.PROOF;
+    }
+
+    private void expect(ChannelHandlerContext context, Stage next, Consumer<Frame> handler) {
+        stage = next;
+        expected = handler;
         context.executor()
                 .schedule(
                         () -> {
-                            if (stage == Stage.HELLO) {
+                            if (stage == next) {
                                 refuse(context, LinkEnd.HELLO_TIMEOUT);
                             }
                         },
@@ -133,20 +183,18 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             case byte[] cell -> cell(context, cell, cell.length);
             case Frame frame
             when isShortCell(frame) -> cell(context, Arrays.copyOf(frame.payload(), Cell.CELL_BYTES), ShortCells.BYTES);
-            case Frame frame -> frame(context, frame);
+            case Frame frame -> frame(frame);
             default -> throw new IllegalStateException("the decoder makes nothing else");
         }
     }
 
     private static boolean isShortCell(Frame frame) {
-        return frame.layer() == Layer.GATEWAY.wireNumber()
-                && frame.message() == LinkMessage.SHORT_CELL.wireNumber()
-                && frame.payload().length == ShortCells.BYTES;
+        return is(frame, LinkMessage.SHORT_CELL) && frame.payload().length == ShortCells.BYTES;
     }
 
     private void cell(ChannelHandlerContext context, byte[] cell, int wireBytes) {
         NettyLink standing = link;
-        if (stage == Stage.HELLO) {
+        if (isGreeting()) {
             refuse(context, LinkEnd.NO_HELLO);
         } else if (stage == Stage.UP && standing != null && standing.isUp()) {
             count(standing, wireBytes, cell.length);
@@ -190,11 +238,11 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void frame(ChannelHandlerContext context, Frame frame) {
+    private void frame(Frame frame) {
         long now = heardAtMillis;
         NettyLink standing = link;
-        if (stage == Stage.HELLO) {
-            hello(context, frame);
+        if (isGreeting()) {
+            expected.accept(frame);
         } else if (stage == Stage.UP && standing != null && standing.isUp()) {
             count(standing, frame.payload().length, frame.payload().length);
             if (!frames.take(1, now)) {
@@ -206,25 +254,45 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void hello(ChannelHandlerContext context, Frame frame) {
-        NodeId proven = peer;
-        if (frame.layer() != Layer.GATEWAY.wireNumber() || frame.message() != LinkMessage.HELLO.wireNumber()) {
+    private static boolean is(Frame frame, LinkMessage message) {
+        return frame.layer() == Layer.GATEWAY.wireNumber() && frame.message() == message.wireNumber();
+    }
+
+    /** Ends the connection if the frame is none. */
+    private Optional<Hello> readHello(ChannelHandlerContext context, Frame frame) {
+        if (!is(frame, LinkMessage.HELLO)) {
             refuse(context, LinkEnd.NO_HELLO);
+            return Optional.empty();
+        }
+        Decoded<Hello> hello = Hello.decode(frame.payload());
+        if (!hello.isOk()) {
+            node.refused(hello.refusalCode());
+            end(context, LinkEnd.BAD_HELLO);
+        }
+        return hello.asOptional();
+    }
+
+    private void hello(ChannelHandlerContext context, NodeId proven, Hello hello, IdentityHandshake handshake) {
+        if (stage != Stage.HELLO) {
             return;
         }
-        switch (Hello.decode(frame.payload())) {
-            case Decoded.Refused<Hello>(String code, String ignored) -> {
-                node.refused(code);
-                end(context, LinkEnd.BAD_HELLO);
-            }
-            case Decoded.Ok<Hello>(Hello hello) -> {
-                if (!node.hello().sharesRealmWith(hello)) {
-                    refuse(context, LinkEnd.OTHER_REALM);
-                } else if (proven != null) {
-                    up(context, proven, hello);
-                }
-            }
+        if (!node.hello().sharesRealmWith(hello)) {
+            refuse(context, LinkEnd.OTHER_REALM);
+            return;
         }
+        context.pipeline().get(FrameDecoder.class).allowFullFrames();
+        if (hello.keyOffer().isEmpty()) {
+            up(context, proven, hello);
+            return;
+        }
+        Hello.KeyOffer offer = hello.keyOffer().get();
+        expect(context, Stage.PROOF, frame -> {
+            Optional<LinkEnd> refusal = is(frame, LinkMessage.IDENTITY)
+                    ? handshake.checkProof(offer, frame.payload(), opening.inbound())
+                    : Optional.of(LinkEnd.POST_QUANTUM_PROOF);
+            refusal.ifPresentOrElse(why -> refuse(context, why), () -> up(context, proven, hello));
+        });
+        write(context, LinkMessage.IDENTITY, handshake.prove(offer));
     }
 
     private void up(ChannelHandlerContext context, NodeId proven, Hello hello) {
@@ -245,7 +313,6 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
                 node.now());
         link = standing;
         stage = Stage.UP;
-        context.pipeline().get(FrameDecoder.class).allowFullFrames();
         boolean stands = table.register(standing);
         // Not before: between the end of the dial and the entry in the table, a second dial could begin.
         dialer.reached(proven);
@@ -286,7 +353,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             case CLOCK -> standing.clock().answered(frame.payload());
             case RESTS -> standing.peerRests();
             case SHORT_CELL -> node.refused("bad-short-cell");
-            case HELLO -> node.refused("second-hello");
+            case EVENTS -> node.listener().events(standing, frame.payload());
+            case HELLO, IDENTITY -> node.refused("second-hello");
         }
     }
 

@@ -27,4 +27,7 @@ public interface LinkListener {
     default void writable(Link link) {}
 
     default void dialFailed(NodeId peer, LinkEnd reason) {}
+
+    /** The payload of the gateway's own frame about operator events. */
+    default void events(Link link, byte[] payload) {}
 }

@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -15,7 +16,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * @param refusals counts them by reason
  */
 record LinkNode(
-        NodeId self,
+        HybridIdentity identity,
         LinkSettings settings,
         GatewayLimits limits,
         OwnHello hello,
@@ -43,5 +44,9 @@ record LinkNode(
 
     void refused(String reason) {
         refusals.accept(reason);
+    }
+
+    NodeId self() {
+        return identity.classical().nodeId();
     }
 }

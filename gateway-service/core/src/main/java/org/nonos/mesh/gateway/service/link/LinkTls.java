@@ -4,16 +4,22 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContextOption;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.internal.tcnative.SSL;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
  * TLS 1.3 by BoringSSL, both ends authenticated, with a certificate that is replaced when half of its life is over.
@@ -64,6 +70,23 @@ final class LinkTls {
         handler.setHandshakeTimeoutMillis(timeoutMillis);
         handler.setCloseNotifyFlushTimeoutMillis(1_000);
         return handler;
+    }
+
+    /**
+     * Names one TLS session: equal at its two ends, and different on the two sides of anybody in between. Netty offers no exporter
+     * (RFC 9266), so this hashes what BoringSSL calls the master key: in TLS 1.3 the resumption secret, which covers the key exchange and
+     * the whole transcript. Empty once the connection is closed.
+     */
+    static Optional<Bytes32> channelBinding(SslHandler handler) {
+        ReferenceCountedOpenSslEngine engine = (ReferenceCountedOpenSslEngine) handler.engine();
+        // The engine frees its native session under this lock.
+        synchronized (engine) {
+            long ssl = engine.sslPointer();
+            return Optional.ofNullable(ssl == 0 ? null : SSL.getMasterKey(ssl))
+                    .filter(secret ->
+                            secret.length >= Bytes32.LENGTH && !Arrays.equals(secret, new byte[secret.length]))
+                    .map(secret -> Hashes.domain("link-session", secret));
+        }
     }
 
     private synchronized Contexts current() {

@@ -13,11 +13,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -39,7 +39,7 @@ public final class Links implements AutoCloseable {
             LinkSettings settings,
             GatewayLimits limits,
             Realm realm,
-            Signer signer,
+            HybridIdentity identity,
             SecureRandom random,
             LongSupplier clock,
             Consumer<String> refusals,
@@ -48,8 +48,8 @@ public final class Links implements AutoCloseable {
                 settings,
                 limits,
                 realm,
-                signer.nodeId(),
-                new LinkTls(signer, random, clock, settings.postQuantumRequired()),
+                identity,
+                new LinkTls(identity.classical(), random, clock, settings.postQuantumRequired()),
                 random,
                 clock,
                 refusals,
@@ -60,14 +60,14 @@ public final class Links implements AutoCloseable {
             LinkSettings settings,
             GatewayLimits limits,
             Realm realm,
-            NodeId self,
+            HybridIdentity identity,
             LinkTls tls,
             SecureRandom random,
             LongSupplier clock,
             Consumer<String> refusals,
             LinkListener listener) {
         this.node = new LinkNode(
-                self,
+                identity,
                 settings,
                 limits,
                 new OwnHello(realm, random),

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.CarrierBudget;
+import org.nonos.mesh.gateway.identity.TestIdentities;
 import org.nonos.mesh.gateway.link.KeepAlive;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
-import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.layer.Realm;
@@ -192,7 +192,7 @@ class CarriedLinksTest {
                 settings,
                 GatewayLimits.defaults(),
                 new Realm("test"),
-                new IdentityKey(new byte[32]),
+                TestIdentities.of(0),
                 new SecureRandom(),
                 System::currentTimeMillis,
                 _ -> {},

@@ -12,6 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.identity.HybridIdentity;
+import org.nonos.mesh.gateway.identity.TestIdentities;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
@@ -36,9 +38,15 @@ final class TestNode implements AutoCloseable, LinkListener {
     }
 
     TestNode(int seed, GatewayLimits limits, String realm, LinkTls tls) {
-        byte[] seedBytes = new byte[32];
-        seedBytes[0] = (byte) seed;
-        identity = new IdentityKey(seedBytes);
+        this(TestIdentities.of(seed), limits, realm, tls);
+    }
+
+    TestNode(HybridIdentity keys) {
+        this(keys, GatewayLimits.defaults(), "test", null);
+    }
+
+    private TestNode(HybridIdentity keys, GatewayLimits limits, String realm, LinkTls tls) {
+        identity = (IdentityKey) keys.classical();
         LinkSettings settings = new LinkSettings(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of(), true, true, false, 0);
         SecureRandom random = new SecureRandom();
@@ -47,7 +55,7 @@ final class TestNode implements AutoCloseable, LinkListener {
                 settings,
                 limits,
                 new Realm(realm),
-                identity.nodeId(),
+                keys,
                 own,
                 random,
                 System::currentTimeMillis,

@@ -5,9 +5,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.link.LinkFanout;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.web.AdminGuard;
 import org.nonos.mesh.gateway.service.web.AdminRequests;
@@ -106,8 +108,21 @@ class GatewayWebConfiguration {
     }
 
     @Bean
-    OperatorEventService gatewayOperatorEvents(IdentityCustody gatewayIdentity, LocalChannels channels) {
-        return new OperatorEventService(gatewayIdentity.key(), channels.clock());
+    OperatorEventService gatewayOperatorEvents(
+            MeshProperties mesh,
+            HybridIdentity gatewayHybridIdentity,
+            Links gatewayLinks,
+            LinkFanout gatewayLinkFanout,
+            LocalChannels channels,
+            Refusals gatewayRefusals) {
+        OperatorEventService events = new OperatorEventService(
+                gatewayHybridIdentity,
+                mesh.folder(Layer.GATEWAY).resolve("events"),
+                gatewayLinks,
+                channels.clock(),
+                gatewayRefusals::count);
+        gatewayLinkFanout.add(events);
+        return events;
     }
 
     @Bean

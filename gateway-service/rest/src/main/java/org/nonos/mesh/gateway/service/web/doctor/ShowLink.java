@@ -62,6 +62,14 @@ final class ShowLink {
                 failed(
                         "Something answers at its address, but no secure link comes about.",
                         "In a hotel or train, sign in with a browser first. Otherwise check both clocks.");
+            case PINNED_KEY_MISSING ->
+                failed(
+                        "Its post-quantum key is pinned here, and it showed none.",
+                        "If its operator confirms a return to an earlier release, run mesh peers unpin; otherwise it is an impostor.");
+            case PINNED_KEY_CHANGED, POST_QUANTUM_PROOF ->
+                failed(
+                        "The post-quantum keys were not proved as expected, so somebody may be posing as one of the two nodes.",
+                        "Ask its operator for an invitation, which names the right key.");
             case OTHER_REALM -> failed("It is in another realm.", "Give both nodes the same mesh.realm.");
             case BANNED ->
                 failed(

@@ -10,10 +10,12 @@ import org.nonos.mesh.gateway.event.OperatorEventTable.KeptEvent;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "the operator events that this node has sent or heard, the last to arrive first")
 final class ListOperatorEvents {
@@ -28,12 +30,17 @@ final class ListOperatorEvents {
     }
 
     @GetMapping("/operator-events")
-    Page<OperatorEventJson> operatorEvents(
+    Mono<Page<OperatorEventJson>> operatorEvents(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         String after = Params.cursor(cursor, text -> Optional.of(text).filter(CURSOR.asMatchPredicate()));
+        return Blocking.call(() -> page(limit, after));
+    }
+
+    private Page<OperatorEventJson> page(int limit, String after) {
         Page<KeptEvent> page = Paging.of(events.newestFirst(), ListOperatorEvents::byAge, limit, after);
         List<OperatorEventJson> items = page.items().stream()
-                .map(kept -> OperatorEventMapper.of(kept.event(), kept.heardAtMillis(), node.nodeId()))
+                .map(kept -> OperatorEventMapper.of(
+                        kept.event(), kept.heardAtMillis(), node.nodeId(), events.isPostQuantum(kept.event())))
                 .toList();
         return new Page<>(items, page.nextCursor(), page.total());
     }

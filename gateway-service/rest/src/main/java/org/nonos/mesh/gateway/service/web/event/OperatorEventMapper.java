@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.nonos.mesh.admin.event.OperatorEventJson;
+import org.nonos.mesh.gateway.event.EventRecord;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Builds {@link OperatorEventJson}. */
 final class OperatorEventMapper {
@@ -16,17 +16,18 @@ final class OperatorEventMapper {
 
     private OperatorEventMapper() {}
 
-    static OperatorEventJson of(OperatorEvent event, long heardAtMillis, NodeId self) {
+    static OperatorEventJson of(OperatorEvent event, long heardAtMillis, NodeId self, boolean postQuantum) {
         Map<String, String> others = new TreeMap<>(event.attributes());
         String text = Objects.requireNonNullElse(others.remove(TEXT), "");
         return new OperatorEventJson(
-                Hashes.sha256(event.encode()).hex(),
+                EventRecord.idOf(event).hex(),
                 event.issuer().onionAddress().text(),
                 event.issuer().equals(self),
                 event.atMillis(),
                 heardAtMillis,
                 event.type(),
                 text,
-                others);
+                others,
+                postQuantum);
     }
 }

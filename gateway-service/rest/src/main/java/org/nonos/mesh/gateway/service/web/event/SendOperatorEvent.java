@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.ItemKind;
@@ -42,7 +43,7 @@ final class SendOperatorEvent {
                 .setPayload(ByteString.copyFrom(event.encode()))
                 .build();
         return layers.gossip(GossipGrpc.GossipStub::publish, item, LayerCalls.LONG)
-                .map(answer -> sent(event, answer));
+                .flatMap(answer -> Blocking.call(() -> sent(event, answer)));
     }
 
     private OperatorEventJson sent(OperatorEvent event, PublishResponse answer) {
@@ -50,8 +51,7 @@ final class SendOperatorEvent {
             throw CallFailure.conflict(
                     ErrorCodes.CONFLICT, "Gossip did not take the event: " + answer.getRefused() + ".");
         }
-        // Gossip brings it too, but perhaps not before the caller lists the events.
         events.keep(event);
-        return OperatorEventMapper.of(event, event.atMillis(), event.issuer());
+        return OperatorEventMapper.of(event, event.atMillis(), event.issuer(), true);
     }
 }

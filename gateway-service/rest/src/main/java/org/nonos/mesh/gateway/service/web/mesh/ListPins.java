@@ -1,0 +1,22 @@
+package org.nonos.mesh.gateway.service.web.mesh;
+
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.peer.PinJson;
+import org.nonos.mesh.gateway.service.key.PinStore;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Paging;
+import org.springframework.web.bind.annotation.GetMapping;
+
+@ApiEndpoint(summary = "the post-quantum keys that other nodes must prove, on one page")
+record ListPins(PinStore store) {
+    @GetMapping("/pins")
+    Page<PinJson> listPins() {
+        return Paging.of(store.table().all().stream()
+                .map(pin -> new PinJson(
+                        pin.node().onionAddress().text(),
+                        pin.keyHash().hex(),
+                        pin.source().id(),
+                        pin.refusedLinks()))
+                .toList());
+    }
+}

@@ -1,0 +1,23 @@
+package org.nonos.mesh.gateway.service.web.mesh;
+
+import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.key.PinStore;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "forgets the post-quantum key of a node, which may then link without one")
+record UnpinPeer(PinStore store) {
+    @DeleteMapping("/pins/{node}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> unpinPeer(@PathVariable String node) {
+        return Blocking.run(() -> {
+            store.table().unpin(Params.node(node));
+            store.flush();
+        });
+    }
+}

@@ -1,0 +1,40 @@
+package org.nonos.mesh.gateway.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.gateway.service.event.OperatorEventService;
+
+/** Whole gateways without gossip: what one sent earlier reaches the other over their link, and stays. */
+class StoredEventsTest {
+    @TempDir
+    Path temp;
+
+    @Test
+    void aLaterNodeFetchesAnEventAndKeepsItAndThePinAcrossARestart() throws Exception {
+        String address;
+        try (TestGateway issuer = new TestGateway(temp.resolve("issuer"), Map.of());
+                TestGateway later = new TestGateway(temp.resolve("later"), Map.of())) {
+            address = issuer.id.onionAddress().text();
+            events(issuer).keep(events(issuer).sign("maintenance", new TreeMap<>()));
+            later.dial(issuer);
+            TestGateway.await("fetched", () -> !events(later).newestFirst().isEmpty());
+        }
+        try (TestGateway restarted = new TestGateway(temp.resolve("later"), Map.of())) {
+            assertThat(restarted.call("GET", "operator-events", "").body())
+                    .contains("maintenance", "\"postQuantum\":true");
+            assertThat(restarted.call("GET", "pins", "").body()).contains(address);
+            assertThat(restarted.call("DELETE", "pins/" + address, "").statusCode())
+                    .isEqualTo(204);
+            assertThat(temp.resolve("later/gateway/pins")).isEmptyFile();
+        }
+    }
+
+    private static OperatorEventService events(TestGateway gateway) {
+        return gateway.context.getBean(OperatorEventService.class);
+    }
+}
