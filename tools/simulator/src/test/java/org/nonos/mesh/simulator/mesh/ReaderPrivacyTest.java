@@ -29,7 +29,8 @@ import org.nonos.mesh.state.api.TransferState;
 class ReaderPrivacyTest {
 
     private static final long SEED = 34;
-    private static final int CAPSULE_BYTES = 12 << 20;
+    /** The read must outlast the 5 s after which circuits report their use. */
+    private static final int CAPSULE_BYTES = 24 << 20;
 
     private final VirtualTime time = new VirtualTime();
     private Population population;
