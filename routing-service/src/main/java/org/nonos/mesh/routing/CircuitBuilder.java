@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.CircuitBuild.AskedHop;
 import org.nonos.mesh.routing.path.Path;
+import org.nonos.mesh.routing.path.Vanguards;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
 
@@ -25,6 +26,7 @@ final class CircuitBuilder {
 
     private final Nodes nodes;
     private final RelayEvidence evidence;
+    private final Vanguards vanguards;
     private final CircuitHandshake handshake;
     private final AnchorChoice anchors;
     private final int keyBytes;
@@ -40,6 +42,7 @@ final class CircuitBuilder {
     CircuitBuilder(
             Nodes nodes,
             RelayEvidence evidence,
+            Vanguards vanguards,
             CircuitHandshake handshake,
             AnchorChoice anchors,
             int keyBytes,
@@ -47,6 +50,7 @@ final class CircuitBuilder {
             long firstHandle) {
         this.nodes = nodes;
         this.evidence = evidence;
+        this.vanguards = vanguards;
         this.handshake = handshake;
         this.anchors = anchors;
         this.keyBytes = keyBytes;
@@ -219,6 +223,9 @@ final class CircuitBuilder {
             boolean answers = failedAt.equals(nodes.own().id())
                     || (hop > 0 && circuit.hopsDone > 0 && failedAt.equals(circuit.hop(0)));
             evidence.failed(circuit.path, failedAt, failure.ownDoing() || answers, clocks, out);
+            if (hop == 1 && circuit.hopsDone == 1 && !failure.ownDoing()) {
+                vanguards.failedAsSecondHop(failedAt, clocks.steadyMillis());
+            }
         }
         return Optional.of(new BuildOutcome.Failed(circuit.path, circuit.request, failedAt, failure.code()));
     }

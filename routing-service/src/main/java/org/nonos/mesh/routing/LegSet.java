@@ -36,7 +36,10 @@ final class LegSet {
         boolean single = request.purpose() != CircuitPurpose.GENERAL
                 && request.legs() == 1
                 && request.avoid().isEmpty();
-        Leg leg = new Leg(single ? PathRequest.single(destination, Set.of()) : paths.add(destination));
+        Leg leg = new Leg(
+                single
+                        ? new PathRequest.Single(destination, Set.of(), request.hostedService())
+                        : paths.add(destination));
         legs.add(leg);
         return leg;
     }

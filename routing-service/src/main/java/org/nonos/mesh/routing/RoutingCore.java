@@ -31,6 +31,7 @@ import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
 import org.nonos.mesh.routing.path.RollUse;
 import org.nonos.mesh.routing.path.Suspects;
+import org.nonos.mesh.routing.path.Vanguards;
 import org.nonos.mesh.routing.path.Weights;
 import org.nonos.mesh.routing.topology.DoorTable;
 import org.nonos.mesh.routing.topology.FirstSeen;
@@ -46,7 +47,8 @@ import org.nonos.mesh.routing.topology.ZoneNodes;
 public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect> {
 
     /** Those whose rows the core is given at its start. */
-    public static final List<String> TABLES = List.of(Guards.TABLE, FirstSeen.TABLE, Roll.TABLE, DoorTable.TABLE);
+    public static final List<String> TABLES =
+            List.of(Guards.TABLE, Vanguards.TABLE, FirstSeen.TABLE, Roll.TABLE, DoorTable.TABLE);
 
     /** What has no deadline of its own, such as expiry and the retry of guards, is looked after this often. */
     private static final long UPKEEP_MILLIS = 120_000;
@@ -67,6 +69,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final CreateResponder responder;
     private final FirstSeen seen;
     private final Guards guards;
+    private final Vanguards vanguards;
     private final GuardShortage shortage;
     private final StorerNews storers;
     private final NeighbourLinks neighbours;
@@ -112,19 +115,21 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.linkStateNeed = new LinkStateNeed(nodes);
         this.neighbours = new NeighbourLinks(self, nodes, dialler, random);
         this.doors = new OwnDoors(self, nodes, new DoorChoice(nodes, weights, guards, policy, random), dialler);
-        stored.forEach(this::restore);
+
         PathChooser chooser = new PathChooser(self, nodes, topology, policy, weights, guards, random);
+        this.vanguards = new Vanguards(chooser, random);
+        stored.forEach(this::restore);
         // Handles begin anywhere, so that the gateway cannot mistake one of a former run for one of this.
         long firstHandle = random.nextLong() >>> 2;
         AnchorChoice anchors = new AnchorChoice(realm, cycles);
         Suspects suspects = new Suspects();
         SpareDemand spares = new SpareDemand();
         RelayEvidence evidence = new RelayEvidence(nodes, guards, suspects);
-        PathSelection paths = new PathSelection(nodes, topology, chooser, guards, suspects);
+        PathSelection paths = new PathSelection(nodes, topology, chooser, guards, suspects, vanguards);
         this.market = new FareMarket(chooser);
         this.pool = new CircuitPool(limits, paths, spares, evidence);
-        CircuitBuilder builder =
-                new CircuitBuilder(nodes, evidence, handshake, anchors, keyBytes, limits.hopMillis(), firstHandle);
+        CircuitBuilder builder = new CircuitBuilder(
+                nodes, evidence, vanguards, handshake, anchors, keyBytes, limits.hopMillis(), firstHandle);
         this.circuits =
                 new CircuitRequests(limits, new CircuitRefusals(self, nodes), paths, market, pool, builder, spares);
         this.sets = new LegSets(circuits, pool, limits.maxWaiting());
@@ -139,6 +144,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             nodes.doors().restore(value);
         } else if (value != null && row.table().equals(Guards.TABLE)) {
             guards.restore(row.key(), value);
+        } else if (value != null && row.table().equals(Vanguards.TABLE)) {
+            vanguards.restore(row.key(), value);
         } else if (value != null && row.table().equals(FirstSeen.TABLE)) {
             seen.restore(row.key(), value);
         }
@@ -330,6 +337,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private void keepGuards(long nowMillis, Effects<RoutingEffect> out) {
         guards.upkeep(nowMillis);
         List<Write> writes = new ArrayList<>(guards.changes(nowMillis));
+        writes.addAll(vanguards.changes(nowMillis));
         writes.addAll(seen.changes(nowMillis));
         writes.addAll(rollSide.changes());
         writes.addAll(nodes.doors().changes());

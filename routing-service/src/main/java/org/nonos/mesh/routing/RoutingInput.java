@@ -179,8 +179,20 @@ public sealed interface RoutingInput {
             int legs,
             Set<NodeId> avoid,
             FareOrder fare,
-            CircuitPurpose purpose)
+            CircuitPurpose purpose,
+            String hostedService)
             implements RoutingInput {
+
+        /** For no service that this node hosts, and so without vanguards. */
+        public AcquireSet(
+                Ask<Decoded<LentSet>> ask,
+                List<NodeId> destinations,
+                int legs,
+                Set<NodeId> avoid,
+                FareOrder fare,
+                CircuitPurpose purpose) {
+            this(ask, destinations, legs, avoid, fare, purpose, "");
+        }
 
         /** Of general circuits. */
         public AcquireSet(

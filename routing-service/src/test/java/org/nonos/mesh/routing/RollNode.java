@@ -93,7 +93,12 @@ final class RollNode {
 
     /** The path on which it begins to build a circuit; empty where it has none. */
     List<NodeId> pathTo(int node, NodeId... avoid) {
-        tell(new RoutingInput.Acquire(MiniMesh.asker(1), id(node), Set.of(avoid)));
+        return pathFor(new RoutingInput.Acquire(MiniMesh.asker(1), id(node), Set.of(avoid)));
+    }
+
+    /** @param request asked by number 1 */
+    List<NodeId> pathFor(RoutingInput request) {
+        tell(request);
         tell(new RoutingInput.Describe(MiniMesh.asker(2)));
         tell(new RoutingInput.AcquireCancelled(MiniMesh.asker(1)));
         tell(new RoutingInput.CircuitLineUp());

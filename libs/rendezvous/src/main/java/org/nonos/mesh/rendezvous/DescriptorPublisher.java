@@ -91,7 +91,7 @@ final class DescriptorPublisher {
             ServicePeriod period, ServiceDescriptor descriptor, NodeId directory, Clocks now, Effects<HostEffect> out) {
         String isolation = "publish/" + service.id() + "/" + period.number() + "/" + descriptor.revision();
         return requests.send(
-                new StreamRoute(directory, isolation),
+                new StreamRoute(directory, isolation, service),
                 new ServiceRequest.Publish(descriptor.encoded()),
                 now.steadyMicros() + UPLOAD_MICROS,
                 (upload, then, effects) -> {

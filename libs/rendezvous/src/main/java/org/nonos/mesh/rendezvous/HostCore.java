@@ -36,7 +36,8 @@ public final class HostCore implements LayerCore<HostInput, HostEffect> {
                 withdraw(service.id(), out);
                 services.put(
                         service.id(),
-                        new HostedService(service, key, requests, nodes, this::newCircuitTo, random, now));
+                        new HostedService(
+                                service, key, requests, nodes, node -> newCircuitTo(node, service), random, now));
             }
             case HostInput.Withdraw(String id) -> withdraw(id, out);
             case ReachableNodes(List<NodeId> others) -> {
@@ -52,8 +53,8 @@ public final class HostCore implements LayerCore<HostInput, HostEffect> {
     }
 
     /** No two streams to introduction points share a circuit. */
-    private StreamRoute newCircuitTo(NodeId node) {
-        return new StreamRoute(node, "host/" + ++lastCircuit);
+    private StreamRoute newCircuitTo(NodeId node, ExposedService service) {
+        return new StreamRoute(node, "host/" + ++lastCircuit, service);
     }
 
     private void withdraw(String id, Effects<HostEffect> out) {

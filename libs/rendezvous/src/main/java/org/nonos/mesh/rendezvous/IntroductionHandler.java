@@ -95,7 +95,7 @@ final class IntroductionHandler {
         String isolation = "join/" + service.id() + "/"
                 + Hashes.domain("service-ticket", ticket.toArray()).hex();
         joining.add(requests.send(
-                new StreamRoute(introduction.rendezvous(), isolation),
+                new StreamRoute(introduction.rendezvous(), isolation, service),
                 new ServiceRequest.Join(introduction.cookie()),
                 now.steadyMicros() + JOIN_MICROS,
                 (joined, then, effects) -> {

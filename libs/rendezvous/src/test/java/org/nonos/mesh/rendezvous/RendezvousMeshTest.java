@@ -154,6 +154,13 @@ class RendezvousMeshTest {
                         CircuitPurpose.CLIENT_RENDEZVOUS,
                         CircuitPurpose.CLIENT_INTRODUCTION,
                         CircuitPurpose.SERVICE_RENDEZVOUS);
+        assertThat(mesh.sent)
+                .allSatisfy(sent -> assertThat(sent.route().hostedService())
+                        .isEqualTo(
+                                switch (sent.request()) {
+                                    case Establish _, Publish _, Join _ -> ID;
+                                    default -> "";
+                                }));
     }
 
     @Test

@@ -47,7 +47,7 @@ final class PathDraw {
                 last,
                 this::isMiddle,
                 constraints.avoid().contains(last.id()),
-                constraints.fare());
+                constraints);
         return switch (chooser.rollUse()) {
             case NONE -> overEdges(firsts, apart);
             case FALLBACK -> overEdges(firsts, apart).or(() -> roll.full(firsts, apart));

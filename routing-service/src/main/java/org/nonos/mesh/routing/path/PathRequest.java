@@ -11,6 +11,11 @@ public interface PathRequest {
 
     NodeId destination();
 
+    /** The hidden service whose {@link Vanguards} the path uses, or empty. */
+    default String hostedService() {
+        return "";
+    }
+
     /** Nodes that a circuit which stands already must not have as relays. */
     Set<NodeId> avoid();
 
@@ -28,11 +33,11 @@ public interface PathRequest {
 
     /** A circuit that shares its purpose with no other. */
     static PathRequest single(NodeId destination, Set<NodeId> avoid) {
-        return new Single(destination, avoid);
+        return new Single(destination, avoid, "");
     }
 
     /** See {@link #single}. */
-    record Single(NodeId destination, Set<NodeId> avoid) implements PathRequest {
+    record Single(NodeId destination, Set<NodeId> avoid, String hostedService) implements PathRequest {
 
         @Override
         public Optional<Path> choose(List<NodeId> guards, Function<PathConstraints, Optional<Path>> find) {

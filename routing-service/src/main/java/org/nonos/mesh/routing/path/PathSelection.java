@@ -33,9 +33,16 @@ public final class PathSelection {
     private final PathChooser chooser;
     private final FirstHops guards;
     private final Suspects suspects;
+    private final Vanguards vanguards;
 
     public PathSelection(
-            Nodes nodes, TopologyTable topology, PathChooser chooser, FirstHops guards, Suspects suspects) {
+            Nodes nodes,
+            TopologyTable topology,
+            PathChooser chooser,
+            FirstHops guards,
+            Suspects suspects,
+            Vanguards vanguards) {
+        this.vanguards = vanguards;
         this.nodes = nodes;
         this.topology = topology;
         this.chooser = chooser;
@@ -59,15 +66,17 @@ public final class PathSelection {
         Set<NodeId> suspected = suspects.at(clocks.steadyMillis());
         Set<NodeId> busy = busyMiddles(present);
         long nowMillis = clocks.wallMillis();
+        List<NodeId> kept = guards.inOrder(nowMillis);
+        Set<NodeId> secondHops = vanguards.of(request.hostedService(), kept, clocks);
         BiFunction<Relay, PathConstraints, Optional<Path>> find = (last, wanted) -> {
-            PathConstraints constraints = wanted.paying(fare);
+            PathConstraints constraints = wanted.paying(fare).withSecondHops(secondHops);
             PathConstraints most = constraints.avoidingToo(failed);
             PathConstraints careful = most.avoidingToo(suspected);
             Optional<Path> untried = best(Optional.empty(), last, List.of(careful.sparing(busy), careful), nowMillis);
             return untried.filter(PathChooser::lacksBranchesAtMost)
                     .or(() -> best(untried, last, List.of(most, constraints), nowMillis));
         };
-        List<NodeId> kept = guards.inOrder(nowMillis);
+
         Predicate<NodeId> hasFailed = node -> failed.contains(node) || suspected.contains(node);
         BiFunction<Relay, PathConstraints, Optional<Path>> forPurpose = purpose == CircuitPurpose.GENERAL
                 ? find

@@ -20,11 +20,17 @@ final class RollDraw {
     private final Relay last;
     private final Predicate<Relay> isMiddle;
     private final boolean doorsFirst;
-    private final int fare;
+    private final PathConstraints constraints;
 
     /** @param doorsFirst whether the destination's line may be out of date */
-    RollDraw(PathChooser chooser, Nodes nodes, Relay last, Predicate<Relay> isMiddle, boolean doorsFirst, int fare) {
-        this.fare = fare;
+    RollDraw(
+            PathChooser chooser,
+            Nodes nodes,
+            Relay last,
+            Predicate<Relay> isMiddle,
+            boolean doorsFirst,
+            PathConstraints constraints) {
+        this.constraints = constraints;
         this.chooser = chooser;
         this.nodes = nodes;
         this.last = last;
@@ -92,13 +98,14 @@ final class RollDraw {
     private Optional<NodeId> middle(Relay first, Relay next, Apart apart) {
         boolean nextIsLast = next.equals(last);
         List<Relay> middles = nodes.all().stream()
+                .filter(node -> constraints.allowsSecondHop(node.id()))
                 .filter(node -> serves(node) && first.canDial(node) && node.canDial(next))
                 .filter(node -> areApart(node, first, apart) && areApart(node, next, apart))
                 .filter(node -> nextIsLast || areApart(node, last, apart))
                 .toList();
         return middles.isEmpty()
                 ? Optional.empty()
-                : Optional.of(chooser.pickListed(middles, fare).id());
+                : Optional.of(chooser.pickListed(middles, constraints.fare()).id());
     }
 
     private boolean serves(Relay node) {

@@ -94,6 +94,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                         avoid.get(),
                         FeeViews.order(request.getFare()),
                         purpose.get(),
+                        request.getHostedService(),
                         new Caller(observer))
                 .thenAccept(answer -> reply(observer, answer, RoutingRpc::response));
     }

@@ -140,8 +140,11 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
             Set<NodeId> avoid,
             FareOrder fare,
             CircuitPurpose purpose,
+            String hostedService,
             Caller caller) {
-        return lend(caller, ask -> new RoutingInput.AcquireSet(ask, destinations, legs, avoid, fare, purpose));
+        return lend(
+                caller,
+                ask -> new RoutingInput.AcquireSet(ask, destinations, legs, avoid, fare, purpose, hostedService));
     }
 
     /** What comes for a caller that has gone is not delivered, and so free again. */

@@ -319,8 +319,13 @@ class PathChooserTest {
         mesh(1, 2, 3, 4, 5, 6, 7, 8, DESTINATION);
         nodes.introduced(id(2), id(1));
         List<NodeId> guards = List.of(id(1));
-        PathSelection selection =
-                new PathSelection(nodes, topology, chooser(new Random(3), guards), now -> guards, new Suspects());
+        PathSelection selection = new PathSelection(
+                nodes,
+                topology,
+                chooser(new Random(3), guards),
+                now -> guards,
+                new Suspects(),
+                new Vanguards(chooser(new Random(3), guards), new Random(3)));
         Set<NodeId> failed = Set.of(id(3), id(4), id(5), id(6), id(7), id(8));
 
         Path path = selection

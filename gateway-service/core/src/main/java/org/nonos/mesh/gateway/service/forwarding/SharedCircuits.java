@@ -43,7 +43,12 @@ public final class SharedCircuits {
     private final List<Share> all = new ArrayList<>();
     private long lastShare;
 
-    private record Key(NodeId destination, CircuitPurpose purpose, String isolation) {}
+    /**
+     * Streams with equal keys may share a circuit.
+     *
+     * @param hostedService the id of this node's hidden service whose vanguards the circuit uses, or empty
+     */
+    public record Key(NodeId destination, CircuitPurpose purpose, String isolation, String hostedService) {}
 
     private static final class Share {
         final Key key;
@@ -104,7 +109,10 @@ public final class SharedCircuits {
             Set<NodeId> avoid,
             long deadlineNanos)
             throws StreamFailure {
-        Key key = new Key(destination, purpose, isolation);
+        return open(new Key(destination, purpose, isolation, ""), service, avoid, deadlineNanos);
+    }
+
+    public MeshStream open(Key key, String service, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
         long lastBefore = lastShare();
         for (int attempt = 0; ; attempt++) {
             // Other circuits that stood before may have died with the first.
@@ -206,6 +214,7 @@ public final class SharedCircuits {
             AcquireResponse given = routing.acquireCircuits(AcquireSetRequest.newBuilder()
                             .addDestinations(to)
                             .setLegs(1)
+                            .setHostedService(key.hostedService())
                             .setPurpose(key.purpose().code())
                             .addAllAvoid(avoid.stream()
                                     .limit(MAX_AVOIDED)

@@ -24,10 +24,8 @@ record StreamDialer(SharedCircuits circuits, Consumer<ByteStream> own) {
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wanted.patienceMillis());
         try {
             return circuits.open(
-                    route.node(),
-                    wanted.purpose(),
+                    new SharedCircuits.Key(route.node(), wanted.purpose(), route.isolation(), route.hostedService()),
                     ServiceRequest.SERVICE,
-                    route.isolation(),
                     route.avoid(),
                     deadlineNanos);
         } catch (NoPathToSelf e) {
