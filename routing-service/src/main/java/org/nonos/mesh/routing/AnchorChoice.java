@@ -1,16 +1,20 @@
 package org.nonos.mesh.routing;
 
 import java.util.Map;
+import java.util.Optional;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.time.ProofCycles;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.topology.Relay;
 
 /**
  * Which of a relay's anchors an origin names to it. A relay takes its last two, so one is fresh that closed the last cycle
  * or, with time to spare, the one before it. In a partition, or where the relay's record lags, none is: then the hop is
- * built unproven. So it is for two cycles after a relay has refused a request with an anchor, for its clock may run
+ * asked without one, and is proven only by an anchor in its reply.
+ * So it is for two cycles after a relay has refused a request with an anchor, for its clock may run
  * ahead of ours.
  */
 final class AnchorChoice {
@@ -32,6 +36,17 @@ final class AnchorChoice {
                 .filter(anchor -> isFresh(anchor.cycle(), nowMillis) && !rests(relay.id(), nowMillis))
                 .map(anchor -> VerificationString.by(realm, anchor.anchor()))
                 .orElseGet(() -> VerificationString.unproven(realm));
+    }
+
+    /** Whether the relay's reply names a fresh anchor, and no other than it has announced for that cycle. */
+    boolean isProvenBy(byte[] reply, Optional<CycleAnchor> announced, long nowMillis) {
+        return CreatedMessage.decode(reply)
+                .asOptional()
+                .filter(told -> !told.anchor().equals(Bytes32.ZERO) && isFresh(told.cycle(), nowMillis))
+                .filter(told -> announced.stream()
+                        .allMatch(known ->
+                                known.cycle() != told.cycle() || known.anchor().equals(told.anchor())))
+                .isPresent();
     }
 
     void refused(NodeId relay, long nowMillis) {

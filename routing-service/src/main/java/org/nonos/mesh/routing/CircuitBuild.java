@@ -44,9 +44,9 @@ final class CircuitBuild {
         return path.hops().get(Math.clamp(number, 0, path.hops().size() - 1));
     }
 
-    void answered(AskedHop hop) {
+    void answered(boolean proven) {
         hopsDone++;
-        hopsProven += hop.proven() ? 1 : 0;
+        hopsProven += proven ? 1 : 0;
         asked = null;
     }
 

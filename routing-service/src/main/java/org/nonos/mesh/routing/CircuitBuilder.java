@@ -143,7 +143,11 @@ final class CircuitBuilder {
             case Decoded.Ok<CircuitHandshake.Finished>(CircuitHandshake.Finished finished) -> {
                 evidence.answered(circuit.nextHop());
                 out.add(new RoutingEffect.InstallHop(handle, finished.keyMaterial()));
-                circuit.answered(asked);
+                circuit.answered(asked.proven()
+                        || anchors.isProvenBy(
+                                finished.message(),
+                                nodes.hop(circuit.nextHop()).flatMap(Relay::anchor),
+                                clocks.wallMillis()));
                 yield circuit.isComplete() ? built(circuit, clocks, out) : askNext(circuit, clocks, out);
             }
             case Decoded.Refused<CircuitHandshake.Finished>(String code, String ignored) ->

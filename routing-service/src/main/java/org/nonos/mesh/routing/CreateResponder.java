@@ -34,6 +34,7 @@ final class CreateResponder {
     private final CreateRates rates;
     private final ProofCycles cycles;
     private List<byte[]> verifications;
+    private CreatedMessage reply = CreatedMessage.NONE;
     private long beganAtMillis;
     private boolean hasAnswered;
     private @Nullable CycleAnchor anchor;
@@ -68,6 +69,10 @@ final class CreateResponder {
         replays = new ReplayFilter(limits.replayCapacity(), random, nowMillis);
         beganAtMillis = nowMillis;
         accept();
+    }
+
+    void replyWith(CreatedMessage newest) {
+        reply = newest;
     }
 
     boolean ready() {
@@ -136,15 +141,15 @@ final class CreateResponder {
         });
     }
 
-    /** Fresh and never seen: then our message back, which says nothing yet. */
-    private static Decoded<byte[]> admit(ReplayFilter filter, byte[] request, byte[] message, long nowMillis) {
+    /** Fresh and never seen: then our message back. */
+    private Decoded<byte[]> admit(ReplayFilter filter, byte[] request, byte[] message, long nowMillis) {
         byte[] mac = Arrays.copyOfRange(request, request.length - MAC_BYTES, request.length);
         Decoded<ReplayFilter.Verdict> verdict = message.length == 0
                 ? Decoded.ok(filter.checkUndated(mac, nowMillis))
                 : CreateMessage.decode(message)
                         .then(made -> Decoded.ok(filter.check(mac, made.madeAtMillis(), nowMillis)));
         return verdict.then(it -> switch (it) {
-            case FRESH -> Decoded.ok(new byte[0]);
+            case FRESH -> Decoded.ok(reply.encode());
             case REPLAYED -> Decoded.refused("create-replayed", "this request was answered before");
             case STALE -> Decoded.refused("create-stale", "the request was made more than five minutes from now");
             case BEFORE_MEMORY -> Decoded.refused("create-before-memory", "made before this node began to remember");

@@ -181,6 +181,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.TallyChanged _,
                     RoutingInput.Tick _,
                     RoutingInput.OwnAnchor _,
+                    RoutingInput.CycleClosed _,
                     RoutingInput.OwnRecord _,
                     RoutingInput.Reached _,
                     RoutingInput.LinkQuality _,
@@ -223,6 +224,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 responder.anchor(own.anchor());
                 nodes.ownAnchor(own.anchor());
             }
+            case RoutingInput.CycleClosed closed ->
+                responder.replyWith(new CreatedMessage(closed.cycle(), closed.anchor()));
             case RoutingInput.CircuitLineUp ignored -> circuits.lineUp(clocks, out);
             case RoutingInput.CircuitLineDown ignored -> circuits.lineDown();
             case RoutingInput.LinksUnknown ignored -> {

@@ -20,6 +20,7 @@ import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.TrustLevel;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.FareOffer;
 import org.nonos.mesh.routing.topology.ZoneNode;
@@ -96,6 +97,9 @@ public sealed interface RoutingInput {
 
     /** The anchors that this node's own record names now. */
     record OwnAnchor(CycleAnchor anchor) implements RoutingInput {}
+
+    /** This node's newest anchor, whether or not its record has it. */
+    record CycleClosed(long cycle, Bytes32 anchor) implements RoutingInput {}
 
     /**
      * Peers have dialled this node.

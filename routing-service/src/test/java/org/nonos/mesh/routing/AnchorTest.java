@@ -7,6 +7,7 @@ import static org.nonos.mesh.routing.MiniMesh.id;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Circuits are bound to their relays' anchors where the origin knows fresh ones, and stand without them all the same. */
 class AnchorTest {
@@ -68,6 +69,40 @@ class AnchorTest {
         mesh.give(0, new RoutingInput.AnchorSeen(id(3), MiniMesh.anchorOf(3, Long.MAX_VALUE)));
         assertThat(built().proven()).isFalse();
         assertThat(failures()).isZero();
+    }
+
+    @Test
+    void anAnchorInEachReplyProvesACircuitWhileItIsFresh() {
+        closeUnannounced(1, 2);
+        assertThat(built().proven()).as("one hop has none").isFalse();
+        closeUnannounced(3);
+        mesh.give(0, new RoutingInput.CircuitLineUp());
+        assertThat(built().proven()).isTrue();
+        mesh.setClocks(2 * CYCLE_MILLIS);
+        assertThat(built().proven()).isFalse();
+        assertThat(failures()).isZero();
+    }
+
+    @Test
+    void aReplyThatContradictsTheRecordOrHasZerosProvesNothing() {
+        long cycle = closeUnannounced(1, 2);
+        mesh.give(3, new RoutingInput.CycleClosed(cycle, Bytes32.ZERO));
+        assertThat(built().proven()).isFalse();
+        closeUnannounced(3);
+        mesh.give(0, new RoutingInput.AnchorSeen(id(3), MiniMesh.anchorOf(2, cycle)));
+        assertThat(built().proven()).isFalse();
+    }
+
+    /** As in a large mesh, no record tells of it. */
+    private long closeUnannounced(int... nodes) {
+        long cycle = MiniMesh.CYCLES.cycleAt(mesh.nowMillis()) - 1;
+        for (int node : nodes) {
+            mesh.give(
+                    node,
+                    new RoutingInput.CycleClosed(
+                            cycle, MiniMesh.anchorOf(node, cycle).anchor()));
+        }
+        return cycle;
     }
 
     /** A new circuit to node 3. */

@@ -22,6 +22,7 @@ import org.nonos.mesh.local.routing.FareView;
 import org.nonos.mesh.local.routing.MarketView;
 import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
+import org.nonos.mesh.local.routing.SetAnchorRequest;
 import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.routing.TopologyResponse;
 import org.nonos.mesh.local.routing.ZoneNodeView;
@@ -32,6 +33,7 @@ import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.CircuitDescription;
 import org.nonos.mesh.routing.LentCircuit;
@@ -97,6 +99,19 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                         request.getHostedService(),
                         new Caller(observer))
                 .thenAccept(answer -> reply(observer, answer, RoutingRpc::response));
+    }
+
+    @Override
+    public void setAnchor(SetAnchorRequest request, StreamObserver<Empty> observer) {
+        if (request.getCycle() < 0 || request.getAnchor().size() != Bytes32.LENGTH) {
+            observer.onError(Status.INVALID_ARGUMENT
+                    .withDescription("bad-request: a cycle is below 2^63, and an anchor has 32 bytes")
+                    .asRuntimeException());
+            return;
+        }
+        runtime.give(new RoutingInput.CycleClosed(
+                request.getCycle(), Bytes32.of(request.getAnchor().toByteArray())));
+        answer(observer, Empty.getDefaultInstance());
     }
 
     @Override

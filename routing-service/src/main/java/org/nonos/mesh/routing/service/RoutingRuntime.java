@@ -333,7 +333,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
                                 : new RoutingInput.LinkStateIn(item.getPayload().toByteArray())));
     }
 
-    private void give(RoutingInput input) {
+    void give(RoutingInput input) {
         LayerLoop<RoutingInput, RoutingEffect> running = loop;
         if (running != null) {
             running.tell(input);

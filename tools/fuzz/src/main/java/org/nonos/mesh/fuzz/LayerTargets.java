@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.CreateMessage;
+import org.nonos.mesh.routing.CreatedMessage;
 import org.nonos.mesh.routing.RollMessage;
 import org.nonos.mesh.state.message.MessageFraming;
 import org.nonos.mesh.state.message.RootsFrame;
@@ -35,7 +36,7 @@ final class LayerTargets {
     private LayerTargets() {}
 
     static List<Target<?>> all() {
-        return List.of(gossip(), trust(), fees(), slot(), create(), roll(), roots(), stream(), framing());
+        return List.of(gossip(), trust(), fees(), slot(), create(), created(), roll(), roots(), stream(), framing());
     }
 
     private static Target<GossipFrame> gossip() {
@@ -153,6 +154,12 @@ final class LayerTargets {
                         encoder.apply(new RollMessage.SliceDigests(Collections.nCopies(256, -9))),
                         encoder.apply(new RollMessage.OwnRecord(Samples.bytes(128, 96))),
                         encoder.apply(new RollMessage.Slices(7, 256, List.of(Samples.bytes(128, 96)))));
+    }
+
+    private static Target<CreatedMessage> created() {
+        return Target.of("created-message", 48, CreatedMessage::decode, "CreatedMessage.decode")
+                .holding(Oracle.canonical(CreatedMessage::encode))
+                .seededWith(new CreatedMessage(7, Samples.hash(113)).encode());
     }
 
     private static Target<CreateMessage> create() {

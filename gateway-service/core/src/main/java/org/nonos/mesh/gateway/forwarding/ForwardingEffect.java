@@ -13,6 +13,9 @@ public sealed interface ForwardingEffect {
     /** To routing: a peer wants a hop of this node. */
     record CreateIn(long request, NodeId peer, byte[] handshake) implements ForwardingEffect {}
 
+    /** To routing: the anchor with which this node has closed a cycle. */
+    record AnchorClosed(long cycle, byte[] anchor) implements ForwardingEffect {}
+
     /** To routing: an EXTEND waits for a link with this node. */
     record LinkWanted(NodeId peer) implements ForwardingEffect {}
 

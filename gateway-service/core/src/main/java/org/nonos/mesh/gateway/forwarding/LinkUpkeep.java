@@ -85,6 +85,8 @@ final class LinkUpkeep {
     }
 
     void closed(long cycle, byte[] closedAnchor) {
+        // Repetitions too: routing may have started since.
+        circuits.emit(new ForwardingEffect.AnchorClosed(cycle, closedAnchor));
         if (closedAnchor.length == anchor.length && cycle > anchorCycle) {
             anchorCycle = cycle;
             anchor = closedAnchor.clone();

@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.simulation.SimulatedProcess;
@@ -109,6 +110,8 @@ final class SimulatedPlane {
 
     private void carryOut(ForwardingEffect effect) {
         switch (effect) {
+            case ForwardingEffect.AnchorClosed(long cycle, byte[] anchor) ->
+                routing.accept(new RoutingInput.CycleClosed(cycle, Bytes32.of(anchor)));
             case ForwardingEffect.LinkWanted(NodeId peer) -> routing.accept(new RoutingInput.LinkWanted(peer));
             case ForwardingEffect.RecordWanted(NodeId peer) -> routing.accept(new RoutingInput.RecordWanted(peer));
             case ForwardingEffect.OriginDialled(long handle, byte[] record) ->

@@ -1,20 +1,14 @@
 package org.nonos.mesh.gateway.service.forwarding;
 
 import io.grpc.Context;
-import io.grpc.stub.StreamObserver;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
-import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Gives circuits back to routing. */
 final class CircuitReturn {
-
-    private static final Logger LOG = LoggerFactory.getLogger(CircuitReturn.class);
 
     private CircuitReturn() {}
 
@@ -24,19 +18,8 @@ final class CircuitReturn {
                 .setHandle(handle)
                 .setFailure(outcome.code())
                 .build();
+        // Where routing is away, its circuits are too.
         Context.ROOT.run(() -> RoutingGrpc.newStub(channels.to(Layer.ROUTING))
-                .releaseCircuit(request, new StreamObserver<Empty>() {
-                    @Override
-                    public void onNext(Empty value) {}
-
-                    @Override
-                    public void onError(Throwable error) {
-                        // Where routing is away, its circuits are too.
-                        LOG.debug("circuit {} could not be given back: {}", handle, error.toString());
-                    }
-
-                    @Override
-                    public void onCompleted() {}
-                }));
+                .releaseCircuit(request, new IgnoredReply("circuit " + handle + " could not be given back")));
     }
 }

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.forwarding;
 
+import com.google.protobuf.ByteString;
+import io.grpc.Context;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -8,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.local.routing.RoutingGrpc;
+import org.nonos.mesh.local.routing.SetAnchorRequest;
 import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -47,7 +51,14 @@ public final class GatewayOutside implements ForwardingLoop.Outside {
     @Override
     public void toRouting(ForwardingEffect effect) {
         RoutingHandler lines = routing;
-        if (lines != null) {
+        if (effect instanceof ForwardingEffect.AnchorClosed(long cycle, byte[] anchor)) {
+            SetAnchorRequest request = SetAnchorRequest.newBuilder()
+                    .setCycle(cycle)
+                    .setAnchor(ByteString.copyFrom(anchor))
+                    .build();
+            Context.ROOT.run(() -> RoutingGrpc.newStub(channels.to(Layer.ROUTING))
+                    .setAnchor(request, new IgnoredReply("routing has not taken the anchor")));
+        } else if (lines != null) {
             lines.send(effect);
         }
     }

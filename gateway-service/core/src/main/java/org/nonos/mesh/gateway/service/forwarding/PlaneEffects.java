@@ -76,6 +76,7 @@ final class PlaneEffects implements EffectHandler<ForwardingEffect> {
             case ForwardingEffect.KeepQueueShort(NodeId peer) -> links.to(peer).ifPresent(Link::keepQueueShort);
             case ForwardingEffect.Counted(FareCount count) -> outside.toTrust(count);
             case ForwardingEffect.FareWithheld withheld -> outside.toRouting(withheld);
+            case ForwardingEffect.AnchorClosed closed -> outside.toRouting(closed);
             case ForwardingEffect.LinkWanted wanted -> outside.toRouting(wanted);
             case ForwardingEffect.RecordWanted wanted -> outside.toRouting(wanted);
             case ForwardingEffect.OriginDialled dialled -> outside.toRouting(dialled);
