@@ -28,6 +28,7 @@ import org.nonos.mesh.local.routing.AcquireSetRequest;
 import org.nonos.mesh.local.routing.AcquireSetResponse;
 import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
+import org.nonos.mesh.local.routing.SetAnchorRequest;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -48,6 +49,7 @@ final class FakeRouting extends RoutingGrpc.RoutingImplBase implements StreamObs
     /** Destinations of sets that are refused, each with routing's description. */
     final Map<NodeId, String> refused = new ConcurrentHashMap<>();
 
+    final Queue<SetAnchorRequest> anchors = new ConcurrentLinkedQueue<>();
     final AtomicLong acquired = new AtomicLong();
     final BlockingQueue<CircuitDown> closed = new LinkedBlockingQueue<>();
     private final BlockingQueue<CircuitDown> answers = new LinkedBlockingQueue<>();
@@ -161,6 +163,13 @@ final class FakeRouting extends RoutingGrpc.RoutingImplBase implements StreamObs
                     .setDestroy(DestroyOrigin.newBuilder().setHandle(handle).setReason("test"))
                     .build());
         }
+    }
+
+    @Override
+    public void setAnchor(SetAnchorRequest request, StreamObserver<Empty> response) {
+        anchors.add(request);
+        response.onNext(Empty.getDefaultInstance());
+        response.onCompleted();
     }
 
     @Override

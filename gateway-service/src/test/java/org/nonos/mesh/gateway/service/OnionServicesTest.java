@@ -34,6 +34,8 @@ import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordsRequest;
 import org.nonos.mesh.local.discovery.RecordsResponse;
+import org.nonos.mesh.local.gateway.CloseCycleRequest;
+import org.nonos.mesh.local.routing.SetAnchorRequest;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -290,6 +292,7 @@ class OnionServicesTest {
             assertThat(services(0).all().getFirst().directories()).isLessThan(NODES);
             assertThat(routing[0].setsAsked)
                     .anyMatch(asked -> asked.getPurpose().equals("directory")
+                            && asked.getHostedService().equals(id)
                             && asked.getDestinations(0).equals(TestGateway.bytes(node[0].id)));
 
             routing[0].refused.put(node[0].id, "destination-self: too few links");
@@ -299,6 +302,22 @@ class OnionServicesTest {
         } finally {
             routing[0].refused.clear();
         }
+    }
+
+    @Test
+    void routingHearsOfEachAnchor() {
+        ByteString anchor = ByteString.copyFrom(stranger());
+        node[0].blocking()
+                .closeCycle(CloseCycleRequest.newBuilder()
+                        .setCycle(7)
+                        .setAnchor(anchor)
+                        .build());
+        TestGateway.await(
+                "the anchor",
+                () -> routing[0].anchors.contains(SetAnchorRequest.newBuilder()
+                        .setCycle(7)
+                        .setAnchor(anchor)
+                        .build()));
     }
 
     @Test

@@ -24,8 +24,11 @@ import org.nonos.mesh.local.routing.AcquireSetRequest;
 import org.nonos.mesh.local.routing.AcquireSetResponse;
 import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
+import org.nonos.mesh.local.routing.SetAnchorRequest;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.routing.CreatedMessage;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -121,7 +124,12 @@ class RoutingShellTest {
     void thisNodeAnswersAPeerThatWantsItAsAHop() {
         acquire(StandInMesh.id(3).toArray());
         await(mesh::ownAnchorTold);
+        stub().setAnchor(SetAnchorRequest.newBuilder()
+                .setCycle(7)
+                .setAnchor(bytes(1))
+                .build());
         assertThat(mesh.askToRelay()).isEqualTo("installed");
+        assertThat(mesh.relayMessage()).isEqualTo(new CreatedMessage(7, Bytes32.of(bytes(1).toByteArray())));
     }
 
     @Test

@@ -60,6 +60,7 @@ import org.nonos.mesh.protocol.topology.LinkState;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.CreatedMessage;
 
 /** Node 0 is the one under test; 1 to 3 are peers that this stand-in plays, all linked with each other. */
 final class StandInMesh {
@@ -72,6 +73,8 @@ final class StandInMesh {
     private final List<ByteString> linkStates = new CopyOnWriteArrayList<>();
     private final BlockingQueue<String> relayAnswers = new ArrayBlockingQueue<>(16);
     private volatile StreamObserver<CircuitDown> line;
+    private volatile CircuitHandshake.Pending relayHandshake;
+    private volatile byte[] relayReply;
     private final List<String> dialled = new CopyOnWriteArrayList<>();
     private final List<ByteString> refusedLinks = new CopyOnWriteArrayList<>();
     private volatile boolean broken;
@@ -164,8 +167,8 @@ final class StandInMesh {
         OnionKeys target = OnionKeys.of(id(0), key(0).deriveSecret("onion-key/" + period));
         long minute = System.currentTimeMillis() / 60_000;
         byte[] message = {1, (byte) (minute >>> 24), (byte) (minute >>> 16), (byte) (minute >>> 8), (byte) minute};
-        byte[] request = ok(handshake.begin(id(0), target.publicKey(), message, boundTo(anchor(0))))
-                .request();
+        relayHandshake = ok(handshake.begin(id(0), target.publicKey(), message, boundTo(anchor(0))));
+        byte[] request = relayHandshake.request();
         line.onNext(CircuitDown.newBuilder()
                 .setCreateIn(CreateIn.newBuilder()
                         .setRequest(1)
@@ -179,6 +182,12 @@ final class StandInMesh {
             Thread.currentThread().interrupt();
             return "interrupted";
         }
+    }
+
+    /** What came with the answer to {@link #askToRelay}. */
+    CreatedMessage relayMessage() {
+        return ok(
+                CreatedMessage.decode(ok(relayHandshake.finish(relayReply, 32)).message()));
     }
 
     BindableService gateway() {
@@ -275,7 +284,10 @@ final class StandInMesh {
             case INSTALL_HOP -> hops.merge(message.getInstallHop().getHandle(), 1, Integer::sum);
             case REFUSE_LINK -> refusedLinks.add(message.getRefuseLink());
             case READY -> ready.add(message.getReady().getHandle());
-            case INSTALL_RELAY -> relayAnswers.add("installed");
+            case INSTALL_RELAY -> {
+                relayReply = message.getInstallRelay().getReply().toByteArray();
+                relayAnswers.add("installed");
+            }
             case REFUSE_RELAY -> relayAnswers.add(message.getRefuseRelay().getReason());
             default -> {}
         }
