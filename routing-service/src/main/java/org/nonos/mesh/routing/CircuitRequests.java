@@ -160,7 +160,11 @@ final class CircuitRequests {
     }
 
     void answered(long handle, byte[] reply, boolean extended, Clocks clocks, Effects<RoutingEffect> out) {
+        boolean atLimit = builder.size() >= limits.maxBuilding();
         settle(builder.answered(handle, reply, extended, clocks, out), clocks, out);
+        if (atLimit && builder.size() < limits.maxBuilding()) {
+            serveWaiting(clocks, out);
+        }
     }
 
     void dialled(RoutingInput.OriginDialled dialled, Clocks clocks, Effects<RoutingEffect> out) {

@@ -1,8 +1,9 @@
 package org.nonos.mesh.rendezvous;
 
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.OnionKeys;
@@ -33,7 +34,9 @@ final class IntroductionHandler {
     private final RandomGenerator random;
     private final CircuitHandshake handshake;
     private final ReplayFilter replays;
-    private final List<RequestTable<HostEffect>.Request> joining = new ArrayList<>();
+
+    /** By cookie. */
+    private final Map<Bytes32, RequestTable<HostEffect>.Request> joining = new LinkedHashMap<>();
 
     IntroductionHandler(
             ExposedService service,
@@ -55,7 +58,7 @@ final class IntroductionHandler {
      * @param keys of the introduction point by which they came
      */
     void answer(byte[] request, OnionKeys keys, Clocks now, Effects<HostEffect> out) {
-        joining.removeIf(join -> !join.isOpen());
+        joining.values().removeIf(join -> !join.isOpen());
         if (joining.size() >= MAX_JOINING) {
             return;
         }
@@ -94,18 +97,22 @@ final class IntroductionHandler {
         // With the service's id, or a ticket would show that two services have one host.
         String isolation = "join/" + service.id() + "/"
                 + Hashes.domain("service-ticket", ticket.toArray()).hex();
-        joining.add(requests.send(
-                new StreamRoute(introduction.rendezvous(), isolation, service),
-                new ServiceRequest.Join(introduction.cookie()),
-                now.steadyMicros() + JOIN_MICROS,
-                (joined, then, effects) -> {
-                    joined.sendFrame(answer.reply(), effects);
-                    RecordKeys keys = RecordKeys.ofService(answer.keyMaterial());
-                    effects.add(new HostEffect.Serve(joined.release(), keys, service, purpose(introduction.port())));
-                },
-                (failure, then, effects) -> effects.add(new HostEffect.Setback("a rendezvous failed", failure)),
-                now,
-                out));
+        // A client repeats an introduction when the service is slow; a second circuit would slow it more.
+        joining.computeIfAbsent(
+                introduction.cookie(),
+                _ -> requests.send(
+                        new StreamRoute(introduction.rendezvous(), isolation, service),
+                        new ServiceRequest.Join(introduction.cookie()),
+                        now.steadyMicros() + JOIN_MICROS,
+                        (joined, then, effects) -> {
+                            joined.sendFrame(answer.reply(), effects);
+                            RecordKeys keys = RecordKeys.ofService(answer.keyMaterial());
+                            effects.add(new HostEffect.Serve(
+                                    joined.release(), keys, service, purpose(introduction.port())));
+                        },
+                        (failure, then, effects) -> effects.add(new HostEffect.Setback("a rendezvous failed", failure)),
+                        now,
+                        out));
     }
 
     private Purpose purpose(int port) {
@@ -116,6 +123,6 @@ final class IntroductionHandler {
     }
 
     void close(Effects<HostEffect> out) {
-        joining.forEach(join -> join.close(out));
+        joining.values().forEach(join -> join.close(out));
     }
 }

@@ -125,6 +125,8 @@ class ChurnAndLoadTest {
         mesh.lost = sent -> sent.request() instanceof Join
                 && sent.route().node().equals(circuits(Await.class).getFirst().node());
         assertAllConnect(1, 0, _ -> "visitor");
+        assertThat(mesh.sent(Introduce.class).size()).isGreaterThan(2);
+        assertThat(mesh.sent(Join.class).size()).as("one for each cookie").isEqualTo(2);
     }
 
     @Test
