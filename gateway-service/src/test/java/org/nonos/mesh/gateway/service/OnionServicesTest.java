@@ -18,9 +18,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,14 +30,22 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.expose.OnionServices;
+import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
+import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.local.discovery.RecordsRequest;
 import org.nonos.mesh.local.discovery.RecordsResponse;
 import org.nonos.mesh.local.gateway.CloseCycleRequest;
 import org.nonos.mesh.local.routing.SetAnchorRequest;
+import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.protocol.discovery.Capability;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
+import org.nonos.mesh.protocol.discovery.NodeRecord;
+import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -60,6 +70,34 @@ class OnionServicesTest {
 
     /** Knows all nodes of the test. */
     private final class Records extends DiscoveryGrpc.DiscoveryImplBase {
+
+        private final int own;
+
+        Records(int own) {
+            this.own = own;
+        }
+
+        /** Only nodes 1 and 4 offer to relay. */
+        private ByteString signedRecord(TestGateway of) {
+            long capabilities = of == node[1] || of == node[4] ? Capability.bits(Set.of(Capability.RELAY)) : 0;
+            NodeFacts facts = new NodeFacts(of.id, 0, capabilities, List.of(), 0, 0, null, null, null);
+            return ByteString.copyFrom(NodeRecord.sign(
+                            facts,
+                            new Stamp(1, 1, 7_200),
+                            null,
+                            of.context.getBean(IdentityCustody.class).key())
+                    .encode());
+        }
+
+        @Override
+        public void watchSelf(Empty request, StreamObserver<RecordChange> changes) {
+            if (node[own] != null) {
+                changes.onNext(RecordChange.newBuilder()
+                        .setRecord(NodeRecordView.newBuilder().setSignedRecord(signedRecord(node[own])))
+                        .build());
+            }
+        }
+
         @Override
         public void records(RecordsRequest request, StreamObserver<RecordsResponse> answer) {
             RecordsResponse.Builder all = RecordsResponse.newBuilder();
@@ -67,6 +105,7 @@ class OnionServicesTest {
                 if (gateway != null) {
                     all.addRecords(NodeRecordView.newBuilder()
                             .setNodeId(TestGateway.bytes(gateway.id))
+                            .setSignedRecord(signedRecord(gateway))
                             .setOnionKemKey(ByteString.copyFromUtf8("k")));
                 }
             }
@@ -81,7 +120,7 @@ class OnionServicesTest {
         Thread.ofVirtual().start(this::echo);
         for (int i = 0; i < NODES; i++) {
             routing[i] = new FakeRouting();
-            LocalService discovery = new LocalService(Layer.DISCOVERY, new Records());
+            LocalService discovery = new LocalService(Layer.DISCOVERY, new Records(i));
             Path data = temp.resolve("node" + i);
             // Only the host is asked over REST.
             node[i] = i == 1
@@ -302,6 +341,25 @@ class OnionServicesTest {
         } finally {
             routing[0].refused.clear();
         }
+    }
+
+    @Test
+    void onlyRelaysAreRendezvousPoints() throws IOException {
+        ExposeHandler.View service = expose(2, List.of());
+        ServiceAddress address =
+                ServiceAddress.parse(service.address()).asOptional().orElseThrow();
+        for (int i = 0; i < 8; i++) {
+            node[0].context
+                    .getBean(OnionServices.class)
+                    .connect(address, 81, "visitor" + i, Set.of(), System.nanoTime() + TimeUnit.MINUTES.toNanos(1))
+                    .fail(EndReason.FAILED);
+        }
+        assertThat(routing[0].setsAsked)
+                .filteredOn(asked -> asked.getPurpose().equals("client-rendezvous"))
+                .extracting(asked -> asked.getDestinations(0))
+                .isNotEmpty()
+                .isSubsetOf(TestGateway.bytes(node[1].id), TestGateway.bytes(node[4].id));
+        assertThat(services(2).remove(service.service().id())).isTrue();
     }
 
     @Test

@@ -1,13 +1,24 @@
 package org.nonos.mesh.gateway.service.expose;
 
+import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
+import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.local.discovery.RecordsRequest;
+import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.protocol.discovery.Capability;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
+import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 
@@ -20,10 +31,15 @@ final class MeshNodes {
     private final NodeId self;
     private final LocalChannels channels;
     private final Consumer<List<NodeId>> told;
+    private final Consumer<Set<NodeId>> nonRelays;
     private volatile long freshUntilNanos = System.nanoTime();
 
-    /** @param told gets them whenever discovery was asked, without this node */
-    MeshNodes(NodeId self, LocalChannels channels, Consumer<List<NodeId>> told) {
+    /**
+     * @param told gets them whenever discovery was asked, without this node
+     * @param nonRelays gets those that do not offer to relay; this node may be one
+     */
+    MeshNodes(NodeId self, LocalChannels channels, Consumer<List<NodeId>> told, Consumer<Set<NodeId>> nonRelays) {
+        this.nonRelays = nonRelays;
         this.self = self;
         this.channels = channels;
         this.told = told;
@@ -33,21 +49,45 @@ final class MeshNodes {
     synchronized void update() {
         if (isOld()) {
             try {
-                List<NodeId> others = DiscoveryGrpc.newBlockingStub(channels.to(Layer.DISCOVERY))
-                        .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS)
-                        .records(RecordsRequest.getDefaultInstance())
-                        .getRecordsList()
-                        .stream()
+                DiscoveryGrpc.DiscoveryBlockingStub discovery = DiscoveryGrpc.newBlockingStub(
+                                channels.to(Layer.DISCOVERY))
+                        .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS);
+                List<NodeRecordView> records =
+                        discovery.records(RecordsRequest.getDefaultInstance()).getRecordsList();
+                List<NodeId> others = records.stream()
                         .filter(record -> !record.getOnionKemKey().isEmpty())
                         .map(NodeRecordView::getNodeId)
                         .flatMap(id -> NodeId.decode(id.toByteArray()).asOptional().stream())
                         .filter(id -> !id.equals(self))
                         .toList();
                 told.accept(others);
+                nonRelays.accept(nonRelaysAmong(Stream.concat(records.stream(), ownRecord(discovery).stream())));
             } catch (StatusRuntimeException e) {
                 // Discovery is away: its last word stands.
             }
             freshUntilNanos = System.nanoTime() + FRESH_NANOS;
+        }
+    }
+
+    private static Set<NodeId> nonRelaysAmong(Stream<NodeRecordView> records) {
+        return records.flatMap(view -> NodeRecord.peek(view.getSignedRecord().toByteArray()).asOptional().stream())
+                .map(record -> record.claim().facts())
+                .filter(facts -> !Capability.RELAY.in(facts.capabilities()))
+                .map(NodeFacts::nodeId)
+                .collect(Collectors.toSet());
+    }
+
+    /** The first answer of a watch, which is then cancelled. */
+    private static Optional<NodeRecordView> ownRecord(DiscoveryGrpc.DiscoveryBlockingStub discovery) {
+        Context.CancellableContext call = Context.current().withCancellation();
+        Context previous = call.attach();
+        try {
+            Iterator<RecordChange> changes = discovery.watchSelf(Empty.getDefaultInstance());
+            return changes.hasNext() ? Optional.of(changes.next().getRecord()) : Optional.empty();
+        } catch (StatusRuntimeException e) {
+            return Optional.empty();
+        } finally {
+            call.detachAndCancel(previous, null);
         }
     }
 

@@ -17,6 +17,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.onionservice.ClientKey;
 import org.nonos.mesh.rendezvous.ClientCore;
+import org.nonos.mesh.rendezvous.ClientInput;
 import org.nonos.mesh.rendezvous.ExposedService;
 import org.nonos.mesh.rendezvous.HostCore;
 import org.nonos.mesh.rendezvous.ReachableNodes;
@@ -63,7 +64,8 @@ public final class OnionServices implements AutoCloseable {
         this.targets = new LocalTarget(limits.maxServiceConnections(), streams, loop);
         this.host = new HostService(new HostCore(identity.nodeId(), realmTag, random), runner, dialer, targets);
         this.client = new ClientService(new ClientCore(identity.nodeId(), realmTag, random), runner, dialer);
-        this.nodes = new MeshNodes(identity.nodeId(), channels, this::know);
+        this.nodes = new MeshNodes(
+                identity.nodeId(), channels, this::know, ids -> client.tell(new ClientInput.NonRelays(ids)));
     }
 
     private void know(List<NodeId> others) {
