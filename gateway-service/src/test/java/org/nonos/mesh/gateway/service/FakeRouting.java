@@ -195,7 +195,10 @@ final class FakeRouting extends RoutingGrpc.RoutingImplBase implements StreamObs
                         .build());
             case CREATED, EXTENDED -> answers.add(message);
             case CLOSED -> {
-                answers.add(message);
+                // The end of another circuit is no answer for the one being built.
+                if (message.getClosed().getHandle() == handles.get()) {
+                    answers.add(message);
+                }
                 closed.add(message);
             }
             default -> {}

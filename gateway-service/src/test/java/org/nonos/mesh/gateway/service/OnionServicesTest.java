@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.expose.OnionServices;
+import org.nonos.mesh.gateway.service.forwarding.MeshStream;
+import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.kit.local.LocalService;
@@ -42,6 +46,7 @@ import org.nonos.mesh.local.gateway.CloseCycleRequest;
 import org.nonos.mesh.local.routing.SetAnchorRequest;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
@@ -51,6 +56,7 @@ import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.rendezvous.ServiceRequest;
 
 /** Five gateways, each linked to each: a service of one is reached from another without either knowing where. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -360,6 +366,29 @@ class OnionServicesTest {
                 .isNotEmpty()
                 .isSubsetOf(TestGateway.bytes(node[1].id), TestGateway.bytes(node[4].id));
         assertThat(services(2).remove(service.service().id())).isTrue();
+    }
+
+    @Test
+    void aStreamThatIsCancelledDoesNotFailAnotherThatWaitsForItsCircuit() throws Exception {
+        SharedCircuits circuits = node[0].context.getBean(SharedCircuits.class);
+        SharedCircuits.Key key = new SharedCircuits.Key(node[1].id, CircuitPurpose.DIRECTORY, "both", "cancelled");
+        Callable<MeshStream> open = () ->
+                circuits.open(key, ServiceRequest.SERVICE, Set.of(), System.nanoTime() + TimeUnit.MINUTES.toNanos(2));
+        FutureTask<MeshStream> second = new FutureTask<>(open);
+        // Routing builds nothing meanwhile.
+        synchronized (routing[0]) {
+            Thread first = Thread.ofVirtual().start(new FutureTask<>(open));
+            TestGateway.await(
+                    "the request",
+                    () -> routing[0].setsAsked.stream()
+                            .anyMatch(asked -> asked.getHostedService().equals("cancelled")));
+            Thread waiting = Thread.ofVirtual().start(second);
+            TestGateway.await("the second stream", () -> waiting.getState() == Thread.State.TIMED_WAITING);
+            first.interrupt();
+            first.join();
+        }
+        assertThat(second.get().carrier().relays()).hasSize(2);
+        second.get().fail(EndReason.FAILED);
     }
 
     @Test

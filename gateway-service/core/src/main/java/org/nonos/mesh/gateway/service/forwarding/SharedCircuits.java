@@ -60,6 +60,9 @@ public final class SharedCircuits {
         /** A stream on it waited in vain. */
         boolean silent;
 
+        /** The stream that asked for the circuit was cancelled, which says nothing of the destination. */
+        volatile boolean cancelled;
+
         long idleSinceNanos = System.nanoTime();
 
         Share(Key key, long number) {
@@ -135,7 +138,9 @@ public final class SharedCircuits {
             } catch (NoCircuit e) {
                 breakOff(share);
                 giveBack(share, EndReason.FAILED);
-                throw e.failure;
+                if (!share.cancelled || Thread.currentThread().isInterrupted()) {
+                    throw e.failure;
+                }
             }
         }
     }
@@ -224,6 +229,7 @@ public final class SharedCircuits {
                     .getLegs(0);
             share.circuit.complete(new Circuit(given.getHandle(), carrier(given)));
         } catch (StatusRuntimeException e) {
+            share.cancelled = Thread.currentThread().isInterrupted();
             share.circuit.completeExceptionally(failure(e.getStatus()));
         }
     }
