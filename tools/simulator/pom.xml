@@ -25,6 +25,10 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-proof</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-rendezvous</artifactId>
+    </dependency>
     <!-- Of the services their protocol code alone: no Spring runs here. -->
     <dependency>
       <groupId>org.nonos.mesh</groupId>

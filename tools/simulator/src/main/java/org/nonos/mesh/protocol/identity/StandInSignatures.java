@@ -1,5 +1,6 @@
 package org.nonos.mesh.protocol.identity;
 
+import java.util.Arrays;
 import java.util.function.Supplier;
 import org.nonos.mesh.simulator.hash.FastHash;
 
@@ -8,6 +9,11 @@ import org.nonos.mesh.simulator.hash.FastHash;
  * of another key or message, or a changed one, is as false as with Ed25519.
  */
 public final class StandInSignatures implements SignatureScheme {
+
+    /** Blinded keys sign with arithmetic of their own, so their signatures are real. */
+    private static final byte[] DESCRIPTOR = Signatures.signedBytes(SignatureDomain.SERVICE_DESCRIPTOR, new byte[0]);
+
+    private final SignatureScheme real = SignatureScheme.current();
 
     private StandInSignatures() {}
 
@@ -25,7 +31,10 @@ public final class StandInSignatures implements SignatureScheme {
 
     @Override
     public boolean verify(byte[] publicKey, byte[] signature, byte[] signedBytes) {
-        return java.util.Arrays.equals(signature, sign(publicKey, publicKey, signedBytes));
+        if (Arrays.mismatch(DESCRIPTOR, signedBytes) == DESCRIPTOR.length) {
+            return real.verify(publicKey, signature, signedBytes);
+        }
+        return Arrays.equals(signature, sign(publicKey, publicKey, signedBytes));
     }
 
     private static long nameOf(byte[] publicKey, byte[] signedBytes) {

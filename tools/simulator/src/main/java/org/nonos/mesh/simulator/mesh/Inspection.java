@@ -2,9 +2,13 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.routing.RoutingInput;
+import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.Reply;
@@ -35,6 +39,24 @@ final class Inspection {
                 node.penalties().forEach(result::refused);
             }
         }
+    }
+
+    /** Unless a hop has not run for a cycle yet, or its clock is half a cycle from the origin's. */
+    void checkAnchors(SimulatedNode origin, long handle, long cycleMillis) {
+        Predicate<NodeId> canProve = id -> origin.network()
+                .find(id)
+                .filter(hop ->
+                        hop.upSinceMillis() + cycleMillis + RoutingLimits.DEFAULT.acquireMillis() < time.nowMillis())
+                .filter(hop ->
+                        2 * Math.abs(hop.clocks().wallMillis() - origin.clocks().wallMillis()) < cycleMillis)
+                .isPresent();
+        origin.program().routing(new RoutingInput.Describe(view -> {
+            view.circuits().stream()
+                    .filter(it ->
+                            it.handle() == handle && it.path().hops().stream().allMatch(canProve))
+                    .forEach(it -> result.look(Invariant.PROVEN, it.proven(), origin::toString));
+            return true;
+        }));
     }
 
     /** Rings and trust, between any two that reach each other. */
@@ -74,6 +96,7 @@ final class Inspection {
 
     /** Nodes that have been running for so long know of all these capsules that one of them holds. */
     void compareCatalogues(List<Operators.Holding> holdings, long upForMillis) {
+        result.expect(Invariant.HEALED);
         List<SimulatedNode> running = population.honest(upForMillis);
         for (Operators.Holding it : holdings) {
             if (running.contains(it.node())) {
@@ -94,6 +117,7 @@ final class Inspection {
 
     /** Kills all, starts one at a time so that nobody can remind it, and asks it for what it has acknowledged. */
     void findAgain(List<Operators.Holding> acknowledged) {
+        result.expect(Invariant.KEPT);
         List<SimulatedNode> nodes = List.copyOf(population.all());
         nodes.forEach(SimulatedNode::kill);
         for (SimulatedNode node : nodes) {

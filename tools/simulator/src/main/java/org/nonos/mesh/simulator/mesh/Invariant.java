@@ -5,7 +5,9 @@ enum Invariant {
     KEPT("what a node acknowledged is there after it starts again", 1),
     HEARD("word of a capsule reaches a linked node in time", 0.99),
     FOUND("a capsule that others keep is found within 10 s", 0.99),
-    FETCHED("a capsule that somebody holds is fetched at the first try", 0.99),
+    FETCHED("a capsule that somebody holds is fetched within 30 s", 0.99),
+    VISITED("a hidden service whose host runs answers within 30 s", 0.99),
+    PROVEN("a circuit has a fresh anchor of each hop", 1),
     UNCHANGED("what is fetched is what was published", 1),
     HEALED("ten minutes after a partition all know of all capsules", 1),
     RING("a ring that one node accepts is accepted by another", 0.9),
@@ -25,6 +27,6 @@ enum Invariant {
     }
 
     boolean holds(long good, long all) {
-        return good >= least * all;
+        return all > 0 && good >= least * all;
     }
 }

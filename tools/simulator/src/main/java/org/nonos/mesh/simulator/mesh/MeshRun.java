@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongPredicate;
@@ -22,6 +23,7 @@ final class MeshRun {
     private final Churn churn;
     private final Operators operators;
     private final Inspection inspection;
+    private final Visitors visitors;
     private int partitions;
 
     MeshRun(RunPlan plan) {
@@ -33,6 +35,12 @@ final class MeshRun {
         this.churn = new Churn(population, time, random.split());
         this.operators = new Operators(population, time, random.split(), result);
         this.inspection = new Inspection(population, time, result);
+        this.visitors = new Visitors(population, time, random.split(), result.visits());
+        network.observeCircuits((origin, handle) ->
+                inspection.checkAnchors(origin, handle, plan.settings().cycles().lengthMillis()));
+        // These are expected once the run gives occasion for them.
+        EnumSet.complementOf(EnumSet.of(Invariant.KEPT, Invariant.FOUND, Invariant.HEALED, Invariant.VISITED))
+                .forEach(result::expect);
     }
 
     /** @param goesOn asked after each simulated hour, with its number; a run that ends there is the run of that length */
@@ -47,7 +55,12 @@ final class MeshRun {
         do {
             time.passMillis(Math.min(HOUR_MILLIS, plan.millis() - time.nowMillis()));
         } while (time.nowMillis() < plan.millis() && goesOn.test(time.nowMillis() / HOUR_MILLIS));
+        result.fetches().abandonOpen();
+        result.visits().abandonOpen();
         inspection.count();
+        if (result.radii().at(1) > 0) {
+            result.expect(Invariant.FOUND);
+        }
         inspection.compareViews();
         return result;
     }
@@ -77,6 +90,19 @@ final class MeshRun {
             case Scenario.Kill(double share, long forMillis) ->
                 population.some(share).forEach(node -> population.stopFor(node, forMillis));
             case Scenario.Leave(double share) -> population.some(share).forEach(population::leave);
+            case Scenario.Vanish(double share) ->
+                population.some(share).forEach(node -> {
+                    network.unplug(node);
+                    population.leave(node);
+                });
+            case Scenario.CutLinks(double share) -> network.cutLinks(share);
+            case Scenario.LimitUplinks(double share, int kilobytesPerSecond) ->
+                population.some(share).forEach(node -> node.limitUplink(1_000L * kilobytesPerSecond));
+            case Scenario.Host(int count) -> visitors.host(count);
+            case Scenario.Visit(int count, long withinMillis) -> {
+                result.expect(Invariant.VISITED);
+                visitors.visit(count, withinMillis);
+            }
             case Scenario.Join(int count, Conduct conduct) -> population.join(count, conduct);
             case Scenario.SetClocks(double share, long byMillis) ->
                 population.some(share).forEach(node -> node.moveClock(byMillis));

@@ -2,10 +2,13 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.discovery.BeaconTiming;
 import org.nonos.mesh.discovery.DiscoveryCore;
 import org.nonos.mesh.discovery.DiscoveryEffect;
@@ -49,6 +52,7 @@ import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rendezvous.ServiceRequest;
 import org.nonos.mesh.routing.RoutingCore;
 import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingInput;
@@ -96,6 +100,8 @@ final class NodeProgram {
     private final StateSide state;
     private final Map<NodeId, TrustScore> scores = new HashMap<>();
 
+    private final Set<NodeId> reachable = new LinkedHashSet<>();
+    private @Nullable ServiceSide services;
     private Storers storers = Storers.NONE;
 
     NodeProgram(SimulatedNode node, MeshSettings settings, SimulatedProcess process) {
@@ -121,10 +127,42 @@ final class NodeProgram {
                 planeCore(),
                 process,
                 node.links(),
-                routing::tell,
+                this::fromPlane,
                 count -> fees(new FeeInput.Counted(count)),
-                (stream, service) ->
-                        service.equals(Download.SERVICE) ? Download.serve(this, stream) : state.serve(stream));
+                this::serve);
+    }
+
+    private void fromPlane(RoutingInput input) {
+        if (services != null && input instanceof RoutingInput.CircuitClosed closed) {
+            services.circuits().closed(closed.handle());
+        }
+        if (!(input instanceof RoutingInput.CycleClosed && settings.fault() == PlantedFault.UNTOLD_ANCHOR)) {
+            routing.tell(input);
+        }
+    }
+
+    private SimulatedStream.Listener serve(long stream, String service) {
+        return switch (service) {
+            case Download.SERVICE -> Download.serve(this, stream);
+            case ServiceRequest.SERVICE -> services().accept(stream);
+            default -> state.serve(stream);
+        };
+    }
+
+    /** Started when first needed. */
+    ServiceSide services() {
+        if (services == null) {
+            services = new ServiceSide(node, process);
+            services.know(reachable);
+        }
+        return services;
+    }
+
+    private void setReachable(NodeId id, boolean hasOnionKey) {
+        boolean changed = hasOnionKey ? reachable.add(id) : reachable.remove(id);
+        if (changed && services != null) {
+            services.know(reachable);
+        }
     }
 
     private <I, E> SimulatedLoop<I, E> loop(Layer layer, LayerCore<I, E> core, Consumer<E> carryOut) {
@@ -224,6 +262,7 @@ final class NodeProgram {
         discovery.tell(new DiscoveryInput.Advertise(null, null, prover.proofKey(), null, null, null));
         trust.repeat(new TrustInput.Tick(), TrustSettings.TICK_MILLIS);
         routing.repeat(new RoutingInput.Tick(), 250);
+        node.exposed().forEach(service -> services().expose(service));
     }
 
     /** Keys last a week; they are told again each day. */
@@ -284,7 +323,9 @@ final class NodeProgram {
     }
 
     void cellsIn(NodeId peer, byte[][] cells) {
-        plane.cells(peer, cells);
+        if (settings.fault() != PlantedFault.DROPPED_CELLS) {
+            plane.cells(peer, cells);
+        }
     }
 
     // For the layers
@@ -397,6 +438,7 @@ final class NodeProgram {
             }
             case DiscoveryEffect.Removed(NodeId gone) -> {
                 routing.tell(new RoutingInput.RecordGone(gone));
+                setReachable(gone, false);
                 trust.tell(new TrustInput.KeyGone(gone));
             }
             case DiscoveryEffect.Wake it ->
@@ -420,6 +462,7 @@ final class NodeProgram {
         }
         routing.tell(new RoutingInput.RecordSeen(
                 id, both, view.endpoints(), view.facts().capabilities()));
+        setReachable(id, both.length > 0);
         NodeId introducer = view.introducer();
         if (introducer != null) {
             routing.tell(new RoutingInput.Introduced(id, introducer));
@@ -485,6 +528,9 @@ final class NodeProgram {
     }
 
     private void carryOut(RoutingEffect effect) {
+        if (effect instanceof RoutingEffect.OriginReady ready) {
+            node.network().circuitBuilt(node, ready.handle());
+        }
         if (plane.carryOut(effect)) {
             return;
         }

@@ -131,21 +131,28 @@ final class Operators {
 
     /** Somebody fetches one of the capsules that it lacks and a node within its reach holds. */
     void fetch() {
+        if (stopped) {
+            return;
+        }
+        result.fetches().plan();
         List<SimulatedNode> running = expecting() ? population.honest(FETCH_DELAY_MILLIS) : List.of();
         Set<SimulatedNode> holders = new HashSet<>(running);
         any(running)
-                .ifPresent(reader -> any(acknowledged.stream()
-                                .filter(it -> it.sinceMillis() + FETCH_DELAY_MILLIS <= time.nowMillis())
-                                .filter(it -> holders.contains(it.node()) && reader.reaches(it.node()))
-                                .map(Holding::capsule)
-                                .distinct()
-                                .filter(capsule -> !reader.content().isWhole(capsule))
-                                .toList())
-                        .ifPresent(capsule -> fetch(reader, capsule)));
+                .ifPresentOrElse(
+                        reader -> any(acknowledged.stream()
+                                        .filter(it -> it.sinceMillis() + FETCH_DELAY_MILLIS <= time.nowMillis())
+                                        .filter(it -> holders.contains(it.node()) && reader.reaches(it.node()))
+                                        .map(Holding::capsule)
+                                        .distinct()
+                                        .filter(capsule -> !reader.content().isWhole(capsule))
+                                        .toList())
+                                .ifPresentOrElse(capsule -> fetch(reader, capsule), result.fetches()::skip),
+                        result.fetches()::skip);
     }
 
     private void fetch(SimulatedNode reader, Bytes32 capsule) {
         Holding wanted = new Holding(capsule, reader, time.nowMillis());
+        Attempts.Attempt attempt = result.fetches().begin(reader, time);
         boolean keptElsewhere = !reader.program().keeps(capsule);
         reader.program().state().fetch(capsule, answer -> {
             if (keptElsewhere) {
@@ -157,14 +164,14 @@ final class Operators {
                         reader::toString);
             }
             switch (answer) {
-                case Reply.Given<TransferInfo>(TransferInfo transfer) -> watch(wanted, transfer.transferId());
-                case Reply.Refused<TransferInfo> refusal -> failed(wanted, refusal.sentence());
+                case Reply.Given<TransferInfo>(TransferInfo transfer) -> watch(wanted, transfer.transferId(), attempt);
+                case Reply.Refused<TransferInfo> refusal -> attempt.fail(refusal.sentence());
             }
         });
     }
 
-    /** Nobody waits for a reader that dies. */
-    private void watch(Holding wanted, String transfer) {
+    /** Beyond the attempt's deadline too: what comes late must still be unchanged and kept. */
+    private void watch(Holding wanted, String transfer, Attempts.Attempt attempt) {
         SimulatedNode reader = wanted.node();
         reader.after(
                 LOOK_MICROS,
@@ -175,11 +182,12 @@ final class Operators {
                             .findFirst()
                             .orElseThrow();
                     if (now.state() == TransferState.DONE) {
+                        attempt.succeed();
                         fetched(wanted, tookMillis);
                     } else if (now.state() == TransferState.RUNNING && tookMillis < PATIENCE_MILLIS) {
-                        watch(wanted, transfer);
+                        watch(wanted, transfer, attempt);
                     } else {
-                        failed(wanted, now.failure().isEmpty() ? "no end" : now.failure());
+                        attempt.fail(now.failure().isEmpty() ? "no end" : now.failure());
                     }
                 }));
     }
@@ -187,17 +195,12 @@ final class Operators {
     private void fetched(Holding wanted, long tookMillis) {
         Bytes32 capsule = wanted.capsule();
         SimulatedNode publisher = Objects.requireNonNull(publishers.get(capsule));
-        result.look(Invariant.FETCHED, true, wanted.node()::toString);
+
         result.look(
                 Invariant.UNCHANGED,
                 wanted.node().content().equalsThatOf(publisher.content(), capsule),
                 wanted.node()::toString);
         result.fetchMillis().add(tookMillis);
         acknowledged.add(new Holding(capsule, wanted.node(), time.nowMillis()));
-    }
-
-    private void failed(Holding wanted, String why) {
-        result.look(Invariant.FETCHED, false, () -> wanted.node() + " in hour " + wanted.sinceMillis() / 3_600_000);
-        result.refused(why);
     }
 }

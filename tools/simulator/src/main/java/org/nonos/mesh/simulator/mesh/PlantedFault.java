@@ -16,7 +16,11 @@ enum PlantedFault {
     /** No node tells others of the ring that it proposes. */
     UNTOLD_RING,
     /** Every node states what it learns as the origin of circuits. */
-    PUBLIC_TALLY;
+    PUBLIC_TALLY,
+    /** Every node drops the cells that it receives. */
+    DROPPED_CELLS,
+    /** Routing knows only the anchor in its node's record. */
+    UNTOLD_ANCHOR;
 
     /** The state core of this node, with the fault if it has it. */
     LayerCore<StateInput, StateEffect> plantedIn(LayerCore<StateInput, StateEffect> core, int node) {

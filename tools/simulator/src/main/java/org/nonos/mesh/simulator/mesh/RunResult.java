@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apache.commons.statistics.distribution.BetaDistribution;
 import org.nonos.mesh.protocol.layer.Layer;
 
 /** What a run has shown, and which invariants broke. */
@@ -26,6 +27,8 @@ final class RunResult {
     private final Distribution bytesPerSecond = new Distribution();
     private final Traffic traffic = new Traffic();
     private final Map<Invariant, Tally> tallies = new EnumMap<>(Invariant.class);
+    private final Attempts fetches = new Attempts("fetches", Invariant.FETCHED, this);
+    private final Attempts visits = new Attempts("visits", Invariant.VISITED, this);
     private long nodeMillis = 1;
     private int published;
     private final TrustShares trust = new TrustShares();
@@ -40,6 +43,19 @@ final class RunResult {
         long all;
         long good;
         final Set<String> examples = new LinkedHashSet<>();
+    }
+
+    /** From now on it is broken unless it is sampled. */
+    void expect(Invariant invariant) {
+        tallies.putIfAbsent(invariant, new Tally());
+    }
+
+    Attempts fetches() {
+        return fetches;
+    }
+
+    Attempts visits() {
+        return visits;
     }
 
     void look(Invariant invariant, boolean holds, Supplier<String> example) {
@@ -96,7 +112,7 @@ final class RunResult {
         return trust;
     }
 
-    /** Those that hold less often than they must. */
+    /** Those that hold less often than they must, or were expected and never sampled. */
     List<Invariant> broken() {
         return tallies.entrySet().stream()
                 .filter(it -> !it.getKey().holds(it.getValue().good, it.getValue().all))
@@ -118,6 +134,8 @@ final class RunResult {
             rows.add(times("asked for by place", lookupMillis));
         }
         rows.add(times("fetched", fetchMillis));
+        rows.addAll(fetches.rows());
+        rows.addAll(visits.rows());
         rows.addAll(gossip.rows(nodeMillis));
         rows.add(row("links of a node: fewest, median, most", "%d, %d, %d", links.at(0), links.at(0.5), links.at(1)));
         rows.add(row("sent by a node: median, most", "%d, %d B/s", bytesPerSecond.at(0.5), bytesPerSecond.at(1)));
@@ -137,12 +155,25 @@ final class RunResult {
         refusals.forEach((sentence, times) -> rows.add(row("refused: " + sentence, "%d", times)));
         tallies.forEach((invariant, tally) -> rows.add(row(
                 invariant.sentence(),
-                "%d of %d%s%s",
+                "%d of %d%s%s%s",
                 tally.good,
                 tally.all,
+                confidence(tally),
                 invariant.holds(tally.good, tally.all) ? "" : " **broken**",
                 tally.examples.isEmpty() ? "" : "; not: " + String.join(", ", tally.examples))));
         return rows;
+    }
+
+    /** The one-sided Clopper-Pearson bound, rounded down. */
+    private static String confidence(Tally tally) {
+        if (tally.all == 0) {
+            return ", never sampled";
+        }
+        double bound = tally.good == 0
+                ? 0
+                : BetaDistribution.of((double) tally.good, tally.all - tally.good + 1.0)
+                        .inverseCumulativeProbability(0.05);
+        return String.format(Locale.ROOT, ", at least %.1f %%", Math.floor(1_000 * bound) / 10);
     }
 
     static String times(String what, Distribution millis) {

@@ -22,6 +22,17 @@ record Scenario(List<Happening> happenings) {
 
     record Leave(double share) implements Action {}
 
+    record Vanish(double share) implements Action {}
+
+    /** @param share of all links */
+    record CutLinks(double share) implements Action {}
+
+    record LimitUplinks(double share, int kilobytesPerSecond) implements Action {}
+
+    record Host(int count) implements Action {}
+
+    record Visit(int count, long withinMillis) implements Action {}
+
     record Join(int count, Conduct conduct) implements Action {}
 
     record SetClocks(double share, long byMillis) implements Action {}
@@ -64,6 +75,11 @@ record Scenario(List<Happening> happenings) {
             case EDGES -> new LimitAttackEdges(words.count());
             case PUBLISH -> new Publish(words.count());
             case FETCH -> new Fetch(words.count());
+            case VANISH -> new Vanish(words.share());
+            case CUT -> new CutLinks(words.share());
+            case UPLINK -> new LimitUplinks(words.share(), words.rate());
+            case HOST -> new Host(words.count());
+            case VISIT -> new Visit(words.count(), words.millis());
         };
     }
 
@@ -76,6 +92,11 @@ record Scenario(List<Happening> happenings) {
         CHURN,
         EDGES,
         PUBLISH,
-        FETCH
+        FETCH,
+        VANISH,
+        CUT,
+        UPLINK,
+        HOST,
+        VISIT
     }
 }

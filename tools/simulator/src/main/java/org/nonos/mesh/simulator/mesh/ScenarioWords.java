@@ -53,6 +53,10 @@ final class ScenarioWords {
         return Integer.parseInt(next("\\d{1,4}", "a whole number below 10000", "0"));
     }
 
+    int rate() {
+        return Integer.parseInt(next("[1-9]\\d{0,5}", "kB/s from 1 to 999999", "1"));
+    }
+
     <E extends Enum<E>> E oneOf(E[] all) {
         List<String> names =
                 Arrays.stream(all).map(it -> it.name().toLowerCase(Locale.ROOT)).toList();

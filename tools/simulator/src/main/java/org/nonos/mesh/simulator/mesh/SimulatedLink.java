@@ -1,7 +1,9 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -21,8 +23,11 @@ final class SimulatedLink {
     private long capBytesPerSecond;
     private boolean full;
 
+    /** Until what was sent last has left the sender's line. */
+    private long queuedMicros;
+
     SimulatedLink(SimulatedNetwork network, VirtualTime time, SimulatedNode from, SimulatedNode to) {
-        this.wire = new SimulatedWire(time, () -> network.travelMicros(from, to));
+        this.wire = new SimulatedWire(time, () -> queuedMicros + network.travelMicros(from, to));
         this.from = from;
         this.to = to;
     }
@@ -59,9 +64,10 @@ final class SimulatedLink {
             bytes += cell.length;
         }
         send(bytes, Layer.GATEWAY, 0, () -> to.cellsIn(from.id(), cells));
-        if (capBytesPerSecond > 0) {
+        long busyMicros = Math.max(queuedMicros, capBytesPerSecond > 0 ? 1_000_000L * bytes / capBytesPerSecond : 0);
+        if (busyMicros > 0) {
             full = true;
-            from.after(1_000_000L * bytes / capBytesPerSecond, () -> {
+            from.after(busyMicros, () -> {
                 full = false;
                 from.program().plane().tell(new ForwardingInput.LinkWritable(to.id()));
             });
@@ -71,18 +77,29 @@ final class SimulatedLink {
     private void send(int bytes, Layer layer, int message, Runnable arrival) {
         if (wire.isOpen() && from.conduct().sends(layer, message)) {
             from.traffic().sent(layer, message, bytes + OVERHEAD_BYTES);
+            queuedMicros = from.transmit(bytes + OVERHEAD_BYTES);
             wire.send(bytes + OVERHEAD_BYTES, arrival);
         }
     }
 
-    /** Ends both directions. */
-    void close(LinkEnd reason) {
-        if (wire.isOpen()) {
-            wire.cut();
+    /** Nothing passes any more, and each end notices only at its idle timeout. */
+    void dieSilently() {
+        SimulatedLink back = Objects.requireNonNull(other);
+        for (SimulatedLink end : List.of(this, back)) {
+            end.wire.cut();
+            end.from.after(
+                    1_000L * GatewayLimits.defaults().idleTimeoutMillis(), () -> end.close(LinkEnd.IDLE_TIMEOUT));
+        }
+    }
 
-            if (from.isAlive()) {
-                from.linkDown(to.id(), reason);
-            }
+    /** Ends both directions; only this one if the link has died silently. */
+    void close(LinkEnd reason) {
+        boolean heard = wire.isOpen();
+        wire.cut();
+        if (from.isAlive() && equals(from.links().get(to.id()))) {
+            from.linkDown(to.id(), reason);
+        }
+        if (heard) {
             Objects.requireNonNull(other).close(reason);
         }
     }

@@ -1,11 +1,14 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -28,6 +31,8 @@ final class SimulatedNetwork {
     private final GossipLog gossip;
     private final AttackEdges attackEdges = new AttackEdges();
     private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
+    private final Set<NodeId> unplugged = new HashSet<>();
+    private ObjLongConsumer<SimulatedNode> circuitObserver = (_, _) -> {};
     private BiPredicate<SimulatedNode, SimulatedNode> reaches = (from, to) -> true;
 
     /** @param loss share of frames that are lost and sent again */
@@ -71,6 +76,32 @@ final class SimulatedNetwork {
                 .forEach(link -> link.close(LinkEnd.IDLE_TIMEOUT));
     }
 
+    /** For good: its links die silently, and dials to it time out. */
+    void unplug(SimulatedNode node) {
+        unplugged.add(node.id());
+        node.links().values().forEach(SimulatedLink::dieSilently);
+    }
+
+    /** Each link dies silently with this probability. */
+    void cutLinks(double share) {
+        for (SimulatedNode node : nodes.values()) {
+            for (SimulatedLink link : node.links().values()) {
+                if (node.number() < link.to().number() && random.nextDouble() < share) {
+                    link.dieSilently();
+                }
+            }
+        }
+    }
+
+    /** @param observer gets the origin and the handle of each new circuit */
+    void observeCircuits(ObjLongConsumer<SimulatedNode> observer) {
+        circuitObserver = observer;
+    }
+
+    void circuitBuilt(SimulatedNode origin, long handle) {
+        circuitObserver.accept(origin, handle);
+    }
+
     void heal() {
         gossip.healed();
         reaches = (from, to) -> true;
@@ -91,7 +122,10 @@ final class SimulatedNetwork {
     /** A node dials another: both hear of the link, or the dialler of its failure. */
     void dial(SimulatedNode from, NodeId to, List<String> endpoints) {
         SimulatedNode target = nodes.get(to);
-        if (target == null || !reaches.test(from, target) || !attackEdges.allow(from, target)) {
+        if (target == null
+                || unplugged.contains(to)
+                || !reaches.test(from, target)
+                || !attackEdges.allow(from, target)) {
             from.after(DIAL_MICROS, () -> from.dialFailed(to, LinkEnd.UNREACHABLE));
         } else if (target.isAlive() && target.acceptsLinks() && endpoints.contains(target.endpoint())) {
             // TCP's and TLS's handshakes take two round trips.
@@ -109,6 +143,7 @@ final class SimulatedNetwork {
         if (from.isLinked(to.id())) {
             return;
         }
+        Optional.ofNullable(to.links().get(from.id())).ifPresent(stale -> stale.close(LinkEnd.IDLE_TIMEOUT));
         byte[] secret = new byte[32];
         random.nextBytes(secret);
         SimulatedLink there = new SimulatedLink(this, time, from, to);

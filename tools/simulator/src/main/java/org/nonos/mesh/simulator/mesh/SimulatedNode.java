@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.trust.EvidenceKey;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
+import org.nonos.mesh.rendezvous.ExposedService;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedHost;
 import org.nonos.mesh.simulation.SimulatedProcess;
@@ -42,6 +44,9 @@ final class SimulatedNode {
     private final Map<NodeId, SimulatedLink> links = new HashMap<>();
     private final Map<EvidenceKey, EvidenceStatement> stated = new HashMap<>();
     private final Traffic traffic = new Traffic();
+    private final List<ExposedService> exposed = new ArrayList<>();
+    private long uplinkBytesPerSecond = Long.MAX_VALUE;
+    private long uplinkFreeAtMicros;
     private @Nullable NodeProgram program;
     private @Nullable SimulatedProcess process;
     private PenaltyTable bans = noBans();
@@ -105,6 +110,21 @@ final class SimulatedNode {
 
     Traffic traffic() {
         return traffic;
+    }
+
+    /** The hidden services that it hosts whenever it runs. */
+    List<ExposedService> exposed() {
+        return exposed;
+    }
+
+    void limitUplink(long bytesPerSecond) {
+        uplinkBytesPerSecond = bytesPerSecond;
+    }
+
+    /** Queues bytes on the line that all its links share; returns the microseconds until they have left. */
+    long transmit(int bytes) {
+        uplinkFreeAtMicros = Math.max(uplinkFreeAtMicros, time.nowMicros()) + 1_000_000L * bytes / uplinkBytesPerSecond;
+        return uplinkFreeAtMicros - time.nowMicros();
     }
 
     /** Every node in a network of its own, as at home. */

@@ -12,6 +12,7 @@ import org.nonos.mesh.gateway.forwarding.CellOutlet;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.forwarding.ForwardingEffect;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
+import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.fee.FareCount;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -59,6 +60,9 @@ final class SimulatedPlane {
 
     /** One after the other, as on the plane's thread. */
     void tell(ForwardingInput input) {
+        if (input instanceof ForwardingInput.StreamFinish(long stream, EndReason reason) && reason != EndReason.DONE) {
+            streams.remove(stream);
+        }
         inbox.add(input);
         drain();
     }

@@ -61,7 +61,7 @@ final class SimulatedStream {
             plane.accept(new ForwardingInput.StreamSend(number, pieces.remove()));
         }
         if (finishing && pieces.isEmpty()) {
-            end();
+            end(EndReason.DONE);
         }
     }
 
@@ -76,15 +76,16 @@ final class SimulatedStream {
         drain();
     }
 
-    private void end() {
+    /** At once. */
+    void end(EndReason reason) {
         if (!over) {
             over = true;
-            plane.accept(new ForwardingInput.StreamFinish(number, EndReason.DONE));
+            plane.accept(new ForwardingInput.StreamFinish(number, reason));
         }
     }
 
     void heardEnd(String reason) {
-        end();
+        end(EndReason.DONE);
         listener.ended(reason);
     }
 }

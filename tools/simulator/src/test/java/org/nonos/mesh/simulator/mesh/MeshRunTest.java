@@ -55,7 +55,7 @@ class MeshRunTest {
     void aMeshWithoutAFaultKeepsItsInvariantsThroughDeathsAndAPartition(Cryptography cryptography) {
         RunResult found = sharedEventfulRun(cryptography);
         assertThat(found.broken()).as(String.join("\n", found.table())).isEmpty();
-        for (Invariant invariant : EnumSet.complementOf(EnumSet.of(Invariant.FOUND))) {
+        for (Invariant invariant : EnumSet.complementOf(EnumSet.of(Invariant.FOUND, Invariant.VISITED))) {
             assertThat(found.count(invariant)).as(invariant.name()).isPositive();
         }
     }
@@ -125,7 +125,7 @@ class MeshRunTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FORGOTTEN_WRITE, KEPT", "SKIPPED_PEER, HEARD", "UNTOLD_RING, RING"})
+    @CsvSource({"FORGOTTEN_WRITE, KEPT", "SKIPPED_PEER, HEARD", "UNTOLD_RING, RING", "DROPPED_CELLS, FETCHED"})
     void aPlantedFaultIsFound(PlantedFault fault, Invariant broken) {
         RunResult found = run(Cryptography.STAND_IN, 5, fault);
         assertThat(found.broken()).as(String.join("\n", found.table())).contains(broken);

@@ -41,6 +41,8 @@ class ScenarioTest {
                 "2h explode 1",
                 "2 join 1",
                 "1h leave 20",
+                "1h uplink 1 0",
+                "1h visit 5",
                 "1h leave 0.1.2",
                 "1h join 2 rude",
                 "99999999999999999999d join 1")) {

@@ -1,0 +1,127 @@
+package org.nonos.mesh.simulator.mesh;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.SharedCircuitLimits;
+import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.protocol.core.Ask;
+import org.nonos.mesh.protocol.fee.FareOrder;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.rendezvous.RequestEffect;
+import org.nonos.mesh.rendezvous.ServiceRequest;
+import org.nonos.mesh.rendezvous.StreamRoute;
+import org.nonos.mesh.routing.LentCircuit;
+import org.nonos.mesh.routing.LentSet;
+import org.nonos.mesh.routing.RoutingInput;
+
+/** Stands for the gateway's {@code SharedCircuits}, which blocks: the same sharing and default limits in virtual time. */
+final class ServiceCircuits {
+
+    private static final SharedCircuitLimits LIMITS = new SharedCircuitLimits(0, 0);
+    private static final int MAX_STREAMS = GatewayLimits.defaults().maxStreamsPerCircuit();
+
+    private final SimulatedNode node;
+    private final List<Share> shares = new ArrayList<>();
+
+    ServiceCircuits(SimulatedNode node) {
+        this.node = node;
+    }
+
+    void open(RequestEffect.Open wanted, ServiceStream stream) {
+        StreamRoute route = wanted.route();
+        Optional<Share> standing = shares.stream()
+                .filter(share -> share.route.equals(route) && share.streams.size() < MAX_STREAMS)
+                .findFirst();
+        if (standing.isPresent()) {
+            standing.get().add(stream);
+        } else if (makeRoom()) {
+            Share share = new Share(route);
+            shares.add(share);
+            share.add(stream);
+            node.program()
+                    .routing(new RoutingInput.AcquireSet(
+                            share,
+                            List.of(route.node()),
+                            1,
+                            route.avoid(),
+                            FareOrder.USUAL,
+                            wanted.purpose(),
+                            route.hostedService()));
+        } else {
+            stream.ended("this node holds as many circuits as it may");
+        }
+    }
+
+    private boolean makeRoom() {
+        if (shares.size() >= LIMITS.maxSharedCircuits()) {
+            shares.stream().filter(share -> share.streams.isEmpty()).findFirst().ifPresent(Share::release);
+        }
+        return shares.size() < LIMITS.maxSharedCircuits();
+    }
+
+    void closed(long handle) {
+        shares.removeIf(share -> share.circuit != null && share.circuit.handle() == handle);
+    }
+
+    private final class Share implements Ask<Decoded<LentSet>> {
+
+        private final StreamRoute route;
+        private final List<ServiceStream> streams = new ArrayList<>();
+        private @Nullable LentCircuit circuit;
+        private int uses;
+
+        Share(StreamRoute route) {
+            this.route = route;
+        }
+
+        void add(ServiceStream stream) {
+            uses++;
+            streams.add(stream);
+            stream.whenOver(() -> remove(stream));
+            connect(stream);
+        }
+
+        private void connect(ServiceStream stream) {
+            if (circuit != null) {
+                stream.attach(node.program().plane().open(circuit.handle(), ServiceRequest.SERVICE, stream));
+            }
+        }
+
+        @Override
+        public boolean answer(Decoded<LentSet> lent) {
+            circuit = lent.asOptional().map(set -> set.legs().getFirst()).orElse(null);
+            if (streams.isEmpty()) {
+                release();
+            }
+            List.copyOf(streams)
+                    .forEach(lent.isOk() ? this::connect : stream -> stream.ended("no circuit: " + lent.refusalCode()));
+            return true;
+        }
+
+        private void remove(ServiceStream stream) {
+            streams.remove(stream);
+            if (streams.isEmpty() && circuit == null) {
+                release();
+            } else if (streams.isEmpty()) {
+                int usesThen = uses;
+                node.after(1_000L * LIMITS.sharedCircuitIdleMillis(), () -> {
+                    if (uses == usesThen) {
+                        release();
+                    }
+                });
+            }
+        }
+
+        private void release() {
+            shares.remove(this);
+            node.program()
+                    .routing(
+                            circuit == null
+                                    ? new RoutingInput.AcquireCancelled(this)
+                                    : new RoutingInput.Release(circuit.handle(), CircuitOutcome.SPENT));
+        }
+    }
+}
