@@ -164,8 +164,10 @@ final class LegSuccession {
 
     /** Whether the stream has been without a leg for as long as it may. */
     boolean hasFailed(boolean hasHeard, long nowMicros) {
-        long reviveMillis =
-                opener || hasHeard ? limits.reviveMillis() : Math.min(limits.reviveMillis(), UNCONFIRMED_REVIVE_MILLIS);
+        // A leg that this end has dropped for its silence may only have been slow.
+        long reviveMillis = opener || hasHeard || silences > 0
+                ? limits.reviveMillis()
+                : Math.min(limits.reviveMillis(), UNCONFIRMED_REVIVE_MILLIS);
         return legs.isEmpty() && nowMicros - legsGoneAtMicros >= reviveMillis * 1_000L;
     }
 }

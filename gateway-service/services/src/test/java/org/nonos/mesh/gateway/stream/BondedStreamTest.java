@@ -270,6 +270,17 @@ class BondedStreamTest {
     }
 
     @Test
+    void aServerThatDropsASilentFirstLegWaitsTheFullTime() {
+        BondedStream server = new TestBond.End(false, StreamLimits.defaults(), StreamLimits.LEAST_WINDOW_BYTES).stream;
+        server.step(new BondInput.LegUp(1, Long.MAX_VALUE), 0);
+        for (long second = 1; second <= 120; second++) {
+            server.step(new BondInput.Tick(), 1_000_000 * second);
+        }
+        assertThat(server.legs()).isZero();
+        assertThat(server.over()).isFalse();
+    }
+
+    @Test
     void aServerWaitsHalfAMinuteForAnOpenerThatHasNeverSpoken() {
         for (boolean spoken : new boolean[] {false, true}) {
             TestBond bond = new TestBond(1, StreamLimits.defaults(), StreamLimits.LEAST_WINDOW_BYTES);
