@@ -99,6 +99,7 @@ class EveryDecoderTest {
                         "RealmTag",
                         "SaltedIds",
                         "FirstSeen",
+                        "Vanguards",
                         "FileTables",
                         "KeptVerdicts",
                         "Earnings",
