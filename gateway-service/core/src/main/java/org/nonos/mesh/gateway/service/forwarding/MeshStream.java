@@ -1,6 +1,8 @@
 package org.nonos.mesh.gateway.service.forwarding;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,9 @@ public final class MeshStream implements StreamSide, ByteStream {
     private final Carrier carrier;
     private final Consumer<EndReason> whenOver;
     private final ArrayDeque<byte[]> arrived = new ArrayDeque<>();
+
+    /** Keeps writes whole. They wake the plane without this stream's monitor, for which its thread would then wait. */
+    private final Object writing = new Object();
     /** Set on the plane's thread, so that nothing overtakes what arrived before it. */
     private @Nullable Receiver receiver;
 
@@ -155,55 +160,51 @@ public final class MeshStream implements StreamSide, ByteStream {
     }
 
     @Override
-    public synchronized byte[] read(long deadlineNanos) throws StreamFailure {
-        while (arrived.isEmpty()) {
-            refuseWhenBroken();
-            if (heardEnd == EndReason.DONE) {
-                return new byte[0];
-            }
-            await(deadlineNanos);
+    public byte[] read(long deadlineNanos) throws StreamFailure {
+        List<byte[]> pieces = takePieces(deadlineNanos);
+        if (!pieces.isEmpty()) {
+            loop.submit(new ForwardingInput.StreamTaken(number, pieces.size()));
         }
-        int pieces = Math.min(JOIN_PIECES, arrived.size());
-        loop.submit(new ForwardingInput.StreamTaken(number, pieces));
-        byte[] first = arrived.remove();
-        if (pieces == 1) {
-            return first;
+        if (pieces.size() == 1) {
+            return pieces.getFirst();
         }
-        byte[] joined = Arrays.copyOf(first, first.length + waitingBytes(pieces - 1));
-        for (int length = first.length; length < joined.length; ) {
-            byte[] piece = arrived.remove();
-            System.arraycopy(piece, 0, joined, length, piece.length);
-            length += piece.length;
-        }
-        return joined;
+        ByteBuffer joined = ByteBuffer.allocate(
+                pieces.stream().mapToInt(piece -> piece.length).sum());
+        pieces.forEach(joined::put);
+        return joined.array();
     }
 
-    private int waitingBytes(int mostPieces) {
-        int bytes = 0;
-        int pieces = 0;
-        for (byte[] piece : arrived) {
-            if (pieces++ == mostPieces) {
-                break;
-            }
-            bytes += piece.length;
+    /** None at the end of the stream. */
+    private synchronized List<byte[]> takePieces(long deadlineNanos) throws StreamFailure {
+        while (arrived.isEmpty() && heardEnd != EndReason.DONE) {
+            refuseWhenBroken();
+            await(deadlineNanos);
         }
-        return bytes;
+        List<byte[]> pieces = new ArrayList<>();
+        while (pieces.size() < JOIN_PIECES && !arrived.isEmpty()) {
+            pieces.add(arrived.remove());
+        }
+        return pieces;
     }
 
     @Override
-    public synchronized void write(byte[] bytes, int offset, int length) throws StreamFailure {
-        int at = offset;
-        int end = offset + length;
-        while (at < end) {
-            while (leave == 0) {
-                refuseWhenBroken();
-                await(Long.MAX_VALUE);
+    public void write(byte[] bytes, int offset, int length) throws StreamFailure {
+        synchronized (writing) {
+            for (int at = offset; at < offset + length; at += RelayMessage.MAX_DATA_BYTES) {
+                byte[] piece = Arrays.copyOfRange(bytes, at, pieceEnd(at, offset + length));
+                takeLeave();
+                loop.submit(new ForwardingInput.StreamSend(number, piece, 0, piece.length));
             }
-            refuseWhenBroken();
-            int next = pieceEnd(at, end);
-            submit(Arrays.copyOfRange(bytes, at, next), 0, next - at);
-            at = next;
         }
+    }
+
+    private synchronized void takeLeave() throws StreamFailure {
+        while (leave == 0) {
+            refuseWhenBroken();
+            await(Long.MAX_VALUE);
+        }
+        refuseWhenBroken();
+        leave--;
     }
 
     @Override
@@ -213,7 +214,8 @@ public final class MeshStream implements StreamSide, ByteStream {
         int at = offset;
         while (!broken && leave > 0 && at < end) {
             int next = pieceEnd(at, end);
-            submit(bytes, at, next - at);
+            loop.submit(new ForwardingInput.StreamSend(number, bytes, at, next - at));
+            leave--;
             at = next;
         }
         return at - offset;
@@ -221,11 +223,6 @@ public final class MeshStream implements StreamSide, ByteStream {
 
     private static int pieceEnd(int at, int end) {
         return Math.min(end, at + RelayMessage.MAX_DATA_BYTES);
-    }
-
-    private void submit(byte[] bytes, int offset, int length) {
-        loop.submit(new ForwardingInput.StreamSend(number, bytes, offset, length));
-        leave--;
     }
 
     @Override
