@@ -296,7 +296,12 @@ class RingProtocolTest {
 
         node.disk.replaceAll((root, row) -> Arrays.copyOf(row, row.length - 3 * ProofKey.BINDING_BYTES));
         node.restart();
-        assertThat(node.chosen()).usingRecursiveComparison().isEqualTo(before);
+        assertThat(node.chosen())
+                .usingRecursiveComparison()
+                .ignoringFields("members.binding")
+                .isEqualTo(before);
+        assertThat(node.chosen().members())
+                .allSatisfy(it -> assertThat(it.binding()).containsOnly(0));
         assertThat(node.book.keysOf(before.root(), List.of(id(2)))).isEmpty();
     }
 
