@@ -34,15 +34,7 @@ record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleS
             exchange.redirect(HttpStatus.FOUND, exchange.originOf(link.group(1) + suffix) + "/" + link.group(2));
         } else if (AliasTable.isAlias(name)) {
             Initiator.admitToAlias(exchange);
-            serve(
-                    names.locate(
-                                    aliases.find(name)
-                                            .orElseThrow(
-                                                    () -> CallFailure.notFound(
-                                                            ErrorCodes.UNKNOWN_NAME,
-                                                            "This address works only on the node that made it. Run mesh open with the site's name or link.")))
-                            .target(),
-                    exchange);
+            serve(targetOf(name), exchange);
         } else if (suffix.equals(MESH) && name.endsWith(SiteNames.CAPSULE_SUFFIX)) {
             Site site = capsules.view(((SiteTarget.Capsule) names.locate(name).target()).id());
             SitePolicy.openToMesh(exchange);
@@ -57,6 +49,15 @@ record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleS
                         suffix);
             }
         }
+    }
+
+    private SiteTarget targetOf(String alias) {
+        String stored = aliases.find(alias)
+                .orElseThrow(
+                        () -> CallFailure.notFound(
+                                ErrorCodes.UNKNOWN_NAME,
+                                "This address works only on the node that made it. Run mesh open with the site's name or link."));
+        return names.locate(stored).target();
     }
 
     private SiteNames.Located locate(String name) {

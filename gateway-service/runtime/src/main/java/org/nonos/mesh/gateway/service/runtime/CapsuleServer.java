@@ -68,7 +68,7 @@ record CapsuleServer(SiteServer server, CapsuleSites sites, SandboxPool sandboxe
         }
         try {
             SandboxMessage.Opened opened =
-                    sandboxes.describe(id).blockOptional().orElseThrow();
+                    sandboxes.describeAllowed(id).blockOptional().orElseThrow();
             byte[] body = body(exchange.request());
             Invocation invocation =
                     Permissions.grant(opened, Cgi.invocation(exchange.request(), body.length), clock.getAsLong());

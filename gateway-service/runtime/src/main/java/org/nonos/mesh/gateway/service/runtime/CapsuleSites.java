@@ -66,7 +66,7 @@ public final class CapsuleSites {
                             false,
                             CapsuleSettings.usual(CapsuleKind.SITE).memoryMib(),
                             true)
-                    : sandboxes.describe(id).blockOptional().orElseThrow();
+                    : sandboxes.describeAllowed(id).blockOptional().orElseThrow();
         });
     }
 

@@ -73,9 +73,12 @@ public final class SandboxPool implements AutoCloseable {
     /** What it is and asks for; fetches it if need be, and runs none of it. */
     public Mono<SandboxMessage.Opened> describe(Bytes32 id) {
         // A sandbox has a copy of its own, which outlasts the one that a denial deletes.
-        return capsules.denial(id)
-                .flatMap(Mono::error)
-                .then(with(id, ready -> CompletableFuture.completedFuture(ready.opened())));
+        return capsules.denial(id).flatMap(Mono::error).then(describeAllowed(id));
+    }
+
+    /** For a caller that has just asked the deny list. */
+    Mono<SandboxMessage.Opened> describeAllowed(Bytes32 id) {
+        return with(id, ready -> CompletableFuture.completedFuture(ready.opened()));
     }
 
     Mono<SandboxMessage> ask(Bytes32 id, SandboxMessage question, Duration patience) {

@@ -28,6 +28,7 @@ public record Exchange(HttpServerRequest request, HttpServerResponse response) {
     public static final Duration WRITE_TIMEOUT = Duration.ofMinutes(10);
 
     private static final int HTTP_PORT = 80;
+    private static final Pattern UP_TO_PATH = Pattern.compile("^(?:(?i)https?://[^/?]*)?/?");
     private static final Pattern HOST = Pattern.compile("([a-z0-9_.-]{1,253}?|\\[::1])\\.?(?::(\\d{1,5}))?");
 
     /** All lines of a request header, joined; empty if there is none. */
@@ -58,7 +59,7 @@ public record Exchange(HttpServerRequest request, HttpServerResponse response) {
 
     /** Path and query as they were sent; begins with a slash. */
     public String target() {
-        return request.uri().replaceFirst("^(?:(?i)https?://[^/?]*)?/?", "/");
+        return UP_TO_PATH.matcher(request.uri()).replaceFirst("/");
     }
 
     public boolean isHead() {
