@@ -29,6 +29,10 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-rendezvous</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-zone</artifactId>
+    </dependency>
     <!-- Of the services their protocol code alone: no Spring runs here. -->
     <dependency>
       <groupId>org.nonos.mesh</groupId>
@@ -53,6 +57,16 @@
     <dependency>
       <groupId>org.nonos.mesh</groupId>
       <artifactId>gateway-radio</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-zones</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

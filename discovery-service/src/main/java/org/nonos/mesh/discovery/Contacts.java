@@ -81,8 +81,9 @@ final class Contacts {
         return dials.isProbed(id);
     }
 
-    boolean isFull() {
-        return table.isFull();
+    /** Whether a first record is worth passing on: full tables would hand those that they evict to each other without end. */
+    boolean hasRoomFor(KnownNode node) {
+        return !table.isFull(node.bucket);
     }
 
     boolean isLargeMesh() {

@@ -47,8 +47,14 @@ final class DialPlanner {
      * A node that could be dialled, and whose introduction it was.
      *
      * @param unheard no peer has brought a record of it that still holds
+     * @param preferred it stands for a verified network, or for the local one
      */
-    record Candidate(NodeId node, String bucket, boolean unheard, boolean onlyInOverlay) {
+    record Candidate(NodeId node, String bucket, boolean unheard, boolean onlyInOverlay, boolean preferred) {
+
+        Candidate(NodeId node, String bucket, boolean unheard, boolean onlyInOverlay) {
+            this(node, bucket, unheard, onlyInOverlay, false);
+        }
+
         Candidate(NodeId node, String bucket, boolean unheard) {
             this(node, bucket, unheard, false);
         }
@@ -318,7 +324,9 @@ final class DialPlanner {
     /** Whom a probe is worth in a large mesh. */
     private List<Candidate> missed(List<Candidate> eligible) {
         if (lacksChosenLinks()) {
-            return eligible;
+            List<Candidate> preferred =
+                    eligible.stream().filter(Candidate::preferred).toList();
+            return preferred.isEmpty() ? eligible : preferred;
         }
         List<Candidate> unheard = new ArrayList<>();
         List<Candidate> back = new ArrayList<>();
@@ -367,6 +375,7 @@ final class DialPlanner {
                     ? 1L << 60
                     : (long) used.getOrDefault(candidate.bucket, 0) << 40 | (long) history.failures() << 32;
             rank |= carriedEnough && candidate.onlyInOverlay && !history.isHopeless() ? 1L << 59 : 0;
+            rank |= candidate.preferred || history.isHopeless() ? 0 : 1L << 58;
             rank |= random.nextInt() & 0xffff_ffffL;
             if (rank < bestRank) {
                 bestRank = rank;

@@ -3,9 +3,11 @@ package org.nonos.mesh.discovery;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import org.nonos.mesh.discovery.DiscoveryEffect.Count;
 import org.nonos.mesh.discovery.DiscoveryEffect.Dial;
 import org.nonos.mesh.discovery.DiscoveryEffect.Tally;
@@ -26,11 +28,13 @@ final class Dialler {
     private final DialPlanner dials;
     private final RecordTable table;
     private final RememberedPeers remembered;
+    private final RandomGenerator random;
     private final Set<String> named = Collections.newSetFromMap(new NewestMap<>(MOST_NAMES));
     private boolean replan;
     private long lastPlanMillis = Long.MIN_VALUE / 2;
 
-    Dialler(DialPlanner dials, RecordTable table, RememberedPeers remembered) {
+    Dialler(DialPlanner dials, RecordTable table, RememberedPeers remembered, RandomGenerator random) {
+        this.random = random;
         this.dials = dials;
         this.table = table;
         this.remembered = remembered;
@@ -73,10 +77,16 @@ final class Dialler {
 
     private List<DialPlanner.Candidate> candidates() {
         List<DialPlanner.Candidate> candidates = new ArrayList<>();
+        Set<NodeId> drawn =
+                new HashSet<>(dials.takesAny() ? table.verified().drawOnePerNetwork(_ -> true, random) : List.of());
         for (KnownNode node : worthALook()) {
             if (node.listens()) {
-                candidates.add(
-                        new DialPlanner.Candidate(node.id, node.bucket, node.record() == null, node.isOnlyInOverlay()));
+                candidates.add(new DialPlanner.Candidate(
+                        node.id,
+                        node.bucket,
+                        node.record() == null,
+                        node.isOnlyInOverlay(),
+                        !drawn.isEmpty() && (drawn.contains(node.id) || node.heardByBeacon())));
             }
         }
         for (RememberedPeer peer : remembered.all()) {

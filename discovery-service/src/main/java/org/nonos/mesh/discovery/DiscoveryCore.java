@@ -41,7 +41,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
         this.remembered = new RememberedPeers(limits.maxRememberedPeers(), memory.peers());
         this.timer = new BeaconTimer(settings.timing(), random);
         this.dials = new DialPlanner(settings.targetLinks(), random);
-        this.dialler = new Dialler(dials, table, remembered);
+        this.dialler = new Dialler(dials, table, remembered, random);
         this.contacts = new Contacts(self, table, remembered, dials, dialler, alarms, limits);
         this.punching = new HolePunching(self, contacts, settings.targetLinks(), random);
         this.echo = new OwnEcho(self, timer, table, alarms);
@@ -116,6 +116,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
             }
             case DiscoveryInput.RoomMeasured it -> self.capacity().room(it.bytes());
             case DiscoveryInput.RateMeasured it -> self.capacity().carried(it.bytesPerSecond(), now.steadyMillis());
+            case DiscoveryInput.Verified it -> table.verified(it.nodes());
             case DiscoveryInput.Scored it -> self.scored(it.score());
             case DiscoveryInput.Priced it -> self.priced(it.lowestFare());
             case DiscoveryInput.OpenMirror it -> self.openMirror(it.open());

@@ -11,6 +11,7 @@ import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -76,6 +77,9 @@ public sealed interface DiscoveryInput {
 
     /** What the evidence of others says of this node, as trust has computed it. */
     record Scored(VouchedScore score) implements DiscoveryInput {}
+
+    /** Whose addresses routing has verified. */
+    record Verified(VerifiedNodes nodes) implements DiscoveryInput {}
 
     /** The fare from which this node gives precedence; 0: it takes none. */
     record Priced(int lowestFare) implements DiscoveryInput {}

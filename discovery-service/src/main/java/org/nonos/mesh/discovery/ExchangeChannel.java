@@ -141,8 +141,10 @@ final class ExchangeChannel implements DiscoveryChannel {
             pushOwnRecord(now, out);
         }
         if (summaries.due(now.steadyMillis())) {
-            audience.choose(1, List.of(), now.steadyMillis())
-                    .forEach(peer -> say(peer, exchange.summary(now.wallMillis()), out));
+            audience.choose(1, List.of(), now.steadyMillis()).forEach(peer -> {
+                say(peer, exchange.summary(now.wallMillis()), out);
+                exchange.missingVerified(self.self()).ifPresent(request -> say(peer, request, out));
+            });
         }
     }
 
@@ -277,10 +279,8 @@ final class ExchangeChannel implements DiscoveryChannel {
         NodeId subject = record.nodeId();
         KnownNode known = contacts.get(subject);
         NodeId introducer = subject.equals(peer) ? null : peer;
-        KnownNode node = known == null
-                ? new KnownNode(subject, NAME, introducer, "by " + peer.key().hex())
-                : known;
-        boolean news = known == null ? !contacts.isFull() && !wasThereBefore(record, now) : known.isNews(record);
+        KnownNode node = known == null ? new KnownNode(subject, NAME, introducer, KnownNode.bucketOf(peer)) : known;
+        boolean news = known == null ? contacts.hasRoomFor(node) && !wasThereBefore(record, now) : known.isNews(record);
         if (known != null && !known.facts().endpoints().equals(record.facts().endpoints())) {
             contacts.retry(subject, now);
         }

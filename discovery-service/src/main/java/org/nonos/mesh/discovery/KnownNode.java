@@ -53,6 +53,10 @@ final class KnownNode {
         this.bucket = bucket;
     }
 
+    static String bucketOf(NodeId introducer) {
+        return "by " + introducer.key().hex();
+    }
+
     long beaconSequence() {
         Beacon b = beacon;
         return b == null ? -1 : b.stamp().sequence();

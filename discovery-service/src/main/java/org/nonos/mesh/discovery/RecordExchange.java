@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -39,11 +40,30 @@ final class RecordExchange {
         if (table.isLargeMesh() && holds(peer, nowMillis)) {
             return new Records(items);
         }
-        held(nowMillis)
+        // The peer dials these, and draws its first guards from them.
+        Stream.concat(onePerNetwork(nowMillis), held(nowMillis))
+                .distinct()
                 .filter(node -> !node.id.equals(peer))
                 .limit(SAMPLE_RECORDS)
                 .forEach(node -> add(items, node));
         return new Records(items);
+    }
+
+    private Stream<KnownNode> onePerNetwork(long nowMillis) {
+        return table.verified().drawOnePerNetwork(node -> holds(node, nowMillis), random).stream()
+                .map(table::get);
+    }
+
+    /** Asks for verified nodes whose records a flood has kept out, as long as they take at most half of the table. */
+    Optional<RecordRequest> missingVerified(@Nullable NodeId self) {
+        if (2 * table.verified().networks().size() > table.size()) {
+            return Optional.empty();
+        }
+        List<NodeId> missing =
+                table.verified().drawOnePerNetwork(node -> table.get(node) == null && !node.equals(self), random);
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RecordRequest(some(missing, ExchangeMessage.MAX_REQUESTED)));
     }
 
     boolean holds(NodeId id, long nowMillis) {
@@ -69,6 +89,7 @@ final class RecordExchange {
     List<ExchangeMessage> answer(Summary theirs, NodeId peer, @Nullable NodeId self, long nowMillis) {
         Set<KnownNode> offered = new LinkedHashSet<>(theirs.complete() ? table.all() : List.of());
         List<NodeId> lacking = new ArrayList<>();
+        boolean hasRoom = !table.isFull(KnownNode.bucketOf(peer));
         for (RecordVersion line : theirs.lines()) {
             KnownNode ours = table.get(line.node());
             if (ours != null && ours.recordSequence() > line.sequence()) {
@@ -76,14 +97,20 @@ final class RecordExchange {
             } else {
                 offered.remove(ours);
             }
-            boolean lack = ours == null ? !table.isFull() : ours.recordSequence() < line.sequence();
+            boolean lack = ours == null ? hasRoom : ours.recordSequence() < line.sequence();
             if (lack && !line.node().equals(self)) {
                 lacking.add(line.node());
             }
         }
         offered.removeIf(node -> node.id.equals(peer) || !isHeld(node, nowMillis));
         List<Item> items = new ArrayList<>();
-        some(new ArrayList<>(offered), MAX_ANSWERED_RECORDS).forEach(node -> add(items, node));
+        Stream<KnownNode> first = offered.size() > MAX_ANSWERED_RECORDS
+                ? onePerNetwork(nowMillis).filter(offered::contains)
+                : Stream.of();
+        Stream.concat(first, some(new ArrayList<>(offered), MAX_ANSWERED_RECORDS).stream())
+                .distinct()
+                .limit(MAX_ANSWERED_RECORDS)
+                .forEach(node -> add(items, node));
         List<ExchangeMessage> answers = new ArrayList<>(messages(items));
         if (!lacking.isEmpty()) {
             answers.add(new RecordRequest(some(lacking, ExchangeMessage.MAX_REQUESTED)));

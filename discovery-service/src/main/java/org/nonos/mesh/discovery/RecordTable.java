@@ -3,6 +3,7 @@ package org.nonos.mesh.discovery;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,11 +14,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 
 /**
  * The nodes that are known, at most so many, and at most so many through one introducer. A full table makes room by
- * dropping the longest unheard of the introducer that fills it most; linked nodes stay, and nodes that once were linked
- * go last. A newcomer of an introducer at its cap takes the place of that introducer's longest unheard.
+ * dropping the longest unheard of the introducer that fills it most; linked nodes stay, and verified nodes, those known
+ * longest, and those that once were linked go last.
+ * A newcomer of an introducer at its cap takes the place of that introducer's longest unheard.
  */
 final class RecordTable {
 
@@ -35,6 +38,7 @@ final class RecordTable {
     private final Map<String, Integer> byBucket = new HashMap<>();
     private int heardByBeacon;
     private boolean large;
+    private VerifiedNodes verified = VerifiedNodes.NONE;
 
     RecordTable(DiscoveryLimits limits) {
         this.limits = limits;
@@ -47,6 +51,19 @@ final class RecordTable {
 
     Collection<KnownNode> all() {
         return nodes.values();
+    }
+
+    VerifiedNodes verified() {
+        return verified;
+    }
+
+    void verified(VerifiedNodes now) {
+        verified = now;
+    }
+
+    /** Whether a new node of this introducer would evict another. */
+    boolean isFull(String bucket) {
+        return isFull() || byBucket.getOrDefault(bucket, 0) >= limits.maxRecordsPerIntroducer();
     }
 
     /** All in random order; only those that are read are drawn. One such stream at a time. */
@@ -144,20 +161,19 @@ final class RecordTable {
     }
 
     private Optional<KnownNode> leastWorth(@Nullable String bucket) {
-        KnownNode least = null;
-        for (KnownNode node : nodes.values()) {
-            boolean candidate = !node.isLinked() && (bucket == null || node.bucket.equals(bucket));
-            if (candidate && (least == null || isWorthLess(node, least))) {
-                least = node;
-            }
-        }
-        return Optional.ofNullable(least);
-    }
-
-    private static boolean isWorthLess(KnownNode a, KnownNode b) {
-        if (a.wasEverLinked() != b.wasEverLinked()) {
-            return b.wasEverLinked();
-        }
-        return a.heardAtMillis() < b.heardAtMillis();
+        List<KnownNode> candidates = nodes.values().stream()
+                .filter(node -> !node.isLinked() && (bucket == null || node.bucket.equals(bucket)))
+                .toList();
+        // Honest peers pass a flood on, so in an open mesh the introducer says little and the older half stays.
+        int senior = verified.isEmpty() ? 0 : candidates.size() / 2;
+        Comparator<KnownNode> worth =
+                Comparator.comparing(KnownNode::wasEverLinked).thenComparingLong(KnownNode::heardAtMillis);
+        return candidates.stream()
+                .skip(senior)
+                .filter(node -> !verified.contains(node.id))
+                .min(worth)
+                .or(() -> candidates.stream()
+                        .min(Comparator.comparing((KnownNode node) -> verified.contains(node.id))
+                                .thenComparing(worth)));
     }
 }

@@ -31,6 +31,8 @@ final class RollLinePublisher {
     private final NodeId self;
     private final Roll roll;
     private @Nullable Endpoint reachedAt;
+    private @Nullable Endpoint dialledBackAt;
+    private long dialledBackUntilMillis;
     private List<Endpoint> told = List.of();
     /** A day after the last link that a peer opened has ended. */
     private long reachedUntilMillis;
@@ -68,6 +70,12 @@ final class RollLinePublisher {
         return true;
     }
 
+    /** Enough for a line, but not to give up doors: some NATs let in only hosts that this node has dialled. */
+    void dialledBack(Endpoint endpoint, long untilMillis) {
+        dialledBackAt = endpoint;
+        dialledBackUntilMillis = untilMillis;
+    }
+
     /** @param publicKey both halves */
     void onionKeys(byte[] publicKey) {
         onionKeys = RollLine.hashOf(publicKey);
@@ -84,14 +92,16 @@ final class RollLinePublisher {
     void tick(Clocks clocks, Effects<RoutingEffect> out) {
         long steadyMillis = clocks.steadyMillis();
         beganAtMillis = beganAtMillis == Long.MIN_VALUE ? steadyMillis : beganAtMillis;
-        Endpoint endpoint = reachedAt;
+        Endpoint endpoint =
+                isReached(steadyMillis) ? reachedAt : steadyMillis < dialledBackUntilMillis ? dialledBackAt : null;
         RollLine.OnionKeysHash keys = onionKeys;
         boolean signing = signingSinceMillis != Long.MIN_VALUE && steadyMillis - signingSinceMillis < SIGNER_MILLIS;
         long upMillis = steadyMillis - beganAtMillis;
         // The first lines of a mesh that grows fast would else end together, and all doors with them.
-        boolean tooYoung =
-                roll.size() >= MANY_LINES && upMillis < LEAST_UP_MILLIS && signingSinceMillis == Long.MIN_VALUE;
-        if (endpoint == null || keys == null || !isReached(steadyMillis) || signing || tooYoung) {
+        boolean tooYoung = roll.effectiveSize() >= MANY_LINES
+                && upMillis < LEAST_UP_MILLIS
+                && signingSinceMillis == Long.MIN_VALUE;
+        if (endpoint == null || keys == null || signing || tooYoung) {
             return;
         }
         long minute = Math.clamp(clocks.wallMillis() / MINUTE_MILLIS, 0, 0xffff_ffffL);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.nonos.mesh.onion.cell.RelayMessage;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.topology.DoorList;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -125,6 +126,107 @@ public sealed interface RollMessage {
         }
     }
 
+    /** Asks for all lines that the peer has found proven; no payload. */
+    record AskProven() implements RollMessage {
+
+        static final int NUMBER = 7;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            return new byte[0];
+        }
+    }
+
+    /** Lines whose addresses the sender has found proven, or its own: {@code (length u8 | line)*}, at most 128. */
+    record Proven(List<byte[]> lines) implements RollMessage {
+
+        static final int NUMBER = 8;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            ByteWriter out = new ByteWriter();
+            lines.forEach(line -> out.u8(line.length).bytes(line));
+            return out.toArray();
+        }
+    }
+
+    /** Asks the peer to check this port of the host that the link comes from: {@code port u16}. */
+    record AskDialBack(int port) implements RollMessage {
+
+        static final int NUMBER = 9;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            return new ByteWriter(2).u16(port).toArray();
+        }
+    }
+
+    /** The answer, if the check has passed: the endpoint. */
+    record DialledBack(Endpoint endpoint) implements RollMessage {
+
+        static final int NUMBER = 10;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            return endpoint.encode();
+        }
+    }
+
+    /** Asks a witness which addresses have passed its checks: {@code salt u63}. */
+    record AskSummary(long salt) implements RollMessage {
+
+        static final int NUMBER = 11;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            return new ByteWriter(8).u63(salt).toArray();
+        }
+    }
+
+    /** The answer: {@code fingerprint u63} for each. */
+    record Summary(List<Long> fingerprints) implements RollMessage {
+
+        static final int NUMBER = 12;
+        static final int MAX_FINGERPRINTS = 8_000;
+
+        @Override
+        public int number() {
+            return NUMBER;
+        }
+
+        @Override
+        public byte[] encode() {
+            ByteWriter out = new ByteWriter(Long.BYTES * fingerprints.size());
+            fingerprints.forEach(out::u63);
+            return out.toArray();
+        }
+    }
+
     /** Refuses "unknown-message" for numbers that a later version may use. */
     static Decoded<RollMessage> decode(int number, byte[] payload) {
         ByteReader in = new ByteReader(payload);
@@ -149,6 +251,26 @@ public sealed interface RollMessage {
                 byte[] record = in.bytes(Math.min(in.remaining(), RelayMessage.MAX_DATA_BYTES));
                 yield in.finish(() -> new OwnRecord(record));
             }
+            case AskProven.NUMBER -> in.finish(AskProven::new);
+            case Proven.NUMBER -> {
+                List<byte[]> lines = lines(in);
+                yield in.finish(() -> new Proven(lines));
+            }
+            case AskDialBack.NUMBER -> {
+                int port = in.u16();
+                yield port == 0 ? Decoded.refused("bad-endpoint", "port 0") : in.finish(() -> new AskDialBack(port));
+            }
+            case DialledBack.NUMBER -> Endpoint.decode(payload).then(endpoint -> Decoded.ok(new DialledBack(endpoint)));
+            case AskSummary.NUMBER -> {
+                long salt = in.u63();
+                yield in.finish(() -> new AskSummary(salt));
+            }
+            case Summary.NUMBER -> {
+                List<Long> fingerprints = Stream.generate(in::u63)
+                        .limit(Math.min(payload.length / Long.BYTES, Summary.MAX_FINGERPRINTS))
+                        .toList();
+                yield in.finish(() -> new Summary(fingerprints));
+            }
             default -> Decoded.refused("unknown-message", "routing message " + number);
         };
     }
@@ -159,6 +281,11 @@ public sealed interface RollMessage {
         if (slices < 1 || slices > Roll.SLICES) {
             in.fail("roll-slices", slices + " slices, of " + Roll.SLICES);
         }
+        List<byte[]> lines = lines(in);
+        return in.finish(() -> new Slices(first, slices, lines));
+    }
+
+    private static List<byte[]> lines(ByteReader in) {
         List<byte[]> lines = new ArrayList<>();
         while (!in.failed() && in.remaining() > 0) {
             if (lines.size() == Slices.MOST_LINES) {
@@ -167,6 +294,6 @@ public sealed interface RollMessage {
             }
             lines.add(in.bytes(in.u8()));
         }
-        return in.finish(() -> new Slices(first, slices, lines));
+        return lines;
     }
 }

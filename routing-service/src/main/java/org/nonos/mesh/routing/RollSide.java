@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.DoorList;
@@ -17,7 +18,9 @@ import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.topology.ZoneRoles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.path.RollUse;
 import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.Relay;
 import org.nonos.mesh.routing.topology.Roll;
 
 /** The roll between this node and others: lines that come by gossip and from peers, and the node's own. */
@@ -26,6 +29,8 @@ final class RollSide {
     /** What an entry may take to reach everybody. */
     private static final long GOSSIP_MILLIS = 420_000;
 
+    private static final long MAX_GUARD_WAIT_MILLIS = 30_000;
+
     private final NodeId self;
     private final Roll roll;
     private final Nodes nodes;
@@ -33,8 +38,15 @@ final class RollSide {
     private final RollResponder responder;
     private final PeerRecords records;
     private final RollLinePublisher publisher;
+    private final AddressChecker checker;
+    private final Recommendations recommendations;
+    private final DialBack dialBack;
+    private final Witnesses witnesses;
+    private boolean checking;
+    private long guardsWaitUntilMillis = Long.MAX_VALUE;
 
-    RollSide(NodeId self, Roll roll, Nodes nodes, PeerRecords records, RandomGenerator random) {
+    RollSide(NodeId self, Roll roll, Nodes nodes, PeerRecords records, RelayDialler dialler, RandomGenerator random) {
+        this.witnesses = new Witnesses(roll, nodes, dialler, random);
         this.records = records;
         this.self = self;
         this.roll = roll;
@@ -42,10 +54,17 @@ final class RollSide {
         this.reader = new RollReader(nodes, roll, random);
         this.responder = new RollResponder(roll);
         this.publisher = new RollLinePublisher(self, roll);
+        this.checker = new AddressChecker(roll, nodes, random);
+        this.recommendations = new Recommendations(roll, nodes, checker, random);
+        this.dialBack = new DialBack(nodes, publisher, random);
     }
 
     void restore(byte[] value) {
         roll.restore(value);
+    }
+
+    void restoreCheck(byte[] key, byte[] value) {
+        roll.restoreCheck(key, value);
     }
 
     List<Write> changes() {
@@ -58,6 +77,36 @@ final class RollSide {
         reader.tick(clocks, out);
         nodes.rollIsWhole(reader.isWhole());
         publisher.tick(clocks, out);
+    }
+
+    /** Addresses are checked only where paths come from the roll. */
+    void checkAddresses(RollUse use, Clocks clocks, Effects<RoutingEffect> out) {
+        checking = use != RollUse.NONE && nodes.canCheck();
+        if (checking) {
+            recommendations.tick(clocks.steadyMillis(), out);
+            checker.work(clocks, out);
+            witnesses.tick(clocks.steadyMillis(), out);
+            dialBack.tick(clocks.steadyMillis(), out);
+        }
+    }
+
+    void checked(RoutingInput.AddressChecked result, Clocks clocks, Effects<RoutingEffect> out) {
+        checker.checked(result, clocks, out).ifPresent(line -> announce(line, clocks));
+        dialBack.checked(result, out);
+    }
+
+    private void announce(RollLine proven, Clocks clocks) {
+        witnesses.proven(proven, clocks.steadyMillis());
+        recommendations.add(proven);
+    }
+
+    /** Guards last for months, so after a start their draw waits a little for the first checks. */
+    boolean delaysGuards(long steadyMillis) {
+        if (!nodes.canCheck() || nodes.checksCount()) {
+            return false;
+        }
+        guardsWaitUntilMillis = Math.min(guardsWaitUntilMillis, steadyMillis + MAX_GUARD_WAIT_MILLIS);
+        return steadyMillis < guardsWaitUntilMillis && (checking || reader.isAtFirst());
     }
 
     void linkDown(NodeId peer) {
@@ -80,6 +129,7 @@ final class RollSide {
         NodeRecord.peek(encoded).asOptional().ifPresent(own -> {
             long capabilities = own.claim().facts().capabilities();
             nodes.ownCapabilities(capabilities);
+            dialBack.listensAt(own.claim().facts().directEndpoints());
             publisher.zoneRoles(ZoneRoles.in(capabilities));
         });
     }
@@ -89,9 +139,13 @@ final class RollSide {
         return publisher.reached(reached.endpoints(), reached.relays(), steadyMillis);
     }
 
-    void signed(Optional<RollEntry> entry, long nowMillis, Effects<RoutingEffect> out) {
+    void signed(Optional<RollEntry> entry, Clocks clocks, Effects<RoutingEffect> out) {
+        long nowMillis = clocks.wallMillis();
         entry.filter(own -> refusal(own, nowMillis).isEmpty()).ifPresent(own -> {
-            add(own);
+            add(own, nowMillis);
+            if (own instanceof RollLine line) {
+                announce(line, clocks);
+            }
             out.add(new RoutingEffect.PublishRollLine(own.encode()));
         });
     }
@@ -117,6 +171,12 @@ final class RollSide {
     // Those of others
 
     void gossiped(byte[] encoded, long nowMillis, Effects<RoutingEffect> out) {
+        // A peer of an earlier release does not recommend its own line.
+        RollLine.read(encoded)
+                .asOptional()
+                .flatMap(line -> nodes.find(line.node()))
+                .filter(Relay::linked)
+                .ifPresent(peer -> recommendations.toldBy(peer, List.of(encoded), nowMillis));
         if (take(encoded, nowMillis) instanceof Decoded.Refused<RollEntry>(String code, String _)) {
             out.add(new RoutingEffect.Refused(code));
         }
@@ -128,7 +188,7 @@ final class RollSide {
                 .then(entry -> refusal(entry, nowMillis)
                         .<Decoded<RollEntry>>map(code -> Decoded.refused(code, "no news"))
                         .orElseGet(() -> RollEntry.decode(encoded)));
-        taken.asOptional().ifPresent(this::add);
+        taken.asOptional().ifPresent(entry -> add(entry, nowMillis));
         return taken;
     }
 
@@ -160,15 +220,19 @@ final class RollSide {
         };
     }
 
-    private void add(RollEntry entry) {
+    private void add(RollEntry entry, long nowMillis) {
         switch (entry) {
-            case RollLine line -> roll.add(line);
+            case RollLine line -> {
+                roll.add(line);
+                checker.listed(line, nowMillis);
+            }
             case DoorList list -> nodes.doors().add(list);
         }
     }
 
     void frame(RoutingInput.FrameIn frame, Clocks clocks, Effects<RoutingEffect> out) {
-        if (nodes.find(frame.peer()).filter(peer -> peer.linked()).isEmpty()) {
+        Relay peer = nodes.find(frame.peer()).filter(Relay::linked).orElse(null);
+        if (peer == null) {
             return;
         }
         switch (RollMessage.decode(frame.message(), frame.payload())) {
@@ -184,11 +248,25 @@ final class RollSide {
                 records.asked(frame.peer(), clocks.steadyMillis(), out);
             case Decoded.Ok<RollMessage>(RollMessage.OwnRecord(byte[] record)) ->
                 records.told(frame.peer(), record, out);
+            case Decoded.Ok<RollMessage>(RollMessage.AskSummary(long salt)) ->
+                witnesses.askedBy(peer, salt, clocks.steadyMillis(), out);
+            case Decoded.Ok<RollMessage>(RollMessage.Summary(List<Long> fingerprints)) ->
+                witnesses.toldBy(peer, fingerprints, clocks.steadyMillis());
+            case Decoded.Ok<RollMessage>(RollMessage.AskProven()) ->
+                recommendations.askedBy(peer, clocks.steadyMillis(), out);
+            case Decoded.Ok<RollMessage>(RollMessage.Proven(List<byte[]> lines)) ->
+                recommendations.toldBy(peer, lines, clocks.wallMillis());
+            case Decoded.Ok<RollMessage>(RollMessage.AskDialBack(int port)) ->
+                dialBack.askedBy(peer, port, clocks.steadyMillis(), out);
+            case Decoded.Ok<RollMessage>(RollMessage.DialledBack(Endpoint endpoint)) ->
+                dialBack.toldBy(peer, endpoint, clocks.steadyMillis());
         }
     }
 
     /** When {@link #tick} has something to do that cannot wait for minutes, on the steady clock. */
     long dueAtMillis() {
-        return reader.dueAtMillis();
+        long checksDueAtMillis =
+                Math.min(checker.dueAtMillis(), Math.min(witnesses.dueAtMillis(), recommendations.dueAtMillis()));
+        return Math.min(reader.dueAtMillis(), checking ? checksDueAtMillis : Long.MAX_VALUE);
     }
 }

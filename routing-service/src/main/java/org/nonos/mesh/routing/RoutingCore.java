@@ -36,6 +36,7 @@ import org.nonos.mesh.routing.path.Weights;
 import org.nonos.mesh.routing.topology.DoorTable;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.ProvenAddresses;
 import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.routing.topology.TopologyTable;
 import org.nonos.mesh.routing.topology.ZoneNodes;
@@ -48,7 +49,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
 
     /** Those whose rows the core is given at its start. */
     public static final List<String> TABLES =
-            List.of(Guards.TABLE, Vanguards.TABLE, FirstSeen.TABLE, Roll.TABLE, DoorTable.TABLE);
+            List.of(Guards.TABLE, Vanguards.TABLE, FirstSeen.TABLE, Roll.TABLE, ProvenAddresses.TABLE, DoorTable.TABLE);
 
     /** What has no deadline of its own, such as expiry and the retry of guards, is looked after this often. */
     private static final long UPKEEP_MILLIS = 120_000;
@@ -108,7 +109,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.storers = new StorerNews(roll, radiusRule);
         this.dialler = new RelayDialler(nodes);
         this.records = new PeerRecords(nodes, dialler, limits);
-        this.rollSide = new RollSide(self, roll, nodes, records, random);
+        this.rollSide = new RollSide(self, roll, nodes, records, dialler, random);
         Weights weights = new Weights(policy, nodes, topology);
         this.guards = new Guards(guardPolicy, policy, nodes, seen, weights, random);
         this.shortage = new GuardShortage(guards, nodes);
@@ -140,6 +141,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         byte[] value = row.value();
         if (value != null && row.table().equals(Roll.TABLE)) {
             rollSide.restore(value);
+        } else if (value != null && row.table().equals(ProvenAddresses.TABLE)) {
+            rollSide.restoreCheck(row.key(), value);
         } else if (value != null && row.table().equals(DoorTable.TABLE)) {
             nodes.doors().restore(value);
         } else if (value != null && row.table().equals(Guards.TABLE)) {
@@ -177,6 +180,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.RecordSeen _,
                     RoutingInput.AnchorSeen _,
                     RoutingInput.Introduced _,
+                    RoutingInput.BandwidthClaimed _,
                     RoutingInput.TrustChanged _,
                     RoutingInput.TallyChanged _,
                     RoutingInput.Tick _,
@@ -217,8 +221,9 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 }
             }
             case RoutingInput.RollLineIn line -> rollSide.gossiped(line.encoded(), nowMillis, out);
-            case RoutingInput.RollLineSigned line -> rollSide.signed(line.line(), nowMillis, out);
+            case RoutingInput.RollLineSigned line -> rollSide.signed(line.line(), clocks, out);
             case RoutingInput.RollLineUnpublished ignored -> rollSide.publishAgain(out);
+            case RoutingInput.AddressChecked result -> rollSide.checked(result, clocks, out);
             case RoutingInput.FrameIn frame -> rollSide.frame(frame, clocks, out);
             case RoutingInput.OwnAnchor own -> {
                 responder.anchor(own.anchor());
@@ -256,6 +261,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             }
             case RoutingInput.RecordSeen record -> record(record, nowMillis);
             case RoutingInput.Introduced introduced -> nodes.introduced(introduced.node(), introduced.introducer());
+            case RoutingInput.BandwidthClaimed claim -> nodes.bandwidthClass(claim.node(), claim.bandwidthClass());
             case RoutingInput.AnchorSeen anchored -> nodes.anchor(anchored.node(), anchored.anchor());
             case RoutingInput.RecordGone gone -> nodes.recordGone(gone.node());
             case RoutingInput.TrustChanged trust -> nodes.trust(trust.node(), trust.verdict(), trust.score());
@@ -300,13 +306,18 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private void tick(Clocks clocks, Effects<RoutingEffect> out) {
         topology.dropExpired(clocks.wallMillis());
         rollSide.tick(clocks, out);
+        rollSide.checkAddresses(RollUse.of(nodes, policy), clocks, out);
         int guardsBefore = guards.size();
-        shortage.tick(!isSmall(), clocks);
+        boolean delayed = !isSmall() && rollSide.delaysGuards(clocks.steadyMillis());
+        if (!delayed) {
+            shortage.tick(!isSmall(), clocks);
+            guards.upkeep(clocks.wallMillis());
+        }
         keepGuards(clocks.wallMillis(), out);
         // Guards are drawn one a tick, and all before any door: a door is public, and should be none of them.
-        boolean drawing = guards.size() != guardsBefore;
+        boolean drawing = delayed || guards.size() != guardsBefore;
         long reachDueAtMillis = stayReachable(!drawing, clocks, out);
-        storers.tick(RollUse.of(nodes, policy), clocks.steadyMillis(), out);
+        storers.tick(RollUse.of(nodes, policy), nodes.checksAreComplete(), clocks.steadyMillis(), out);
         neighbours.tick(storers.told(), clocks.steadyMillis(), out);
         dialler.tick(clocks.steadyMillis(), out);
         circuits.tick(clocks, out);
@@ -338,7 +349,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     }
 
     private void keepGuards(long nowMillis, Effects<RoutingEffect> out) {
-        guards.upkeep(nowMillis);
+
         List<Write> writes = new ArrayList<>(guards.changes(nowMillis));
         writes.addAll(vanguards.changes(nowMillis));
         writes.addAll(seen.changes(nowMillis));
@@ -356,7 +367,13 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         } else {
             nodes.record(record.node(), record.onionKey(), record.endpoints());
             nodes.capabilities(record.node(), record.capabilities());
-            seen.saw(record.node(), nowMillis);
+            // Half of the table is reserved for verified nodes, or a flood would keep all newcomers from ageing.
+            if (seen.hasRoomForStranger(record.node())
+                    || nodes.find(record.node())
+                            .filter(node -> !node.lacksVerification())
+                            .isPresent()) {
+                seen.saw(record.node(), nowMillis);
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Durable;
 import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
@@ -28,6 +29,12 @@ public sealed interface RoutingEffect {
 
     /** A link with a guard, a door or the next hop of a circuit is wanted. */
     record Dial(NodeId peer, List<String> endpoints) implements RoutingEffect {}
+
+    /** The link that is about to be dialled is to be closed like one for circuits, once it is unused. */
+    record ExpectBriefLink(NodeId peer) implements RoutingEffect {}
+
+    /** Find out whether that node answers a TLS handshake there, without making a link. */
+    record CheckAddress(NodeId node, Endpoint endpoint) implements RoutingEffect {}
 
     /** Circuits that wait for a link with this node wait in vain. */
     record RefuseLink(NodeId peer) implements RoutingEffect {}

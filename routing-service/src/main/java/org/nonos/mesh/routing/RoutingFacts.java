@@ -13,6 +13,7 @@ public record RoutingFacts(
         boolean lineUp,
         boolean onionKeyReady,
         int nodesKnown,
+        int verifiedNetworks,
         int links,
         int edges,
         int circuitsReady,
@@ -34,5 +35,5 @@ public record RoutingFacts(
     }
 
     public static final RoutingFacts NONE =
-            new RoutingFacts(false, false, 1, 0, 0, 0, 0, 0, 0, false, "no circuit yet", 0, 0, GuardFacts.NONE);
+            new RoutingFacts(false, false, 1, 0, 0, 0, 0, 0, 0, 0, false, "no circuit yet", 0, 0, GuardFacts.NONE);
 }

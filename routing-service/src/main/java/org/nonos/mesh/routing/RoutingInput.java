@@ -48,6 +48,9 @@ public sealed interface RoutingInput {
 
     record LinkDown(NodeId peer) implements RoutingInput {}
 
+    /** Answers {@link RoutingEffect.CheckAddress}. */
+    record AddressChecked(NodeId node, Endpoint endpoint, boolean proven) implements RoutingInput {}
+
     /** Whether the gateway dials onion addresses only. */
     record Hidden(boolean hidden) implements RoutingInput {}
 
@@ -88,6 +91,9 @@ public sealed interface RoutingInput {
             this(node, onionKey, endpoints, false);
         }
     }
+
+    /** The bandwidth class in the record that was seen. */
+    record BandwidthClaimed(NodeId node, int bandwidthClass) implements RoutingInput {}
 
     /** Who told us of a node whose record was seen. */
     record Introduced(NodeId node, NodeId introducer) implements RoutingInput {}

@@ -58,6 +58,7 @@ final class RoutingReport {
                 requests.isLineUp(),
                 onionKeyReady,
                 nodesKnown,
+                nodes.verifiedNetworks(),
                 nodes.linked().size(),
                 topology.countingEdges(nowMillis),
                 pool.size(),

@@ -11,6 +11,10 @@ final class StorerNews {
 
     private static final long APART_MILLIS = 60_000;
     private static final long LONGEST_MILLIS = 3_600_000;
+
+    /** Up to so many verified nodes, each change is told: one more or less moves many descriptors. */
+    private static final int FEW_VERIFIED = 256;
+
     private static final long NO_ROLL = -1;
 
     /** One storer in so many. */
@@ -28,14 +32,16 @@ final class StorerNews {
         this.rule = rule;
     }
 
-    void tick(RollUse use, long steadyMillis, Effects<RoutingEffect> out) {
-        long changes = use == RollUse.NONE ? NO_ROLL : roll.storerChanges();
-        if (changes != toldChanges && steadyMillis >= notBeforeMillis && matters(changes, steadyMillis)) {
+    /** @param verified whether only verified nodes count */
+    void tick(RollUse use, boolean verified, long steadyMillis, Effects<RoutingEffect> out) {
+        long changes = use == RollUse.NONE ? NO_ROLL : roll.storerChanges(verified);
+        boolean switched = use != RollUse.NONE && verified == told.verified().isEmpty();
+        if (switched || (changes != toldChanges && steadyMillis >= notBeforeMillis && matters(changes, steadyMillis))) {
             toldChanges = changes;
             notBeforeMillis = steadyMillis + APART_MILLIS;
             told = use == RollUse.NONE
                     ? Storers.NONE
-                    : new Storers(rule.next(told.radius(), roll.size()), roll.storers());
+                    : new Storers(rule.next(told.radius(), roll.effectiveSize()), roll.storers(verified), verified);
             out.add(new RoutingEffect.StorersChanged(told));
         }
     }
@@ -44,8 +50,9 @@ final class StorerNews {
     private boolean matters(long changes, long steadyMillis) {
         return changes == NO_ROLL
                 || MANY_CHANGES * (changes - toldChanges) >= told.all().size()
+                || (!told.verified().isEmpty() && told.all().size() <= FEW_VERIFIED)
                 || told.radius() > 0
-                || rule.next(0, roll.size()) > 0
+                || rule.next(0, roll.effectiveSize()) > 0
                 || steadyMillis >= notBeforeMillis + LONGEST_MILLIS;
     }
 

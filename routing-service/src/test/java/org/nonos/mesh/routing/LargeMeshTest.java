@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.DoorList;
+import org.nonos.mesh.routing.topology.DoorTable;
 import org.nonos.mesh.routing.topology.Nodes;
 
 /** Paths by the roll, doors, and the end of link-states. */
@@ -52,6 +53,20 @@ class LargeMeshTest {
     }
 
     @Test
+    void aFloodOfDoorListsSparesTheOlderHalfAndShutsNoNewListOut() {
+        DoorTable doors = new Nodes(id(0), 4).doors();
+        for (int of = 1; of <= 20; of++) {
+            DoorList list = DoorList.signed(key(of), 1, List.of(id(99)));
+            assertThat(doors.refusal(list, 1)).isEmpty();
+            doors.add(list);
+        }
+        assertThat(IntStream.rangeClosed(1, 20).filter(of -> doors.find(id(of)).isPresent()))
+                .containsExactly(1, 2, 19, 20);
+        assertThat(doors.refusal(DoorList.signed(key(3), 1, List.of(id(99))), 600_000))
+                .contains("doors-full");
+    }
+
+    @Test
     void aGuardThatKnowsNoRollIsNotAskedToDial() {
         IntStream.rangeClosed(1, RollNode.LINKED).forEach(peer -> node.record(peer, false));
         assertThat(node.pathTo(20)).isEmpty();
@@ -85,13 +100,13 @@ class LargeMeshTest {
         nodes.linkUp(id(4), RollNode.address(4));
         for (int of = 1; of <= 4; of++) {
             DoorList list = DoorList.signed(key(of), 1, List.of(id(9)));
-            if (nodes.doors().refusal(list, 1).isEmpty()) {
+            if (nodes.doors().refusal(list, 600_000).isEmpty()) {
                 nodes.doors().add(list);
             }
         }
         assertThat(IntStream.rangeClosed(1, 4)
                         .filter(of -> nodes.doors().find(id(of)).isPresent()))
-                .containsExactly(2, 4);
+                .containsExactly(1, 4);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.LayerCore;
@@ -36,6 +37,9 @@ final class RollNode {
     private final boolean skipsTicks;
     private SimulatedLoop<RoutingInput, RoutingEffect> loop;
     private int starts;
+
+    /** Gets the effects that this class does not carry out. */
+    Consumer<RoutingEffect> others = _ -> {};
 
     /** @param known nodes, this one included */
     RollNode(int known) {
@@ -128,7 +132,7 @@ final class RollNode {
                 RollMessage nothingNew = new RollMessage.Slices(ask.first(), Roll.SLICES, List.of());
                 tell(new RoutingInput.FrameIn(peer, nothingNew.number(), nothingNew.encode()));
             }
-            default -> {}
+            default -> others.accept(effect);
         }
     }
 }

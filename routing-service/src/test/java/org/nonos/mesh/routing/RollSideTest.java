@@ -47,6 +47,7 @@ class RollSideTest {
                     roll,
                     nodes,
                     new PeerRecords(nodes, new RelayDialler(nodes), RoutingLimits.DEFAULT),
+                    new RelayDialler(nodes),
                     new Random(number));
         }
 
@@ -65,7 +66,7 @@ class RollSideTest {
                         0,
                         () -> side.signed(
                                 ((RoutingInput.RollLineSigned) sign.signedBy(key)).line(),
-                                host.clocks().wallMillis(),
+                                host.clocks(),
                                 this::carryOut));
             }
         }

@@ -99,15 +99,16 @@ class VanguardsTest {
         Set<NodeId> kept = secondHops("blog");
         Set<NodeId> tried = new HashSet<>();
         for (int i = 0; i < 40; i++) {
-            tried.add(failSecondHop());
+            // Two points, since one of them may be a vanguard itself.
+            tried.add(failSecondHop(id(RollNode.LISTED - i % 2)));
         }
         assertThat(tried).hasSize(12);
         host.time.passMillis(600_000);
         assertThat(secondHops("blog")).isEqualTo(kept);
     }
 
-    private NodeId failSecondHop() {
-        host.tell(visit("blog", id(RollNode.LISTED)));
+    private NodeId failSecondHop(NodeId point) {
+        host.tell(visit("blog", point));
         host.tell(new RoutingInput.AcquireCancelled(MiniMesh.asker(1)));
         RoutingEffect.CreateOrigin create =
                 host.effects(RoutingEffect.CreateOrigin.class).getLast();

@@ -10,6 +10,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -160,7 +161,14 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                         .forEach(one -> tally.observe(one, now.wallMillis(), out));
                 out.add(new TrustEffect.Reply<>(ask, seen.size()));
             }
-            case TrustInput.LinkUp(NodeId peer) -> linkUp(peer, now.steadyMillis(), out);
+            case TrustInput.LinkUp(NodeId peer, String address) -> {
+                linkUp(peer, now.steadyMillis(), out);
+                probes.linkedFrom(peer, address);
+            }
+            case TrustInput.Verified(VerifiedNodes nodes) -> {
+                probes.countNetworks(!nodes.isEmpty());
+                rings.verified(nodes);
+            }
             case TrustInput.LinkDown(NodeId peer, boolean orderly) -> {
                 probes.linkDown(peer, orderly, now.steadyMillis());
                 reconciler.linkDown(peer);

@@ -7,6 +7,7 @@ import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.trust.RingStatement;
@@ -25,7 +26,15 @@ public sealed interface TrustInput extends TrustLayerInput {
     /** The same for what this node learned as the origin of a circuit: it goes into the private tally alone. */
     record ObservedPrivately(List<Observation> observations, Ask<Integer> ask) implements TrustInput {}
 
-    record LinkUp(NodeId peer) implements TrustInput {}
+    record LinkUp(NodeId peer, String remoteAddress) implements TrustInput {
+
+        public LinkUp(NodeId peer) {
+            this(peer, "");
+        }
+    }
+
+    /** Whose addresses routing has verified. */
+    record Verified(VerifiedNodes nodes) implements TrustInput {}
 
     /** @param orderly whether the link ended as links should, or because this node ended it */
     record LinkDown(NodeId peer, boolean orderly) implements TrustInput {}

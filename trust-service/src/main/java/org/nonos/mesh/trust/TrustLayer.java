@@ -81,7 +81,7 @@ public final class TrustLayer implements LayerCore<TrustLayerInput, TrustLayerEf
                 switch (input) {
                     case TrustInput.Identified(NodeId node) -> new FeeInput.Attached(node);
                     case TrustInput.Detached() -> new FeeInput.Detached();
-                    case TrustInput.LinkUp(NodeId peer) -> new FeeInput.LinkUp(peer);
+                    case TrustInput.LinkUp(NodeId peer, String _) -> new FeeInput.LinkUp(peer);
                     case TrustInput.LinkDown down -> new FeeInput.LinkDown(down.peer());
                     case TrustInput.FrameIn it
                     when isFeeFrame(it) -> new FeeInput.FrameIn(it.peer(), it.message(), it.payload());

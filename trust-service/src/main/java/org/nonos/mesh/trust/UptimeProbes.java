@@ -1,9 +1,12 @@
 package org.nonos.mesh.trust;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 
@@ -24,6 +27,11 @@ final class UptimeProbes {
     private final long graceMillis;
     private final Map<NodeId, Long> linkedAtMillis = new TreeMap<>();
     private final Map<NodeId, Loss> losses = new TreeMap<>();
+
+    /** Of the links with public addresses, the oldest first. */
+    private final Map<NodeId, String> networks = new LinkedHashMap<>();
+
+    private boolean countsNetworks;
     private long probeAtMillis = Long.MAX_VALUE;
     private long judgeAtMillis = Long.MAX_VALUE;
 
@@ -41,7 +49,20 @@ final class UptimeProbes {
         probeAtMillis = Math.min(probeAtMillis, nowMillis + probeMillis);
     }
 
+    void linkedFrom(NodeId peer, String address) {
+        Endpoint.parse(address)
+                .asOptional()
+                .flatMap(Endpoint::publicNetwork)
+                .ifPresent(network -> networks.put(peer, network));
+    }
+
+    /** In a mesh of many networks only the oldest link of each earns, so further identities there earn nothing. */
+    void countNetworks(boolean many) {
+        countsNetworks = many;
+    }
+
     void linkDown(NodeId peer, boolean orderly, long nowMillis) {
+        networks.remove(peer);
         int stood = linkedAtMillis.size();
         if (linkedAtMillis.remove(peer) != null && !orderly && losses.size() < MAX_LOSSES) {
             losses.put(peer, new Loss(nowMillis, stood, false));
@@ -53,6 +74,7 @@ final class UptimeProbes {
     void forget() {
         linkedAtMillis.clear();
         losses.clear();
+        networks.clear();
     }
 
     long nextMillis() {
@@ -72,8 +94,11 @@ final class UptimeProbes {
 
     /** One span at a time: a node that stood still itself has not watched its peers meanwhile. */
     private void probe(long nowMillis, List<Observation> seen) {
+        Map<String, NodeId> oldest = new HashMap<>();
+        networks.forEach((peer, network) -> oldest.putIfAbsent(network, peer));
         linkedAtMillis.forEach((peer, since) -> {
-            if (nowMillis - since >= probeMillis) {
+            boolean earns = !countsNetworks || peer.equals(oldest.getOrDefault(networks.get(peer), peer));
+            if (earns && nowMillis - since >= probeMillis) {
                 seen.add(new Observation(peer, EvidenceClass.UPTIME, 1, 0, ""));
             }
         });

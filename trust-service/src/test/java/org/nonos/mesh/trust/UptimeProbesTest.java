@@ -25,6 +25,19 @@ class UptimeProbesTest {
     }
 
     @Test
+    void amongManyNetworksOnlyTheOldestLinkOfAPublicOneEarns() {
+        for (int peer = 1; peer <= 10; peer++) {
+            probes.linkUp(Nodes.id(peer), 0);
+            probes.linkedFrom(Nodes.id(peer), (peer <= 8 ? "11.0." : "192.168.") + peer + ".1:1");
+        }
+        assertThat(probes.tick(300_000)).hasSize(10);
+        probes.countNetworks(true);
+        assertThat(probes.tick(600_000))
+                .extracting(Observation::subject)
+                .containsExactlyInAnyOrder(Nodes.id(1), Nodes.id(9), Nodes.id(10));
+    }
+
+    @Test
     void aClockThatLeapsAheadProvesOneSpanAlone() {
         probes.linkUp(Nodes.id(1), 0);
         assertThat(probes.tick(365L * 86_400_000)).hasSize(1);

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import org.nonos.mesh.discovery.DiscoveryInput;
 import org.nonos.mesh.discovery.DiscoveryMemory;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.gateway.GatewayAttachment;
@@ -12,8 +13,11 @@ import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
+import org.nonos.mesh.kit.local.RoutingClient;
+import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.Store;
+import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -74,6 +78,12 @@ public class DiscoveryAutoConfiguration {
     @Bean
     GatewayAttachment discoveryGatewayAttachment(DiscoveryRuntime discoveryRuntime) {
         return discoveryRuntime.gateway();
+    }
+
+    @Bean
+    Watch<StorersView> discoveryVerifiedWatch(DiscoveryRuntime discoveryRuntime, LocalChannels channels) {
+        return new RoutingClient(channels)
+                .storers(storers -> discoveryRuntime.advertise(new DiscoveryInput.Verified(storers.verified())));
     }
 
     private static DiscoveryMemory memory(DiscoveryDisk disk) {

@@ -71,6 +71,7 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
                                         wanted.isolation(), wanted.address().key()),
                                 ConnectQueue::new)
                         .add(wanted, now, out);
+            case VerifiedRelays verified -> nodes.knowVerified(verified.nodes());
             case ReachableNodes(List<NodeId> others) -> nodes.know(others);
             case ClientInput.NonRelays(Set<NodeId> ids) -> nodes.knowNonRelays(ids);
             case ClientInput.Tick() -> {

@@ -8,7 +8,12 @@ import org.nonos.mesh.protocol.onionservice.ClientKey;
 
 /** What {@link ClientCore} hears. */
 public sealed interface ClientInput
-        permits ClientInput.Connect, ClientInput.NonRelays, ClientInput.Tick, ReachableNodes, StreamEvent {
+        permits ClientInput.Connect,
+                ClientInput.NonRelays,
+                ClientInput.Tick,
+                ReachableNodes,
+                VerifiedRelays,
+                StreamEvent {
 
     /**
      * Make one rendezvous with a service.

@@ -114,7 +114,7 @@ final class Connector implements RendezvousAttempt.Listener {
     /** A relay; while there are others, none that was tried and none that introduces. */
     private NodeId draw(List<IntroductionPoint> points) {
         List<NodeId> from = nodes.rendezvousCandidates(
-                tried, points.stream().map(IntroductionPoint::node).toList());
+                random, tried, points.stream().map(IntroductionPoint::node).toList());
         return from.get(random.nextInt(from.size()));
     }
 

@@ -1,13 +1,12 @@
 package org.nonos.mesh.rendezvous;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.onionservice.DescriptorRing;
 import org.nonos.mesh.protocol.onionservice.ServiceDescriptor;
 import org.nonos.mesh.protocol.onionservice.ServicePeriod;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rendezvous.ServiceRequest.Answer;
 
@@ -15,21 +14,23 @@ import org.nonos.mesh.rendezvous.ServiceRequest.Answer;
 final class DescriptorDirectory {
 
     private final NodeId self;
-    private final byte[] realmTag;
+
     private final DescriptorStore store;
-    private List<NodeId> nodes;
+    private final DirectoryView nodes;
 
     DescriptorDirectory(NodeId self, byte[] realmTag, int capacity) {
         this.self = self;
-        this.realmTag = realmTag;
+
         this.store = new DescriptorStore(capacity);
-        this.nodes = List.of(self);
+        this.nodes = new DirectoryView(self, realmTag);
     }
 
     void know(List<NodeId> others) {
-        List<NodeId> all = new ArrayList<>(others);
-        all.add(self);
-        nodes = all;
+        nodes.know(others);
+    }
+
+    void knowVerified(VerifiedNodes verified) {
+        nodes.knowVerified(verified);
     }
 
     void publish(long stream, byte[] descriptor, Clocks now, Effects<RelayEffect> out) {
@@ -44,9 +45,8 @@ final class DescriptorDirectory {
     /** Other nodes know a few more or fewer nodes than this one, so its neighbours' share counts too. */
     private boolean isNear(NodeId key, long nowMillis) {
         return ServicePeriod.around(nowMillis).stream()
-                .map(period -> new DescriptorRing(realmTag, period))
-                .anyMatch(ring ->
-                        ring.nearest(key, nodes, 2 * DescriptorRing.DIRECTORIES).contains(self));
+                .anyMatch(period -> nodes.verifiedDirectories(key, period).contains(self)
+                        || nodes.directories(key, period).contains(self));
     }
 
     void fetch(long stream, NodeId blindedKey, Clocks now, Effects<RelayEffect> out) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.nonos.mesh.onion.handshake.Envelope;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
@@ -61,7 +62,11 @@ final class DescriptorPublisher {
         made.keySet().retainAll(periods);
         for (ServicePeriod period : periods) {
             ServiceDescriptor descriptor = made.computeIfAbsent(period, absent -> descriptor(absent, points, now));
-            List<NodeId> targets = failures.targets(nodes.directories(descriptor.blindedKey(), period), now);
+            List<NodeId> targets = Stream.of(
+                            nodes.verifiedDirectories(descriptor.blindedKey(), period),
+                            nodes.directories(descriptor.blindedKey(), period))
+                    .flatMap(ring -> failures.targets(ring, now).stream())
+                    .toList();
             for (NodeId directory : table.due(period, targets)) {
                 uploads.computeIfAbsent(
                         new Target(period, directory), _ -> upload(period, descriptor, directory, now, out));

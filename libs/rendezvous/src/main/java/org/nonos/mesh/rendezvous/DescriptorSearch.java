@@ -3,8 +3,10 @@ package org.nonos.mesh.rendezvous;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.cell.EndReason;
@@ -74,12 +76,25 @@ final class DescriptorSearch {
             giveUp(RequestFailure.of("the address names no key"), now, out);
             return;
         }
-        for (NodeId directory : nodes.directories(blindedKey, period)) {
-            (unasked.size() < DescriptorRing.DIRECTORIES ? unasked : substitutes)
-                    .add(new Lookup(directory, blindedKey));
+        List<NodeId> verified = splitOffSubstitutes(nodes.verifiedDirectories(blindedKey, period), blindedKey);
+        List<NodeId> others = splitOffSubstitutes(nodes.directories(blindedKey, period), blindedKey);
+        // A host of an earlier release publishes to the others alone, so they take turns with the verified ones.
+        Set<NodeId> order = new LinkedHashSet<>(verified.subList(0, Math.min(1, verified.size())));
+        for (int turn = 0; turn < DescriptorRing.DIRECTORIES; turn++) {
+            verified.stream().skip(turn + 1L).findFirst().ifPresent(order::add);
+            others.stream().skip(turn).findFirst().ifPresent(order::add);
         }
-        Collections.shuffle(unasked, random);
+        order.forEach(directory -> unasked.addFirst(new Lookup(directory, blindedKey)));
         askOthers(now, out);
+    }
+
+    /** Returns the directories in random order. */
+    private List<NodeId> splitOffSubstitutes(List<NodeId> nearest, NodeId blindedKey) {
+        List<NodeId> directories =
+                new ArrayList<>(nearest.subList(0, Math.min(nearest.size(), DescriptorRing.DIRECTORIES)));
+        nearest.stream().skip(directories.size()).forEach(node -> substitutes.add(new Lookup(node, blindedKey)));
+        Collections.shuffle(directories, random);
+        return directories.reversed();
     }
 
     /** The directory that answered first may have held back a newer descriptor, so they are asked for one. */

@@ -1,24 +1,31 @@
 package org.nonos.mesh.rendezvous;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.onionservice.ServiceDescriptor;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * Descriptors that this node keeps for the mesh: verified, the newest of each key, until they expire. A full store
- * refuses; it never lets a newcomer push out what someone relies on.
+ * refuses; it never lets a newcomer push out what someone relies on. What it refuses it still serves from a cache, so
+ * filling the store once shuts nobody out.
  */
 public final class DescriptorStore {
 
     private final int capacity;
     private final Map<NodeId, ServiceDescriptor> kept = new HashMap<>();
 
+    private final Map<NodeId, ServiceDescriptor> overflow;
+
     public DescriptorStore(int capacity) {
+        this.overflow = new BoundedMap<>(capacity / 2);
         this.capacity = capacity;
     }
 
@@ -48,6 +55,10 @@ public final class DescriptorStore {
         if (known == null && kept.size() >= capacity) {
             expire(nowMillis);
             if (kept.size() >= capacity) {
+                overflow.merge(
+                        descriptor.blindedKey(),
+                        descriptor,
+                        BinaryOperator.maxBy(Comparator.comparingLong(ServiceDescriptor::revision)));
                 return Decoded.refused("descriptor-shelf-full", capacity + " descriptors are kept");
             }
         }
@@ -56,7 +67,8 @@ public final class DescriptorStore {
     }
 
     public Optional<ServiceDescriptor> get(NodeId blindedKey, long nowMillis) {
-        return Optional.ofNullable(kept.get(blindedKey)).filter(descriptor -> descriptor.expiresMillis() > nowMillis);
+        return Optional.ofNullable(kept.getOrDefault(blindedKey, overflow.get(blindedKey)))
+                .filter(descriptor -> descriptor.expiresMillis() > nowMillis);
     }
 
     public void expire(long nowMillis) {

@@ -5,10 +5,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.onionservice.DescriptorRing;
+import org.nonos.mesh.protocol.onionservice.NetworkRing;
 import org.nonos.mesh.protocol.onionservice.ServicePeriod;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 
 /** The nodes that a core knows, and which of them are the directories of a descriptor. */
 final class DirectoryView {
@@ -16,11 +19,17 @@ final class DirectoryView {
     /** Two periods for each of many services. */
     private static final int MAX_PLACED = 256;
 
+    private static final int MAX_PERIODS = 4;
+
     private final NodeId self;
     private final byte[] realmTag;
-    private final Map<NodeId, List<NodeId>> placed = new BoundedMap<>(MAX_PLACED);
+    private final Map<Place, List<NodeId>> placed = new BoundedMap<>(MAX_PLACED);
+    private final Map<ServicePeriod, NetworkRing> networkRings = new BoundedMap<>(MAX_PERIODS);
+    private VerifiedNodes verified = VerifiedNodes.NONE;
     private List<NodeId> others = List.of();
     private Set<NodeId> nonRelays = Set.of();
+
+    private record Place(NodeId blindedKey, ServicePeriod period) {}
 
     DirectoryView(NodeId self, byte[] realmTag) {
         this.self = self;
@@ -41,13 +50,32 @@ final class DirectoryView {
         return all;
     }
 
+    void knowVerified(VerifiedNodes present) {
+        verified = present;
+        networkRings.clear();
+    }
+
+    /** A new list of the nodes from which a point is drawn: one relay of each verified network, or else all. */
+    List<NodeId> pointCandidates(RandomGenerator random) {
+        List<NodeId> drawn = verified.drawOnePerNetwork(node -> !nonRelays.contains(node), random);
+        return drawn.isEmpty() ? all() : drawn;
+    }
+
+    /** As {@link #directories}, among verified networks; empty without those. Earlier releases do not know these. */
+    List<NodeId> verifiedDirectories(NodeId blindedKey, ServicePeriod period) {
+        DescriptorRing ring = new DescriptorRing(realmTag, period);
+        return networkRings
+                .computeIfAbsent(period, _ -> new NetworkRing(ring, verified.networks()))
+                .nearest(ring.placeOfDescriptor(blindedKey), 2 * DescriptorRing.DIRECTORIES);
+    }
+
     void knowNonRelays(Set<NodeId> present) {
         nonRelays = Set.copyOf(present);
     }
 
     /** Leaves out the non-relays, then those tried, then those that introduce: each group unless nobody would be left. */
-    List<NodeId> rendezvousCandidates(List<NodeId> tried, List<NodeId> introducing) {
-        List<NodeId> candidates = all();
+    List<NodeId> rendezvousCandidates(RandomGenerator random, List<NodeId> tried, List<NodeId> introducing) {
+        List<NodeId> candidates = pointCandidates(random);
         for (Collection<NodeId> unwanted : List.of(nonRelays, tried, introducing)) {
             if (!unwanted.containsAll(candidates)) {
                 candidates.removeAll(unwanted);
@@ -61,12 +89,12 @@ final class DirectoryView {
     }
 
     /**
-     * The directories, followed by as many substitutes; this node may be one. Remembered by the key, which serves one period, as
+     * The directories, followed by as many substitutes; this node may be one. Cached, as
      * finding them hashes every node.
      */
     List<NodeId> directories(NodeId blindedKey, ServicePeriod period) {
         return placed.computeIfAbsent(
-                blindedKey,
-                key -> new DescriptorRing(realmTag, period).nearest(key, all(), 2 * DescriptorRing.DIRECTORIES));
+                new Place(blindedKey, period),
+                _ -> new DescriptorRing(realmTag, period).nearest(blindedKey, all(), 2 * DescriptorRing.DIRECTORIES));
     }
 }

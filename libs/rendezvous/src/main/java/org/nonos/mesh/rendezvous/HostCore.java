@@ -40,6 +40,7 @@ public final class HostCore implements LayerCore<HostInput, HostEffect> {
                                 service, key, requests, nodes, node -> newCircuitTo(node, service), random, now));
             }
             case HostInput.Withdraw(String id) -> withdraw(id, out);
+            case VerifiedRelays verified -> nodes.knowVerified(verified.nodes());
             case ReachableNodes(List<NodeId> others) -> {
                 nodes.know(others);
                 services.values().forEach(service -> service.beginRound(now, out));

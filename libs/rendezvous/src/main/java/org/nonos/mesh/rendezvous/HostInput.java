@@ -4,7 +4,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 
 /** What {@link HostCore} hears. */
 public sealed interface HostInput
-        permits HostInput.Expose, HostInput.Withdraw, HostInput.Tick, ReachableNodes, StreamEvent {
+        permits HostInput.Expose, HostInput.Withdraw, HostInput.Tick, ReachableNodes, VerifiedRelays, StreamEvent {
 
     /**
      * Host this service. One of the same id ends first, with its introduction points.

@@ -117,7 +117,7 @@ final class HostedService {
         if (standing().size() >= POINTS) {
             return Optional.empty();
         }
-        List<NodeId> candidates = nodes.all();
+        List<NodeId> candidates = nodes.pointCandidates(random);
         candidates.removeAll(asked);
         points.forEach(point -> candidates.remove(point.node()));
         if (candidates.isEmpty()) {

@@ -67,6 +67,7 @@ public final class RelayCore implements LayerCore<RelayInput, RelayEffect> {
             }
             case RelayInput.PassedOn(long client, boolean taken) -> introductions.passedOn(client, taken, out);
             case RelayInput.Parted(long client) -> rendezvous.parted(client);
+            case VerifiedRelays verified -> directory.knowVerified(verified.nodes());
             case ReachableNodes nodes -> directory.know(nodes.others());
             case RelayInput.Tick() -> expire(now, out);
         }

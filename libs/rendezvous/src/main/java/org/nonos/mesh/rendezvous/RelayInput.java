@@ -8,6 +8,7 @@ public sealed interface RelayInput
                 RelayInput.PassedOn,
                 RelayInput.Parted,
                 ReachableNodes,
+                VerifiedRelays,
                 RelayInput.Tick,
                 StreamEvent {
 

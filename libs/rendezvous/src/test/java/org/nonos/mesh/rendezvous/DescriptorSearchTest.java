@@ -1,5 +1,7 @@
 package org.nonos.mesh.rendezvous;
 
+import java.util.stream.Collectors;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,7 +48,8 @@ class DescriptorSearchTest {
     private final List<NodeId> nodes = new ArrayList<>(List.of(self));
     private final Map<NodeId, Directory> directories = new HashMap<>();
     private final Set<NodeId> asked = new HashSet<>();
-    private long now = NOW;
+    private VerifiedNodes verified = VerifiedNodes.NONE;
+private long now = NOW;
 
     private long elapsedMillis;
 
@@ -105,6 +108,7 @@ class DescriptorSearchTest {
         RequestTable<ClientEffect> requests = new RequestTable<>(effect -> effect);
         DirectoryView view = new DirectoryView(self, REALM);
         view.know(nodes.subList(1, nodes.size()));
+view.knowVerified(verified);
         DescriptorSearch search = new DescriptorSearch(
                 new ClientInput.Connect(address, client, 80, "x", Set.of(), millis, result -> true),
                 1_000 * millis,
@@ -183,7 +187,18 @@ class DescriptorSearchTest {
     }
 
     @Test
-    void twoAreAskedAtFirstAndOneMoreEveryTwoSeconds() {
+    void eitherSetOfDirectoriesIsEnoughWhileTheOtherIsSilent() {
+verified = new VerifiedNodes(IntStream.range(0, 6).boxed().collect(Collectors.toMap(_ -> NodeId.of(bytes()), i -> "11." + i)));
+Directory honest = honest(descriptor(ServicePeriod.at(NOW), 7, NOW + 1_000));
+for (boolean releasedHost : List.of(false, true)) {
+verified.networks().keySet().forEach(node -> directories.put(node, releasedHost ? silent() : honest));
+directoriesOf(ServicePeriod.at(NOW)).forEach(node -> directories.put(node, releasedHost ? honest : silent()));
+assertThat(find(1_000)).isEqualTo(7);
+}
+}
+
+@Test
+void twoAreAskedAtFirstAndOneMoreEveryTwoSeconds() {
         directoriesOf(ServicePeriod.at(NOW)).forEach(directory -> directories.put(directory, silent()));
         for (int waits = 1; waits <= 3; waits++) {
             long millis = 2_000L * waits;

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -53,6 +54,17 @@ class DescriptorStoreTest {
                 .isEqualTo("descriptor-old");
         assertThat(store.get(young.blindedKey(), NOW).orElseThrow().revision()).isEqualTo(6);
         assertThat(store.size()).isEqualTo(1);
+    }
+
+    @Test
+    void aFullStoreKeepsWhatItHasAndStillServesTheLatestThatItRefused() {
+        List<ServiceDescriptor> all = IntStream.range(0, 5)
+                .mapToObj(service -> descriptor(service, 1, NOW + 1_000))
+                .toList();
+        all.forEach(this::put);
+        assertThat(all)
+                .extracting(one -> store.get(one.blindedKey(), NOW).isPresent())
+                .containsExactly(true, true, false, false, true);
     }
 
     @Test

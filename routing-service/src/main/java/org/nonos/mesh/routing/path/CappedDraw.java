@@ -4,16 +4,17 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
-import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.topology.Branches;
 import org.nonos.mesh.routing.topology.Relay;
 
 /**
  * Draws one of several nodes by weight, none with more than {@code nodeShare} and no branch with more than
- * {@code branchShare} of the whole, where there are enough of them for that.
+ * {@code branchShare} of the whole, where there are enough of them for that. Where addresses are verified, a network counts
+ * as one node.
  */
 final class CappedDraw {
 
@@ -48,16 +49,24 @@ final class CappedDraw {
     }
 
     private double[] capped(List<Relay> candidates, ToDoubleFunction<Relay> weight, Branches branches) {
-        double[] weights = candidates.stream().mapToDouble(weight).toArray();
-        return capped(weights, groups(candidates, branches), policy.nodeShare(), policy.branchShare());
+        double[] weights = NetworkShares.of(candidates);
+        Arrays.setAll(weights, i -> weights[i] * weight.applyAsDouble(candidates.get(i)));
+        if (candidates.stream().anyMatch(Relay::isVerified)) {
+            // A cap for each node would move weight to the networks with the most nodes.
+            return capped(weights, groups(candidates, Relay::verifiedNetwork), 1, policy.nodeShare());
+        }
+        return capped(
+                weights,
+                groups(candidates, node -> branches.of(node.id()).orElse(node.id())),
+                policy.nodeShare(),
+                policy.branchShare());
     }
 
-    /** Numbers from 0; a node of no branch is one of its own. */
-    private static int[] groups(List<Relay> candidates, Branches branches) {
-        Map<NodeId, Integer> numbers = HashMap.newHashMap(candidates.size());
+    /** Numbers from 0. */
+    private static <G> int[] groups(List<Relay> candidates, Function<Relay, G> group) {
+        Map<G, Integer> numbers = new HashMap<>();
         return candidates.stream()
-                .mapToInt(node ->
-                        numbers.computeIfAbsent(branches.of(node.id()).orElse(node.id()), branch -> numbers.size()))
+                .mapToInt(node -> numbers.computeIfAbsent(group.apply(node), _ -> numbers.size()))
                 .toArray();
     }
 

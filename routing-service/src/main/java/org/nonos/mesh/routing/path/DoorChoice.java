@@ -37,6 +37,7 @@ public final class DoorChoice {
         if (open.isEmpty()) {
             return Optional.empty();
         }
+        open = CappedDraw.preferring(open, Relay::isVerified);
         open = CappedDraw.preferring(open, node -> node.scope() == AddressScope.IPV4);
         open = CappedDraw.preferring(open, Relay::linked);
         open = CappedDraw.preferring(

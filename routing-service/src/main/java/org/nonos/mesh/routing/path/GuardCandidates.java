@@ -2,13 +2,16 @@ package org.nonos.mesh.routing.path;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.Relay;
+import org.nonos.mesh.routing.topology.Subnet;
 
 /** Who may become a guard: nodes that are linked or can be dialled, trusted enough and known for long enough. */
 final class GuardCandidates {
@@ -46,6 +49,7 @@ final class GuardCandidates {
 
     private List<Relay> worthy(long nowMillis) {
         List<Relay> hops = nodes.all().stream()
+                .filter(node -> !node.lacksVerification())
                 .filter(node -> node.hasOnionKey() && node.relays() && node.verdict() != TrustLevel.DISTRUSTED)
                 .toList();
         List<Relay> proven = atLeast(hops, policy.leastTrust(), policy.leastAgeDays() * DAY_HOURS, nowMillis);
@@ -75,7 +79,13 @@ final class GuardCandidates {
 
     /** The lower one of two. */
     private static double median(List<Relay> hops, ToDoubleFunction<Relay> figure) {
-        double[] sorted = hops.stream().mapToDouble(figure).sorted().toArray();
+        // One node of each network, or a few networks could set the bar.
+        Set<Subnet> counted = new HashSet<>();
+        double[] sorted = hops.stream()
+                .filter(node -> node.verifiedNetwork().map(counted::add).orElse(true))
+                .mapToDouble(figure)
+                .sorted()
+                .toArray();
         return sorted.length == 0
                 ? 0
                 : Arrays.stream(sorted)

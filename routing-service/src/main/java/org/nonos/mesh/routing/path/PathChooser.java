@@ -186,7 +186,7 @@ public final class PathChooser {
 
     /** Likewise, without bandwidth: only that of own peers is known, and to favour them would point at this node. */
     Relay pickListed(List<Relay> candidates, int fare) {
-        return pickMiddle(taking(fare, candidates, weights::trust), weights::trust);
+        return pickMiddle(taking(fare, candidates, weights::ofListed), weights::ofListed);
     }
 
     /**
@@ -229,7 +229,7 @@ public final class PathChooser {
         List<Relay> relays = nodes.all().stream()
                 .filter(node -> canRelay(node) && (listed ? node.isListedRelay() : node.hasOnionKey()))
                 .toList();
-        return FareOffer.of(fare, relays, listed ? weights::trust : weights::of, weights);
+        return FareOffer.of(fare, relays, listed ? weights::ofListed : weights::of, weights);
     }
 
     private Relay pickMiddle(List<Relay> candidates, ToDoubleFunction<Relay> weight) {
@@ -239,6 +239,9 @@ public final class PathChooser {
 
     /** A new list, in an order that no weight has a part in. */
     List<Relay> shuffled(List<Relay> candidates) {
+        if (nodes.checksCount()) {
+            return NetworkShares.shuffled(candidates, random);
+        }
         List<Relay> order = new ArrayList<>(candidates);
         Collections.shuffle(order, random);
         return order;

@@ -46,7 +46,7 @@ final class PathDraw {
                 chooser.nodes(),
                 last,
                 this::isMiddle,
-                constraints.avoid().contains(last.id()),
+                constraints.avoid().contains(last.id()) || last.lacksVerification(),
                 constraints);
         return switch (chooser.rollUse()) {
             case NONE -> overEdges(firsts, apart);

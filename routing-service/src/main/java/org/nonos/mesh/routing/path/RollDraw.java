@@ -97,12 +97,13 @@ final class RollDraw {
 
     private Optional<NodeId> middle(Relay first, Relay next, Apart apart) {
         boolean nextIsLast = next.equals(last);
-        List<Relay> middles = nodes.all().stream()
-                .filter(node -> constraints.allowsSecondHop(node.id()))
-                .filter(node -> serves(node) && first.canDial(node) && node.canDial(next))
-                .filter(node -> areApart(node, first, apart) && areApart(node, next, apart))
-                .filter(node -> nextIsLast || areApart(node, last, apart))
-                .toList();
+        List<Relay> middles = nodes.preferringVerified(node -> constraints.allowsSecondHop(node.id())
+                && serves(node)
+                && first.canDial(node)
+                && node.canDial(next)
+                && areApart(node, first, apart)
+                && areApart(node, next, apart)
+                && (nextIsLast || areApart(node, last, apart)));
         return middles.isEmpty()
                 ? Optional.empty()
                 : Optional.of(chooser.pickListed(middles, constraints.fare()).id());

@@ -131,13 +131,14 @@ final class ServicePaths {
     private List<Stream<Relay>> waysTo(Relay next) {
         Stream<Relay> edges = hops(chooser.topology().neighbours(next.id(), nowMillis))
                 .filter(relay -> next.hasOnionKey() && relay.hasOnionKey() && relay.relays());
+        Predicate<Relay> dials = relay -> relay.isListedRelay() && relay.canDial(next);
         Stream<Relay> dialling = Stream.concat(
-                        nodes.all().stream(), nodes.hop(nodes.own().id()).stream())
-                .filter(relay -> relay.isListedRelay() && relay.canDial(next));
+                nodes.preferringVerified(dials).stream(),
+                nodes.hop(nodes.own().id()).filter(dials).filter(own -> !own.lacksVerification()).stream());
         Stream<Relay> doors = nodes.doors().find(next.id()).stream()
                 .flatMap(list -> hops(list.doors()))
                 .filter(Relay::isListedRelay);
-        boolean doorsFirst = hasFailed.test(next.id());
+        boolean doorsFirst = hasFailed.test(next.id()) || next.lacksVerification();
         return switch (chooser.rollUse()) {
             case NONE -> List.of(edges);
             case FALLBACK -> doorsFirst ? List.of(edges, doors, dialling) : List.of(edges, dialling, doors);

@@ -102,10 +102,12 @@ public final class Vanguards {
                 .flatMap(id -> chooser.find(id).stream())
                 .filter(guard -> guard.linked() && guard.dials())
                 .limit(1)
-                .flatMap(guard -> chooser.nodes().all().stream()
-                        .filter(relay -> isListed(relay)
+                .flatMap(guard -> chooser
+                        .nodes()
+                        .preferringVerified(relay -> isListed(relay)
                                 && guard.canDial(relay)
-                                && !relay.id().equals(guard.id())));
+                                && !relay.id().equals(guard.id()))
+                        .stream());
     }
 
     private boolean isListed(Relay relay) {

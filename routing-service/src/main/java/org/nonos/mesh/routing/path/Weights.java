@@ -10,7 +10,7 @@ import org.nonos.mesh.routing.topology.Relay;
 import org.nonos.mesh.routing.topology.TopologyTable;
 
 /**
- * {@code min(observed bandwidth, 20 × median)^0.75 × trust} for the nodes that can be hops. Trust grows from an unscored
+ * {@code min(observed bandwidth, claimed, 20 × median)^0.75 × age × trust} for the nodes that can be hops. Trust grows from an unscored
  * node's to 1 with the score, so that a node never loses by being trusted a little.
  *
  * <p>Bandwidths and branches are looked up for all nodes at once and kept: in a small mesh while it stays as it is, at
@@ -21,6 +21,7 @@ public final class Weights {
     private static final int SMALL = 256;
     private static final long KEEP_SMALL_MILLIS = 10_000;
     private static final long KEEP_MILLIS = 60_000;
+    private static final long FULL_AGE_MILLIS = 8 * 86_400_000L;
 
     /** So many circuits held add a quarter to a score: half of what as many MiB do. */
     private static final int MOST_CIRCUITS = 256;
@@ -76,17 +77,35 @@ public final class Weights {
     }
 
     double of(Relay node) {
-        return bandwidth(node) * trust(node);
+        return bandwidth(node) * age(node) * trust(node);
+    }
+
+    /** For a relay of the roll, as if nobody had measured it. */
+    double ofListed(Relay node) {
+        double floor = (double) policy.floorBytesPerSecond();
+        return Math.pow(Math.min(1, claimed(node) / floor), policy.bandwidthExponent()) * age(node) * trust(node);
+    }
+
+    /** The most that the node's own bandwidth class allows, in bytes a second. An idle node understates it, hence the minimum. */
+    private double claimed(Relay node) {
+        return node.bandwidthClass() == 0
+                ? Double.MAX_VALUE
+                : Math.max(Math.scalb(250.0, node.bandwidthClass()), policy.floorBytesPerSecond() / 4.0);
+    }
+
+    /** From 1 to 2. */
+    private double age(Relay node) {
+        return 1 + Math.min(1, (double) node.verifiedForMillis(atMillis) / FULL_AGE_MILLIS);
     }
 
     /** For a choice that is published: without what this node's own circuits have shown. */
     double ofPublic(Relay node) {
-        return bandwidth(node) * trust(node, publicScore(node));
+        return bandwidth(node) * age(node) * trust(node, publicScore(node));
     }
 
     private double bandwidth(Relay node) {
         long rate = observed.getOrDefault(node.id(), policy.floorBytesPerSecond());
-        return Math.pow(Math.min((double) rate, cap), policy.bandwidthExponent());
+        return Math.pow(Math.min((double) rate, Math.min(cap, claimed(node))), policy.bandwidthExponent());
     }
 
     /** 0 where nobody has measured more than the floor. */

@@ -1,8 +1,10 @@
 package org.nonos.mesh.routing.service;
 
 import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +13,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.gateway.FeeViews;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.local.gateway.CheckAddressRequest;
 import org.nonos.mesh.local.gateway.CircuitDown;
 import org.nonos.mesh.local.gateway.CircuitUp;
 import org.nonos.mesh.local.gateway.CreateOrigin;
@@ -39,6 +42,7 @@ final class PlaneClient implements AutoCloseable {
 
     private static final long FIRST_RETRY_MILLIS = 100;
     private static final long LAST_RETRY_MILLIS = 2_000;
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
 
     private final LocalChannels channels;
     private final Consumer<RoutingInput> core;
@@ -54,6 +58,24 @@ final class PlaneClient implements AutoCloseable {
         this.channels = channels;
         this.core = core;
         this.clock = clock;
+    }
+
+    void checkAddress(RoutingEffect.CheckAddress check) {
+        CheckAddressRequest request = CheckAddressRequest.newBuilder()
+                .setNodeId(bytes(check.node()))
+                .setEndpoint(check.endpoint().text())
+                .build();
+        Thread.ofVirtual().name("mesh-routing-check").start(() -> {
+            try {
+                boolean proven = GatewayGrpc.newBlockingStub(channels.to(Layer.GATEWAY))
+                        .withDeadlineAfter(CHECK_TIMEOUT)
+                        .checkAddress(request)
+                        .getProven();
+                core.accept(new RoutingInput.AddressChecked(check.node(), check.endpoint(), proven));
+            } catch (StatusRuntimeException e) {
+                // The gateway is down, which says nothing about the address; the core has a timeout.
+            }
+        });
     }
 
     void open() {
@@ -217,6 +239,10 @@ final class PlaneClient implements AutoCloseable {
         send(CircuitUp.newBuilder()
                 .setRefuseRelay(
                         RefuseRelay.newBuilder().setRequest(refuse.request()).setReason(refuse.reason())));
+    }
+
+    void expectBriefLink(RoutingEffect.ExpectBriefLink brief) {
+        send(CircuitUp.newBuilder().setBriefLink(bytes(brief.peer())));
     }
 
     void refuseLink(RoutingEffect.RefuseLink refuse) {

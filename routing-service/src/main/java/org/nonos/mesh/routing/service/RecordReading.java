@@ -33,6 +33,10 @@ final class RecordReading {
                 view.getOnionKey().concat(view.getOnionKemKey()).toByteArray(),
                 List.copyOf(view.getEndpointsList()),
                 capabilities(view)));
+        NodeRecord.peek(view.getSignedRecord().toByteArray())
+                .asOptional()
+                .ifPresent(record -> inputs.add(new RoutingInput.BandwidthClaimed(
+                        node, record.claim().facts().bandwidthClass())));
         OnionAddress.parse(view.getIntroducer())
                 .asOptional()
                 .ifPresent(teller -> inputs.add(new RoutingInput.Introduced(node, teller.nodeId())));

@@ -61,6 +61,8 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
                 // Durable already.
             }
             case RoutingEffect.Dial dial -> gateway.dial(dial.peer(), dial.endpoints());
+            case RoutingEffect.CheckAddress check -> line.checkAddress(check);
+            case RoutingEffect.ExpectBriefLink brief -> line.expectBriefLink(brief);
             case RoutingEffect.RefuseLink refuse -> line.refuseLink(refuse);
             case RoutingEffect.CreateOrigin create -> line.create(create);
             case RoutingEffect.ExtendOrigin extend -> line.extend(extend);

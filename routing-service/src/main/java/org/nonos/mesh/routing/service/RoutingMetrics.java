@@ -33,6 +33,10 @@ final class RoutingMetrics {
                 .register(registry);
         failures("timeout");
         gauge("mesh.routing.nodes", "Nodes that can be hops, this one included", RoutingFacts::nodesKnown);
+        gauge(
+                "mesh.routing.verified.networks",
+                "Networks in which the address of a relay has proved its key",
+                RoutingFacts::verifiedNetworks);
         gauge("mesh.routing.edges", "Links between nodes that both ends sign", RoutingFacts::edges);
         gauge("mesh.routing.waiting", "Requests for circuits that wait", RoutingFacts::waiting);
         guards("kept", facts -> facts.guards().kept());

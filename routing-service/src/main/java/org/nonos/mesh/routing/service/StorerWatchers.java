@@ -22,7 +22,9 @@ final class StorerWatchers {
     }
 
     synchronized void changed(Storers storers) {
-        StorersView.Builder view = StorersView.newBuilder().setRadius(storers.radius());
+        StorersView.Builder view = StorersView.newBuilder()
+                .setRadius(storers.radius())
+                .setVerified(!storers.verified().isEmpty());
         for (Storers.Storer storer : storers.all()) {
             view.addStorers(StorerView.newBuilder()
                     .setNodeId(PlaneClient.bytes(storer.node()))

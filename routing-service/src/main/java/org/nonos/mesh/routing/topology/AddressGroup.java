@@ -10,13 +10,13 @@ import org.nonos.mesh.protocol.discovery.Endpoint;
  *
  * @param prefix these bytes in hexadecimal digits
  */
-record AddressGroup(String prefix) {
+public record AddressGroup(String prefix) {
 
     private static final int IPV4_BYTES = 3;
     private static final int IPV6_BYTES = 6;
 
     /** Empty for addresses that mean something in one network only. */
-    static Optional<AddressGroup> of(Endpoint endpoint) {
+    public static Optional<AddressGroup> of(Endpoint endpoint) {
         byte[] encoded = endpoint.encode();
         byte[] address = Arrays.copyOfRange(encoded, 1, encoded.length - 2);
         return endpoint.isLocal()

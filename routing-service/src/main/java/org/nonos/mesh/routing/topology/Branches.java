@@ -31,6 +31,10 @@ public final class Branches {
     }
 
     public static Branches of(Nodes nodes) {
+        // Verified networks say more than introducers, which a flood can choose.
+        if (nodes.checksCount()) {
+            return new Branches(Map.of());
+        }
         Map<NodeId, List<NodeId>> lines = new HashMap<>();
         for (Relay node : nodes.all()) {
             if (node.hasOnionKey()) {

@@ -14,14 +14,17 @@ import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
- * The newest door list of each node. At most {@code limit}: lists cost nothing to make, so in a full table that of a known
- * node takes the place of an unknown one's.
+ * The newest door list of each node. At most {@code limit}: lists cost nothing to make, so in a full table the half
+ * that was known first stays. In the other half a list that has just been signed replaces another, and that of a known node an unknown one's.
  *
  * <p>Durable as {@code node id 32 -> list}.
  */
 public final class DoorTable {
 
     public static final String TABLE = "doors";
+
+    /** Older lists come from reading rolls, and full tables would trade those without end. */
+    private static final long FRESH_MILLIS = 420_000;
 
     private final int limit;
     private final Predicate<NodeId> known;
@@ -52,22 +55,27 @@ public final class DoorTable {
         if (before != null) {
             return list.issuedMillis() > before.issuedMillis() ? Optional.empty() : Optional.of("door-list-old");
         }
-        boolean room =
-                byNode.size() < limit || known.test(list.node()) && unknown().isPresent();
+        boolean room = byNode.size() < limit
+                || nowMillis - list.issuedMillis() < FRESH_MILLIS
+                || known.test(list.node()) && unknown().isPresent();
         return room ? Optional.empty() : Optional.of("doors-full");
     }
 
     private Optional<DoorList> unknown() {
-        return byNode.values().stream().filter(list -> !known.test(list.node())).findFirst();
+        return evictable().filter(list -> !known.test(list.node())).findFirst();
+    }
+
+    private Stream<DoorList> evictable() {
+        return byNode.values().stream().skip(limit / 2);
     }
 
     /** Takes a verified list that {@link #refusal} says nothing against. */
     public void add(DoorList list) {
+        if (byNode.size() >= limit && !byNode.containsKey(list.node())) {
+            unknown().or(() -> evictable().findFirst()).ifPresent(this::remove);
+        }
         put(list);
         changes.put(list.node(), Write.put(TABLE, list.node().toArray(), list.encode()));
-        if (byNode.size() > limit) {
-            unknown().ifPresent(this::remove);
-        }
     }
 
     private void put(DoorList list) {

@@ -45,6 +45,10 @@ public final class FirstSeen {
         }
     }
 
+    public boolean hasRoomForStranger(NodeId node) {
+        return 2 * times.size() < limit || times.containsKey(node);
+    }
+
     public void saw(NodeId node, long nowMillis) {
         Times before = times.get(node);
         if (before == null ? times.size() < limit : nowMillis - before.lastMillis >= DAY_MILLIS) {

@@ -40,6 +40,12 @@ public final class Nodes {
     /** So many are enough whatever their share: records of nodes that have left outlast their lines. */
     private static final int MANY_LISTED = 16;
 
+    /** With fewer verified networks, as in one campus or data centre, nodes count one by one. */
+    private static final int MIN_VERIFIED_NETWORKS = 4;
+
+    private final Map<Subnet, Integer> verifiedByNetwork = new HashMap<>();
+    private final Map<NodeId, Relay> verified = new TreeMap<>();
+    private boolean firstChecksDone;
     private long version;
     private int hops;
     private int listed;
@@ -89,6 +95,43 @@ public final class Nodes {
     /** Most links are with addresses of one network, as on a machine or at home: the mesh is no wider than that. */
     boolean isLocalMesh() {
         return 2 * localLinks > linked.size();
+    }
+
+    boolean hasPublicLinks() {
+        return linked.size() > localLinks;
+    }
+
+    // Address checks
+
+    /** Whether this node can check public addresses just now. */
+    public boolean canCheck() {
+        return !hidden && hasPublicLinks();
+    }
+
+    /** Whether draws go by verified networks. */
+    public boolean checksCount() {
+        return !hidden && verifiedNetworks() >= MIN_VERIFIED_NETWORKS;
+    }
+
+    /** Whether this node has verified about the same nodes as others, so that all find the same directories among them. */
+    public boolean checksAreComplete() {
+        return firstChecksDone && checksCount();
+    }
+
+    public void firstChecksDone() {
+        version += firstChecksDone ? 0 : 1;
+        firstChecksDone = true;
+    }
+
+    public int verifiedNetworks() {
+        return verifiedByNetwork.size();
+    }
+
+    /** The verified nodes that fit, or else all that fit; ascending by id. */
+    public List<Relay> preferringVerified(Predicate<Relay> fits) {
+        List<Relay> found =
+                checksCount() ? verified.values().stream().filter(fits).toList() : List.of();
+        return found.isEmpty() ? all().stream().filter(fits).toList() : found;
     }
 
     // This node
@@ -155,16 +198,18 @@ public final class Nodes {
         rollIsWhole = whole;
     }
 
-    void listed(RollLine line) {
+    /** @param verifiedSinceMillis 0 unless its address is verified */
+    void listed(RollLine line, long verifiedSinceMillis) {
         Relay node = line.node().equals(self) ? own : place(line.node(), true);
         if (node != null) {
-            version += node.isListed() ? 0 : 1;
+            version += node.isListed() && node.verifiedSinceMillis == verifiedSinceMillis ? 0 : 1;
             count(node, -1);
             if (node.line == null || !node.line.endpoint().equals(line.endpoint())) {
                 node.lineScope = AddressScope.of(line.endpoint());
                 node.lineSubnet = Subnet.ofEndpoint(line.endpoint().text()).orElse(null);
             }
             node.line = line;
+            node.verifiedSinceMillis = verifiedSinceMillis;
             count(node, 1);
         }
     }
@@ -175,6 +220,7 @@ public final class Nodes {
             version++;
             count(node, -1);
             node.line = null;
+            node.verifiedSinceMillis = 0;
             count(node, 1);
             forgetIfIdle(node);
         }
@@ -220,6 +266,10 @@ public final class Nodes {
             node.capabilities = bits;
             node.undated = Capability.UNDATED_HANDSHAKES.in(bits);
         });
+    }
+
+    public void bandwidthClass(NodeId id, int claimed) {
+        find(id).ifPresent(node -> node.bandwidthClass = claimed);
     }
 
     /** Whether the node's record says that it dials for others. */
@@ -279,6 +329,10 @@ public final class Nodes {
             count(node, -1);
             linked.put(id, node);
             node.linked = true;
+            node.publicLinkAddress = Endpoint.parse(remoteAddress)
+                    .asOptional()
+                    .filter(address -> address.publicNetwork().isPresent())
+                    .orElse(null);
             node.linkSubnet = Subnet.ofEndpoint(remoteAddress).orElse(null);
             node.linkIsLocal = Endpoint.parse(remoteAddress)
                     .asOptional()
@@ -297,6 +351,7 @@ public final class Nodes {
             node.linked = false;
             count(node, 1);
             node.linkSubnet = null;
+            node.publicLinkAddress = null;
             node.rttMicros = 0;
             node.bytesPerSecond = 0;
             forgetIfIdle(node);
@@ -348,7 +403,7 @@ public final class Nodes {
     }
 
     private Relay blank(NodeId id) {
-        return new Relay(id, () -> linked.size() > localLinks);
+        return new Relay(id, this);
     }
 
     private void forgetIfIdle(Relay node) {
@@ -362,6 +417,11 @@ public final class Nodes {
     private void count(Relay node, int by) {
         if (node.id().equals(self)) {
             return;
+        }
+        if (node.verifiedSinceMillis > 0 && node.lineSubnet != null) {
+            verified.compute(node.id(), (_, _) -> by > 0 ? node : null);
+            verifiedByNetwork.merge(
+                    node.lineSubnet, by, (before, added) -> before + added == 0 ? null : before + added);
         }
         hops += node.isHop() ? by : 0;
         listed += node.isListed() ? by : 0;

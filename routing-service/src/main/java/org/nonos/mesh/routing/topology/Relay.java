@@ -2,9 +2,9 @@ package org.nonos.mesh.routing.topology;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.protocol.topology.ZoneRoles;
@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.trust.TrustLevel;
 public final class Relay {
 
     private final NodeId id;
-    private final BooleanSupplier beyondOneNetwork;
+    private final Nodes nodes;
     byte @Nullable [] onionKey;
 
     @Nullable
@@ -35,6 +35,11 @@ public final class Relay {
     @Nullable
     Subnet lineSubnet;
 
+    @Nullable
+    Endpoint publicLinkAddress;
+
+    long verifiedSinceMillis;
+    int bandwidthClass;
     AddressScope lineScope = AddressScope.IPV4;
     boolean dials;
     boolean relays = true;
@@ -55,9 +60,9 @@ public final class Relay {
     long rttMicros;
     long bytesPerSecond;
 
-    Relay(NodeId id, BooleanSupplier beyondOneNetwork) {
+    Relay(NodeId id, Nodes nodes) {
         this.id = id;
-        this.beyondOneNetwork = beyondOneNetwork;
+        this.nodes = nodes;
     }
 
     public NodeId id() {
@@ -90,6 +95,35 @@ public final class Relay {
 
     public boolean isListed() {
         return line != null;
+    }
+
+    /** Whether the address of its line has proved its key to this node and its witnesses, in a mesh where {@link Nodes#checksCount}. */
+    public boolean isVerified() {
+        return verifiedSinceMillis > 0 && nodes.checksCount();
+    }
+
+    public Optional<Subnet> verifiedNetwork() {
+        return isVerified() ? Optional.ofNullable(lineSubnet) : Optional.empty();
+    }
+
+    /** Since its address first passed a check; 0 unless it is verified. */
+    public long verifiedForMillis(long nowMillis) {
+        return isVerified() ? Math.max(0, nowMillis - verifiedSinceMillis) : 0;
+    }
+
+    /** Whether others are verified and this one is not, so that relays may lack its line or not reach its address. */
+    public boolean lacksVerification() {
+        return verifiedSinceMillis == 0 && nodes.checksCount();
+    }
+
+    /** The other end of our link with it, if that is a public address. */
+    public Optional<Endpoint> publicLinkAddress() {
+        return Optional.ofNullable(publicLinkAddress);
+    }
+
+    /** By its own record, less than 2ⁿ⁺¹ kbit/s; 0 where it does not say. */
+    public int bandwidthClass() {
+        return bandwidthClass;
     }
 
     /** Whether it extends circuits to nodes on the roll with which it has no link. */
@@ -139,7 +173,7 @@ public final class Relay {
     /** By the address that we see, or else by the one at which others dial it, or else by its record's. A private address in a record says nothing
      * once the mesh reaches beyond one network: most homes have the same. */
     public Optional<Subnet> subnet() {
-        Subnet said = recordIsLocal && beyondOneNetwork.getAsBoolean() ? null : recordSubnet;
+        Subnet said = recordIsLocal && nodes.hasPublicLinks() ? null : recordSubnet;
         boolean seen = linkSubnet != null && (line == null || !linkSubnet.equals(Subnet.OVERLAY));
         return Optional.ofNullable(seen ? linkSubnet : line != null ? lineSubnet : said);
     }

@@ -18,9 +18,17 @@ import org.nonos.mesh.protocol.topology.ZoneRoles;
 public final class ZoneNodes {
     private ZoneNodes() {}
 
-    /** Ascending by id. */
+    /** Ascending by id; only verified nodes once there are enough of those. */
     public static List<ZoneNode> list(Nodes nodes, FirstSeen seen, boolean smallMesh, long nowMillis) {
+        boolean verifiedOnly = !smallMesh
+                && nodes.checksAreComplete()
+                && nodes.all().stream()
+                                .filter(node ->
+                                        node.isVerified() && node.zoneRoles().directory())
+                                .count()
+                        >= DescriptorRing.DIRECTORIES;
         List<Relay> all = Stream.concat(nodes.all().stream(), Stream.of(nodes.own()))
+                .filter(node -> node.isVerified() || !verifiedOnly)
                 .sorted(Comparator.comparing(Relay::id))
                 .toList();
         Set<NodeId> directories = directories(all, smallMesh);

@@ -3,6 +3,7 @@ package org.nonos.mesh.routing.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Endpoint;
@@ -30,6 +31,18 @@ class RollTest {
         assertThat(roll.find(key(1).nodeId()).orElseThrow().endpoint().port()).isEqualTo(2);
         assertThat(offer(line(2, "12.0.0.1:1", MINUTE + 11), NOW)).isEqualTo("roll-line-stale");
         assertThat(offer(line(2, "12.0.0.1:1", MINUTE - 60), NOW)).isEqualTo("roll-line-stale");
+    }
+
+    @Test
+    void inAFullRollAProvenLineEvictsTheNewestUnprovenOne() {
+        IntStream.rangeClosed(1, 6).forEach(node -> offer(line(node, "11." + node + ".0.1:1", MINUTE), NOW));
+        for (int node = 7; node <= 12; node++) {
+            assertThat(roll.passedCheck(line(node, "11." + node + ".0.1:1", MINUTE), NOW))
+                    .isTrue();
+            assertThat(roll.find(key(13 - node).nodeId())).isEmpty();
+            assertThat(roll.size()).isEqualTo(6);
+        }
+        assertThat(roll.wantsCheck(line(13, "12.0.0.1:1", MINUTE), NOW)).isFalse();
     }
 
     @Test

@@ -204,7 +204,10 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.LinksLost() -> neighbourhood.linksLost();
             case StateInput.StorersChanged(Storers storers) ->
                 neighbourhood.changed(storers, cycles.current(), nowMillis, out);
-            case StateInput.TrustChanged score -> ranking.scored(score);
+            case StateInput.TrustChanged score -> {
+                ranking.scored(score);
+                catalogue.established().scored(score.node(), score.score());
+            }
             case StateInput.TallyChanged(var score) -> ranking.tallied(score);
             case StateInput.FrameIn(NodeId peer, int message, byte[] payload) ->
                 exchange.frame(peer, message, payload, nowMillis, out);

@@ -2,8 +2,8 @@ package org.nonos.mesh.trust.ring;
 
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 
 /**
  * The proof keys that nodes announce, verified, at most so many. A node's key follows from its identity and so never
@@ -29,7 +30,8 @@ final class ProofKeys {
 
     private final KeyCheck check;
     private final int maxKeys;
-    private final Map<NodeId, ProofKey> keys = new HashMap<>();
+    private final Map<NodeId, ProofKey> keys = new LinkedHashMap<>();
+    private VerifiedNodes verified = VerifiedNodes.NONE;
     private final Set<NodeId> fickle = new HashSet<>();
 
     ProofKeys(KeyCheck check, int maxKeys) {
@@ -76,7 +78,15 @@ final class ProofKeys {
         return fickle.contains(node);
     }
 
-    /** All whose key is known. */
+    VerifiedNodes verified() {
+        return verified;
+    }
+
+    void verified(VerifiedNodes nodes) {
+        verified = nodes;
+    }
+
+    /** All whose key is known, the longest known first. */
     Set<NodeId> nodes() {
         return Collections.unmodifiableSet(keys.keySet());
     }

@@ -19,6 +19,7 @@ final class Proposer {
     private final Views views;
     private final ProposalTimer timer;
     private final RingChoice choice;
+    private final RandomGenerator random;
     private long firstLinkMillis = Long.MIN_VALUE;
     private long heldBackUntilMillis = Long.MIN_VALUE;
     private long lastGrownMillis = Long.MIN_VALUE / 2;
@@ -37,6 +38,7 @@ final class Proposer {
         this.accepted = accepted;
         this.views = views;
         this.choice = choice;
+        this.random = random;
         this.timer = new ProposalTimer(settings, random);
     }
 
@@ -63,8 +65,9 @@ final class Proposer {
     /** A ring to sign now. */
     Optional<RingStatement> due(NodeId self, Clocks now) {
         long epoch = settings.epochAt(now.wallMillis());
-        Cause cause =
-                keys.of(self) == null ? Cause.NONE : cause(epoch, Math.min(keys.size(), RingStatement.MAX_MEMBERS));
+        Cause cause = keys.of(self) == null
+                ? Cause.NONE
+                : cause(self, epoch, Math.min(keys.size(), RingStatement.MAX_MEMBERS));
         long earliestMillis = cause == Cause.GROWTH ? lastGrownMillis + RingSettings.GROWTH_MILLIS : now.steadyMillis();
         // A newcomer that has heard of a large mesh waits for discovery, rather than make a ring of its first peers.
         boolean learning = largestHeard > Math.max(RingSettings.PROMPT_NODES, keys.size());
@@ -74,20 +77,20 @@ final class Proposer {
             return Optional.empty();
         }
         timer.proposed();
-        Eligible eligible = Eligible.by(keys, views, self);
-        return cause(epoch, eligible.members().size()) != Cause.NONE
+        Eligible eligible = Eligible.by(keys, views, self, random);
+        return cause(self, epoch, eligible.members().size()) != Cause.NONE
                         && accepted.mayPropose(self, epoch, eligible.members())
                 ? Optional.of(statement(self, eligible, now.wallMillis()))
                 : Optional.empty();
     }
 
     /** @param members how many a new ring would have */
-    private Cause cause(long epoch, int members) {
+    private Cause cause(NodeId self, long epoch, int members) {
         if (members < RingStatement.MIN_MEMBERS) {
             return Cause.NONE;
         }
         if (members >= settings.tooManyKeys()) {
-            return amongTooMany(epoch);
+            return isOwedAPlace(self, epoch) ? Cause.PROMPT : amongTooMany(epoch);
         }
         AcceptedRing chosen = choice.chosen().filter(choice::isBacked).orElse(null);
         if (chosen == null || chosen.epoch() < epoch - 1) {
@@ -120,11 +123,22 @@ final class Proposer {
                         && choice.isBacked(ring));
     }
 
+    /** Whether rings keep leaving out this verified node, although one has ample room for all verified nodes. */
+    private boolean isOwedAPlace(NodeId self, long epoch) {
+        boolean leftOut = keys.verified().contains(self)
+                && 2 * keys.verified().networks().size() <= settings.tooManyKeys()
+                && choice.chosen()
+                        .filter(ring -> ring.epoch() >= epoch - 1 && choice.spansNetworks(ring))
+                        .isEmpty();
+        leftOutSinceEpoch = leftOut ? Math.min(leftOutSinceEpoch, epoch) : Long.MAX_VALUE;
+        return epoch - 2 >= leftOutSinceEpoch;
+    }
+
     /** No ring has room for all, so one an epoch does, whomever it leaves out. */
     private Cause amongTooMany(long epoch) {
         int leastMembers = Math.min(RingSettings.CROWDED_MEMBERS, settings.tooManyKeys() / 2);
         long newest = accepted.all().stream()
-                .filter(ring -> ring.size() >= leastMembers && ring.epoch() <= epoch + 1)
+                .filter(ring -> ring.size() >= leastMembers && ring.epoch() <= epoch + 1 && choice.spansNetworks(ring))
                 .mapToLong(AcceptedRing::epoch)
                 .max()
                 .orElse(Long.MIN_VALUE);

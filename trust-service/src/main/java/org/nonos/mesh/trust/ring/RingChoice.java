@@ -33,6 +33,7 @@ final class RingChoice {
     private Optional<AcceptedRing> chosen = Optional.empty();
     private Set<NodeId> present = Set.of();
     private List<NodeId> trusted = List.of();
+    private int networks;
 
     RingChoice(ProofKeys keys, AcceptedRings accepted, Views views) {
         this.keys = keys;
@@ -63,29 +64,32 @@ final class RingChoice {
         trusted = present.stream()
                 .filter(node -> views.level(node) == TrustLevel.TRUSTED && !keys.isFickle(node))
                 .toList();
+        networks = keys.verified().firstOfEachNetwork(present).size();
         Predicate<AcceptedRing> usable = ring -> ring.epoch() <= newestEpoch && holdsOwnKey(ring);
         chosen = best(all, usable.and(this::isBacked));
         chosen.ifPresent(ring -> provedWith.put(ring.epoch(), ring.root()));
         chosen = chosen.or(() -> best(all, usable));
     }
 
-    /** Of the newest epoch that has a fit ring: the largest crowd, then the fewest members, then the lowest root. */
+    /** Of the newest epoch that has a fit ring: the most verified networks, the largest crowd, the fewest members, the lowest root. */
     private Optional<AcceptedRing> best(List<AcceptedRing> newestAndLargestFirst, Predicate<AcceptedRing> fit) {
+        Comparator<AcceptedRing> quality = Comparator.comparingInt(this::networksIn)
+                .thenComparingInt(this::crowd)
+                .thenComparingInt(ring -> -ring.size());
         AcceptedRing best = null;
-        int bestCrowd = 0;
         for (AcceptedRing ring : newestAndLargestFirst) {
-            if (best != null && (ring.epoch() < best.epoch() || ring.size() < bestCrowd)) {
+            if (best != null && ring.epoch() < best.epoch()) {
                 break;
             }
-            if (fit.test(ring)) {
-                int crowd = crowd(ring);
-                if (best == null || crowd > bestCrowd || crowd == bestCrowd && ring.size() < best.size()) {
-                    best = ring;
-                    bestCrowd = crowd;
-                }
+            if ((best == null || quality.compare(ring, best) > 0) && fit.test(ring)) {
+                best = ring;
             }
         }
         return Optional.ofNullable(best);
+    }
+
+    private int networksIn(AcceptedRing ring) {
+        return keys.verified().firstOfEachNetwork(ring.members()).size();
     }
 
     /** By the key too: it serves its owner even where somebody else has claimed it and stands for it. */
@@ -96,11 +100,17 @@ final class RingChoice {
                 || key != null && !ring.ownersOf(key).isEmpty();
     }
 
-    /** Whether it holds two thirds of the nodes that this one trusts, and not only distrusted nodes propose it. */
+    /** Whether it holds two thirds of the nodes that this one trusts and of the networks, and not only distrusted nodes propose it. */
     boolean isBacked(AcceptedRing ring) {
         return Stream.concat(Stream.of(ring.statement().proposer()), ring.proposers().stream())
                         .anyMatch(node -> level(node) != TrustLevel.DISTRUSTED)
-                && trustedIn(ring) * 3 >= trusted.size() * 2L;
+                && trustedIn(ring) * 3 >= trusted.size() * 2L
+                && spansNetworks(ring);
+    }
+
+    /** Whether it has members in two thirds of the verified networks, or in as many as make a crowd. */
+    boolean spansNetworks(AcceptedRing ring) {
+        return networksIn(ring) >= Math.min(2 * networks / 3, RingSettings.CROWDED_MEMBERS);
     }
 
     private long trustedIn(AcceptedRing ring) {

@@ -19,6 +19,7 @@ import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -97,6 +98,11 @@ public final class RingProtocol {
         choice.choose(newestEpoch);
         stale = true;
         changed(out);
+    }
+
+    public void verified(VerifiedNodes nodes) {
+        stale |= keys.verified().isEmpty() != nodes.isEmpty();
+        keys.verified(nodes);
     }
 
     /** A link has come up. */

@@ -2,10 +2,12 @@ package org.nonos.mesh.trust.service;
 
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.RoutingClient;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
+import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
@@ -14,17 +16,20 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.trust.TrustInput;
 
-/** Hands the proof keys and scores that discovery hears of, and this node's own, to the trust core. */
+/** Hands the proof keys and scores that discovery hears of, this node's own, and the verified nodes to the trust core. */
 final class ProofKeySubscription {
 
     private final LocalChannels channels;
     private final Consumer<TrustInput> core;
     private final Watch<RecordChange> others;
     private final Watch<RecordChange> own;
+    private final Watch<StorersView> verified;
 
     ProofKeySubscription(LocalChannels channels, Consumer<TrustInput> core) {
         this.channels = channels;
         this.core = core;
+        this.verified = new RoutingClient(channels)
+                .storers(storers -> core.accept(new TrustInput.Verified(storers.verified())));
         this.others = new Watch<>(observer -> stub().watchRecords(Empty.getDefaultInstance(), observer), this::changed);
         this.own = new Watch<>(observer -> stub().watchSelf(Empty.getDefaultInstance(), observer), this::changed);
     }
@@ -35,6 +40,10 @@ final class ProofKeySubscription {
 
     Watch<RecordChange> others() {
         return others;
+    }
+
+    Watch<StorersView> verified() {
+        return verified;
     }
 
     Watch<RecordChange> own() {

@@ -17,6 +17,7 @@ import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.local.ceremony.KeysView;
 import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.bls.Bls12381;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -110,5 +111,10 @@ public class TrustAutoConfiguration {
     @Bean
     Watch<RecordChange> trustOwnRecordWatch(TrustRuntime trustRuntime) {
         return trustRuntime.proofKeys().own();
+    }
+
+    @Bean
+    Watch<StorersView> trustVerifiedWatch(TrustRuntime trustRuntime) {
+        return trustRuntime.proofKeys().verified();
     }
 }

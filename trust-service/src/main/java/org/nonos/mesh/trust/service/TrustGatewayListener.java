@@ -41,7 +41,7 @@ final class TrustGatewayListener implements GatewayListener {
 
     @Override
     public void onLinkUp(NodeId peer, LinkUp link) {
-        core.accept(new TrustInput.LinkUp(peer));
+        core.accept(new TrustInput.LinkUp(peer, link.getRemoteAddress()));
     }
 
     @Override

@@ -11,10 +11,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.ProofKey;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.trust.RingRecord;
 import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.trust.TrustLevel;
@@ -36,6 +38,35 @@ class RingProtocolTest {
         assertThat(node.chosen().members()).extracting(RingView.Member::node).containsExactlyInAnyOrder(id(1), id(2));
         assertThat(node.chosen().cold()).isTrue();
         assertThat(node.disk).hasSize(1);
+    }
+
+    @Test
+    void aRingOfFalseIdentitiesStopsNoProposalAndTheVerifiedGetTheirPlaces() {
+        int[] verified = IntStream.range(1_480, 1_500).toArray();
+        node.knowsUpTo(1_500).book.verified(inOwnNetworks(verified));
+        node.offer(ring(epoch(), IntStream.range(2, 200).toArray()));
+        node.run(2 * RingSettings.PATIENT_MILLIS);
+        assertThat(node.chosen().members())
+                .extracting(RingView.Member::node)
+                .containsAll(inOwnNetworks(verified).networks().keySet())
+                .contains(id(500));
+    }
+
+    @Test
+    void aVerifiedNodeThatFloodedRingsLeaveOutProposesAfterTwoEpochs() {
+        node.knowsUpTo(RingStatement.MAX_MEMBERS).book.verified(inOwnNetworks(Bench.upTo(20)));
+        for (int passed = 0; passed < 2; passed++) {
+            assertThat(node.published).isEmpty();
+            node.offer(ring(epoch() + passed, IntStream.range(2, 200).toArray()));
+            node.run((epoch() + passed + 1) * Bench.EPOCH_MILLIS - node.nowMillis);
+        }
+        node.offer(ring(epoch() + 2, IntStream.range(2, 200).toArray()));
+        node.run(2 * RingSettings.PATIENT_MILLIS);
+        assertThat(node.published).hasSize(1);
+    }
+
+    private static VerifiedNodes inOwnNetworks(int[] nodes) {
+        return new VerifiedNodes(Arrays.stream(nodes).boxed().collect(Collectors.toMap(Bench::id, String::valueOf)));
     }
 
     @Test

@@ -86,6 +86,9 @@ public sealed interface ForwardingInput {
     /** Answers {@code LinkWanted} and {@code RecordWanted}: there will be none. */
     record RefuseLink(NodeId peer) implements ForwardingInput {}
 
+    /** Routing is about to dial this node for a short question. */
+    record ExpectBriefLink(NodeId peer) implements ForwardingInput {}
+
     /** @param stream a number that the shell chose, new for this plane and positive */
     record OpenStream(long stream, long handle, String service) implements ForwardingInput {}
 

@@ -73,11 +73,15 @@ final class OnDemandLinks {
         }
         waiting.put(circuit, wait);
         if (!linked) {
-            wantedAtMillis.put(wait.next(), circuits.nowMillis);
+            expect(wait.next());
         }
         circuit.askedAtMillis = circuits.nowMillis;
         circuits.awaitHop(circuit.askedAtMillis);
         circuits.emit(request);
+    }
+
+    void expect(NodeId peer) {
+        wantedAtMillis.put(peer, circuits.nowMillis);
     }
 
     /** @param resume is given each EXTEND that has waited for this link */

@@ -239,6 +239,10 @@ final class RelaySide {
         onDemand.refused(peer);
     }
 
+    void expectBriefLink(NodeId peer) {
+        onDemand.expect(peer);
+    }
+
     /** False when nobody had asked for it. */
     boolean created(Relayed circuit, byte[] reply) {
         if (circuit.nextAnswered || reply.length > RelayMessage.MAX_DATA_BYTES) {

@@ -31,6 +31,20 @@ class AdmissionBooksTest {
     }
 
     @Test
+    void eightPublicNetworksCannotFillTheLinks() {
+        ConnectionTable table = new ConnectionTable(GatewayLimits.defaults(), 0);
+        for (int i = 0; i < 8 * 256; i++) {
+            table.admitInbound(new byte[] {11, (byte) (i / 256), (byte) i, 1}, 1_000L * i);
+        }
+        assertThat(table.total()).isEqualTo(128 + 7 * 8);
+        assertThat(table.admitInbound(new byte[] {12, 0, 0, 1}, 3_000_000)).isEmpty();
+        for (int i = 0; i < 20; i++) {
+            assertThat(table.admitInbound(new byte[] {10, 0, 0, (byte) i}, 3_000_000 + 1_000L * i))
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void theBooksForgetTheOldestBeyondTheirBound() {
         PenaltyTable book = new PenaltyTable(100, 60_000, 3);
         for (int i = 0; i < 10; i++) {

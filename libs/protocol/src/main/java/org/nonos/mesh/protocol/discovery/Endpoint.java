@@ -3,7 +3,9 @@ package org.nonos.mesh.protocol.discovery;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -218,5 +220,18 @@ public record Endpoint(String host, int port) {
             }
         }
         return true;
+    }
+
+    /** The /16 of a public IPv4 address or the /32 of an IPv6 one, in hexadecimal digits; empty for any other endpoint. */
+    public Optional<String> publicNetwork() {
+        byte[] encoded = encode();
+        int prefixBytes = switch (encoded[0]) {
+            case 4 -> 2;
+            case 6 -> 4;
+            default -> 0;
+        };
+        return prefixBytes == 0 || isLocal()
+                ? Optional.empty()
+                : Optional.of(HexFormat.of().formatHex(encoded, 1, 1 + prefixBytes));
     }
 }

@@ -1,8 +1,9 @@
 package org.nonos.mesh.protocol.onionservice;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -12,7 +13,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * Which nodes keep a descriptor: those that come first on the ring of SHA-256 from the descriptor's own place, after
  * rend-spec-v3 §2.2.3. Places change with every period. The salt is the realm's, known to all in advance: so someone
  * who knows an address can make node ids that will lie next to it, and then count its readers or keep the descriptor
- * from some; {@link #DIRECTORIES} are asked, and one honest one is enough.
+ * from some; {@link #DIRECTORIES} are asked, and one honest one is enough. {@link NetworkRing} takes that choice away.
  */
 public final class DescriptorRing {
 
@@ -45,12 +46,23 @@ public final class DescriptorRing {
     }
 
     public List<NodeId> nearest(NodeId blindedKey, Collection<NodeId> nodes, int count) {
-        Bytes32 from = Hashes.domain("service-ring-descriptor", salt, period, blindedKey.toArray());
+        Bytes32 from = placeOfDescriptor(blindedKey);
         return nodes.stream()
                 .distinct()
-                .sorted(Comparator.comparing((NodeId node) -> distance(from, place(node))))
+                .map(node -> Map.entry(distance(from, place(node)), node))
+                .sorted(Map.Entry.comparingByKey())
                 .limit(count)
+                .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    /** Where the search for a descriptor's directories begins. */
+    public Bytes32 placeOfDescriptor(NodeId blindedKey) {
+        return Hashes.domain("service-ring-descriptor", salt, period, blindedKey.toArray());
+    }
+
+    Bytes32 placeOfNetwork(String network) {
+        return Hashes.domain("service-ring-network", salt, period, network.getBytes(StandardCharsets.UTF_8));
     }
 
     /** A node's position on the ring. */

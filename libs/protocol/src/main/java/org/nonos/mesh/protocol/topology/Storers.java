@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -34,15 +35,29 @@ public final class Storers {
     public record Storer(NodeId node, long place, String network) {}
 
     private final int radius;
+    private final VerifiedNodes verified;
     private final Map<NodeId, Storer> byNode = new LinkedHashMap<>();
 
     /** @param radius 0 to {@link #MOST_RADIUS} */
     public Storers(int radius, List<Storer> all) {
+        this(radius, all, false);
+    }
+
+    /** @param verified whether the address of each has proved its key */
+    public Storers(int radius, List<Storer> all, boolean verified) {
         if (radius < 0 || radius > MOST_RADIUS) {
             throw new IllegalArgumentException("radius " + radius);
         }
         this.radius = radius;
         all.forEach(storer -> byNode.put(storer.node(), storer));
+        this.verified = verified
+                ? new VerifiedNodes(byNode.values().stream().collect(Collectors.toMap(Storer::node, Storer::network)))
+                : VerifiedNodes.NONE;
+    }
+
+    /** All of the storers, or none. */
+    public VerifiedNodes verified() {
+        return verified;
     }
 
     public int radius() {
@@ -85,6 +100,15 @@ public final class Storers {
         List<Storer> near = new ArrayList<>(byNode.values());
         near.removeIf(storer -> sharedBits(storer, place) < radius || without.contains(storer.node()));
         Collections.shuffle(near, random);
+        if (!verified.isEmpty()) {
+            // A network with many storers would come early in a shuffle of nodes.
+            Set<NodeId> open = near.stream().map(Storer::node).collect(Collectors.toSet());
+            near.addAll(
+                    0,
+                    verified.drawOnePerNetwork(open::contains, random).stream()
+                            .flatMap(node -> find(node).stream())
+                            .toList());
+        }
         near.sort(Comparator.comparing(storer -> sharedBits(storer, place) == radius));
         Map<String, Storer> byNetwork = new LinkedHashMap<>();
         near.forEach(storer -> byNetwork.putIfAbsent(storer.network(), storer));

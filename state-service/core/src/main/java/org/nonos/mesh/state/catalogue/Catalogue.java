@@ -45,6 +45,7 @@ public final class Catalogue {
     private final ManifestTable manifests;
     private final ReceiptTable receipts;
     private final HolderTable holders;
+    private final EstablishedNodes established;
     private final RingArchive rings;
     private final RunningTable running;
     private final PrivateRecords privateRecords;
@@ -77,9 +78,10 @@ public final class Catalogue {
         this.manifests = new ManifestTable(limits.maxManifests());
         this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps, rows, checker);
         this.rings = new RingArchive(rows, checker.rings());
-        this.holders = new HolderTable(limits, cyclesPerDay);
+        this.established = new EstablishedNodes(self, manifests);
+        this.holders = new HolderTable(limits, cyclesPerDay, established);
         this.running = new RunningTable(limits.maxRunning());
-        this.privateRecords = new PrivateRecords(limits, cyclesPerDay);
+        this.privateRecords = new PrivateRecords(limits, cyclesPerDay, established);
     }
 
     /** At the start its last offer is not known yet: {@code currentCycle} is 0 then, and the next {@link #expire} decides. */
@@ -124,6 +126,7 @@ public final class Catalogue {
     public void storers(Storers now, long currentCycle, List<Write> writes) {
         boolean moved = now.radius() != storers.radius() || !now.find(self).equals(storers.find(self));
         storers = now;
+        established.verified(now.verified());
         if (moved && now.radius() > 0) {
             endManifests(currentCycle, writes);
             receipts.narrowTree();
@@ -277,6 +280,10 @@ public final class Catalogue {
                 .max(Comparator.comparingLong(Holder::untilCycle))
                 .filter(Holder::isWithdrawal)
                 .isPresent();
+    }
+
+    public EstablishedNodes established() {
+        return established;
     }
 
     public RunningTable running() {

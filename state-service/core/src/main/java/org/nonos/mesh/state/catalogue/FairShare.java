@@ -2,7 +2,9 @@ package org.nonos.mesh.state.catalogue;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Records in groups, of which only so many are kept: the group with most gives way first, its first record first. What
  * stays follows from the records alone, in whatever order they came: it is what lies foremost when each group's records
  * are counted from its last one, so a further record never brings back one that gave way.
+ *
+ * <p>Half of the room is reserved for established groups: of the two classes, the one with more records gives way.
  *
  * @param <G> whose records they are
  * @param <R> a record
@@ -20,7 +24,10 @@ final class FairShare<G extends Comparable<G>, R> {
     private final Map<G, TreeSet<R>> groups = new HashMap<>();
     private final TreeSet<Group<G>> bySize =
             new TreeSet<>(Comparator.<Group<G>>comparingInt(Group::size).thenComparing(Group::name));
+    private final TreeSet<Group<G>> establishedBySize = new TreeSet<>(bySize.comparator());
+    private final Set<G> established = new HashSet<>();
     private int size;
+    private int establishedSize;
 
     private record Group<G>(G name, int size) {}
 
@@ -51,12 +58,26 @@ final class FairShare<G extends Comparable<G>, R> {
         return true;
     }
 
+    void setEstablished(G group, boolean isEstablished) {
+        TreeSet<R> items = groups.get(group);
+        int count = items == null ? 0 : items.size();
+        resized(group, count, 0);
+        if (isEstablished) {
+            established.add(group);
+        } else {
+            established.remove(group);
+        }
+        resized(group, 0, count);
+    }
+
     private void resized(G group, int before, int now) {
-        bySize.remove(new Group<>(group, before));
+        TreeSet<Group<G>> ofItsClass = established.contains(group) ? establishedBySize : bySize;
+        ofItsClass.remove(new Group<>(group, before));
         if (now > 0) {
-            bySize.add(new Group<>(group, now));
+            ofItsClass.add(new Group<>(group, now));
         }
         size += now - before;
+        establishedSize += established.contains(group) ? now - before : 0;
     }
 
     boolean contains(G group, R item) {
@@ -67,10 +88,11 @@ final class FairShare<G extends Comparable<G>, R> {
     /** The one that gives way next; null when there is none. */
     @Nullable
     R next() {
-        if (bySize.isEmpty()) {
+        if (size == 0) {
             return null;
         }
-        TreeSet<R> largest = groups.get(bySize.last().name());
+        TreeSet<R> largest = groups.get(
+                (2 * establishedSize > size ? establishedBySize : bySize).last().name());
         return largest == null ? null : largest.first();
     }
 

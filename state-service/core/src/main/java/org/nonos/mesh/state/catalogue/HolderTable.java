@@ -19,8 +19,9 @@ import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.Limits;
 
 /**
- * Who offers which capsule: the newest offer of each holder. Of a capsule with more holders than are kept, half are those
- * whose offers end last and half are drawn anew each day, so that nobody can fill a capsule's places for long. In all, the
+ * Who offers which capsule: the newest offer of each holder. Of a capsule with more holders than are kept, established ones
+ * have up to half of the places. Of the rest, half are those
+ * whose offers end last and half are drawn anew each day. In all, the
  * capsule with most offers gives way first, its offer that ends first. The last offer of a capsule whose manifest is known
  * stays when it is over: it says until when the capsule was offered. A withdrawal takes the place of the offer that it takes back,
  * and is the first to be evicted.
@@ -36,6 +37,7 @@ public final class HolderTable {
     private final int most;
     private final int mostPerCapsule;
     private final long cyclesPerDay;
+    private final EstablishedNodes established;
     private final Map<Bytes32, TreeMap<NodeId, Holder>> byCapsule = new HashMap<>();
     private final FairShare<Bytes32, Holder> share = new FairShare<>(FIRST_TO_END);
 
@@ -47,7 +49,8 @@ public final class HolderTable {
 
     private long lastOffersLost;
 
-    HolderTable(Limits limits, long cyclesPerDay) {
+    HolderTable(Limits limits, long cyclesPerDay, EstablishedNodes established) {
+        this.established = established;
         this.most = limits.maxHolders();
         this.mostPerCapsule = limits.maxHoldersPerCapsule();
         this.cyclesPerDay = cyclesPerDay;
@@ -102,14 +105,23 @@ public final class HolderTable {
             return withdrawal.get();
         }
         long day = cycle / cyclesPerDay;
+        List<NodeId> reserved = established
+                .among(offers.stream()
+                        .sorted(Comparator.comparing(offer -> draw(offer, day)))
+                        .map(Holder::holder)
+                        .toList())
+                .stream()
+                .limit(mostPerCapsule / 2)
+                .toList();
         return offers.stream()
+                .filter(offer -> !reserved.contains(offer.holder()))
                 .sorted(FIRST_TO_END.reversed())
-                .skip((mostPerCapsule + 1) / 2)
+                .skip((mostPerCapsule - reserved.size() + 1) / 2)
                 .max(Comparator.comparing(offer -> draw(offer, day)))
                 .orElseThrow();
     }
 
-    /** Which holders are drawn on a day is not known before, and the same everywhere. */
+    /** The same everywhere, so generated keys can win it; they cannot win the places of established holders. */
     static Bytes32 draw(Holder offer, long day) {
         return Hashes.domain(
                 "holder-draw",

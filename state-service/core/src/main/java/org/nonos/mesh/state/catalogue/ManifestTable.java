@@ -73,6 +73,11 @@ public final class ManifestTable {
         return tree.remove(manifest.capsuleId());
     }
 
+    /** Half of the table is reserved for established publishers. */
+    void setEstablished(NodeId publisher, boolean established) {
+        shared.setEstablished(publisher, established);
+    }
+
     boolean isShared(Manifest manifest) {
         return tree.contains(manifest.capsuleId());
     }

@@ -40,8 +40,8 @@ public final class PrivateRecords {
 
     private long learned;
 
-    PrivateRecords(Limits limits, long cyclesPerDay) {
-        this.holders = new HolderTable(limits, cyclesPerDay);
+    PrivateRecords(Limits limits, long cyclesPerDay, EstablishedNodes established) {
+        this.holders = new HolderTable(limits, cyclesPerDay, established);
     }
 
     public void add(StoredManifest stored, List<Write> writes) {

@@ -163,12 +163,18 @@ final class TransferLegs {
     private void open(int missing, Set<NodeId> holders, long nowMillis, Effects<StateEffect> out) {
         Set<NodeId> avoid = avoided();
         List<NodeId> ranked = parts.ranking().order(holders);
+        // Offers cost nothing, so strangers get only the legs that the publisher and established holders leave.
+        Set<NodeId> preferred = new HashSet<>(parts.catalogue().established().among(ranked));
+        if (!parts.catalogue().storers().verified().isEmpty()) {
+            preferred.add(manifest.description().publisher());
+        }
         List<LegOpening> openings = new ArrayList<>();
         for (int i = 0; i < missing; i++) {
             NodeId holder = ranked.stream()
                     .min(Comparator.<NodeId>comparingInt(node -> failures.getOrDefault(node, 0))
                             .thenComparing(parts.ranking()::isDistrusted)
-                            .thenComparingInt(node -> endingAt(node).size()))
+                            .thenComparingInt(node -> endingAt(node).size())
+                            .thenComparing(node -> !preferred.contains(node)))
                     .orElseThrow();
             opened++;
             Leg leg = new Leg(opened, holder, !avoid.isEmpty(), user, parts.sessions(), parts.time(), nowMillis);

@@ -19,6 +19,16 @@ public final class MessageFraming {
     private byte[] message = new byte[0];
     private int messageFilled;
     private boolean refused;
+    private final int maxBytes;
+
+    public MessageFraming() {
+        this(StreamCodec.MAX_BYTES);
+    }
+
+    /** For the messages of another protocol. */
+    public MessageFraming(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
     /** A message with its length before it. */
     public static byte[] frame(byte[] message) {
@@ -52,7 +62,7 @@ public final class MessageFraming {
         List<byte[]> messages = new ArrayList<>();
         pieces.forEach(piece -> cut(piece, messages));
         return refused
-                ? Decoded.refused("message-too-long", "at least 1 byte, at most " + StreamCodec.MAX_BYTES)
+                ? Decoded.refused("message-too-long", "at least 1 byte, at most " + maxBytes)
                 : Decoded.ok(messages);
     }
 
@@ -76,7 +86,7 @@ public final class MessageFraming {
     private void begin() {
         if (lengthFilled == LENGTH_BYTES) {
             long announced = new ByteReader(length).u32();
-            refused = announced < 1 || announced > StreamCodec.MAX_BYTES;
+            refused = announced < 1 || announced > maxBytes;
             message = new byte[refused ? 0 : (int) announced];
         }
     }

@@ -9,13 +9,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.IdentityKey;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.GossipKind;
+import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.simulation.SimulatedDisk;
@@ -99,6 +102,48 @@ class KeptRecordsTest {
         mesh.run(300_000);
         assertThat(reader.capsule(abandoned)).as("offered again").isInstanceOf(Reply.Given.class);
         assertThat(mesh.agree()).isTrue();
+    }
+
+    @Test
+    void manyPublishersOfOneManifestEvictNoEstablishedCatalogue() {
+        SimulatedMesh mesh = new SimulatedMesh(7, 14);
+        Node reader = mesh.nodes.getFirst();
+        reader.limits = few(12, 100, 32);
+        reader.restart();
+        mesh.nodes.stream().skip(1).forEach(node -> mesh.link(reader, node));
+        reader.step(new StateInput.StorersChanged(verified(mesh.nodes.get(1).id())));
+        reader.step(new StateInput.TrustChanged(mesh.nodes.get(2).id(), false, 0.01));
+        List<Bytes32> established = IntStream.range(0, 6)
+                .mapToObj(i -> mesh.nodes.get(1 + i % 2).publish("kept", new byte[] {(byte) i}))
+                .toList();
+        mesh.nodes.stream().skip(3).forEach(node -> node.publish("flood", new byte[1]));
+        mesh.run(10_000);
+        assertThat(reader.roots().manifests()).isEqualTo(12);
+        assertThat(established).allMatch(capsule -> reader.capsule(capsule) instanceof Reply.Given<CapsuleInfo>);
+    }
+
+    @Test
+    void falseOffersEvictNoVerifiedHolder() {
+        Catalogue catalogue = new Catalogue(
+                new NodeId(Bytes32.ZERO),
+                few(10, 10, 4),
+                1_440,
+                new WriteBuffer(new SimulatedDisk(0)),
+                new FakeReceipts());
+        List<Holder> offers = IntStream.range(0, 200)
+                .mapToObj(i -> Holder.sign(
+                        Bytes32.ZERO,
+                        14_400,
+                        14_500 + i,
+                        new IdentityKey(Hashes.sha256(new byte[] {(byte) i}).toArray())))
+                .toList();
+        catalogue.storers(verified(offers.getFirst().holder()), 14_400, new ArrayList<>());
+        offers.forEach(offer -> catalogue.offer(offer, 14_400, new ArrayList<>()));
+        assertThat(catalogue.holders().of(Bytes32.ZERO)).hasSize(4).contains(offers.getFirst());
+    }
+
+    private static Storers verified(NodeId node) {
+        return new Storers(0, List.of(new Storers.Storer(node, 0, "11.1")), true);
     }
 
     @Test

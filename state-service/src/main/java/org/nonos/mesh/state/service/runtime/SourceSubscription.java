@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.RoutingClient;
 import org.nonos.mesh.kit.local.TrustClient;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.RecordChange;
-import org.nonos.mesh.local.routing.RoutingGrpc;
-import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.trust.TrustScore;
 import org.nonos.mesh.local.trust.TrustVerdict;
@@ -17,7 +16,6 @@ import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
-import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.state.api.StateInput;
 
 /** Tells the core whom it can turn to: routing's storers and trust's scores. While either is away, what it said last counts. */
@@ -27,10 +25,7 @@ final class SourceSubscription implements AutoCloseable {
 
     SourceSubscription(LocalChannels channels, Consumer<StateInput> core) {
         this.watches = List.of(
-                new Watch<StorersView>(
-                        observer -> RoutingGrpc.newStub(channels.to(Layer.ROUTING))
-                                .watchStorers(Empty.getDefaultInstance(), observer),
-                        view -> core.accept(storers(view))),
+                new RoutingClient(channels).storers(storers -> core.accept(new StateInput.StorersChanged(storers))),
                 new Watch<RecordChange>(
                         observer -> DiscoveryGrpc.newStub(channels.to(Layer.DISCOVERY))
                                 .watchSelf(Empty.getDefaultInstance(), observer),
@@ -44,14 +39,6 @@ final class SourceSubscription implements AutoCloseable {
                 .asOptional()
                 .map(record -> new StateInput.Seeding(
                         Capability.STORE.in(record.claim().facts().capabilities())));
-    }
-
-    private static StateInput storers(StorersView view) {
-        List<Storers.Storer> all = view.getStorersList().stream()
-                .map(storer -> new Storers.Storer(
-                        NodeId.of(storer.getNodeId().toByteArray()), storer.getPlace(), storer.getNetwork()))
-                .toList();
-        return new StateInput.StorersChanged(new Storers(view.getRadius(), all));
     }
 
     private static StateInput score(TrustScore score) {

@@ -1,6 +1,7 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -12,6 +13,7 @@ import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.routing.RollMessage;
 
 /** The program that a node runs: the one that ships, or that one with something hostile planted around its cores. */
 enum Conduct {
@@ -98,7 +100,26 @@ enum Conduct {
                         .forEach(other -> node.program().observe(other.id(), EvidenceClass.RELAY, 100, 0, "praise"));
             });
         }
+    },
+
+    /**
+     * One of {@link FalseIdentities}: relays every circuit, so as to be on many, but is silent as a directory, point or mirror. It stores
+     * nothing of the mesh, so that hundreds fit into a run.
+     */
+    SYBIL {
+        @Override
+        boolean receives(Layer layer, int message) {
+            return layer == Layer.ROUTING && RECORD_MESSAGES.contains(message);
+        }
+
+        @Override
+        boolean servesStreams() {
+            return false;
+        }
     };
+
+    private static final Set<Integer> RECORD_MESSAGES =
+            Set.of(new RollMessage.AskRecord().number(), new RollMessage.OwnRecord(new byte[0]).number());
 
     private static final long MINUTE_MICROS = 60_000_000;
     private static final long HOUR_MICROS = 60 * MINUTE_MICROS;
@@ -111,6 +132,14 @@ enum Conduct {
 
     /** Whether it lets out what a core wants sent; cells count as the gateway's. */
     boolean sends(Layer layer, int message) {
+        return true;
+    }
+
+    boolean receives(Layer layer, int message) {
+        return true;
+    }
+
+    boolean servesStreams() {
         return true;
     }
 

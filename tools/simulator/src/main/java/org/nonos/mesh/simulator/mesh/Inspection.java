@@ -1,6 +1,7 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -20,6 +21,7 @@ final class Inspection {
     private final Population population;
     private final VirtualTime time;
     private final RunResult result;
+    private boolean flooded;
 
     Inspection(Population population, VirtualTime time, RunResult result) {
         this.population = population;
@@ -41,6 +43,31 @@ final class Inspection {
         }
     }
 
+    /** From now on, middle hops are counted. */
+    void flooded() {
+        flooded = true;
+    }
+
+    /** Guards are left out: most were drawn before the flood. */
+    private void countMiddleHops(SimulatedNode origin, List<NodeId> hops) {
+        hops.stream()
+                .limit(hops.size() - 1L)
+                .skip(1)
+                .flatMap(id -> origin.network().find(id).stream())
+                .forEach(hop -> result.look(Invariant.HONEST_HOP, hop.conduct() != Conduct.SYBIL, origin::toString));
+    }
+
+    void checkAdmission(SimulatedNode newcomer) {
+        Optional<Bytes32> ring = newcomer.program().prover().chosenRing();
+        for (SimulatedNode node : population.honest(0)) {
+            result.look(Invariant.LISTED, node.program().storers().verified().contains(newcomer.id()), node::toString);
+            result.look(
+                    Invariant.RINGED,
+                    ring.filter(node.program().prover().rings()::contains).isPresent(),
+                    node::toString);
+        }
+    }
+
     /** Unless a hop has not run for a cycle yet, or its clock is half a cycle from the origin's. */
     void checkAnchors(SimulatedNode origin, long handle, long cycleMillis) {
         Predicate<NodeId> canProve = id -> origin.network()
@@ -51,6 +78,9 @@ final class Inspection {
                         2 * Math.abs(hop.clocks().wallMillis() - origin.clocks().wallMillis()) < cycleMillis)
                 .isPresent();
         origin.program().routing(new RoutingInput.Describe(view -> {
+            view.circuits().stream()
+                    .filter(it -> flooded && origin.isHonest() && it.handle() == handle)
+                    .forEach(it -> countMiddleHops(origin, it.path().hops()));
             view.circuits().stream()
                     .filter(it ->
                             it.handle() == handle && it.path().hops().stream().allMatch(canProve))
@@ -81,8 +111,8 @@ final class Inspection {
                             () -> node + " distrusts " + other);
                 }
             }
-            population
-                    .all()
+            node.network()
+                    .nodes()
                     .forEach(other ->
                             result.trust().add(other.conduct(), node.program().scoreOf(other.id())));
         }

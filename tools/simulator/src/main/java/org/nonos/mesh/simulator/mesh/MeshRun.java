@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -24,6 +25,9 @@ final class MeshRun {
     private final Operators operators;
     private final Inspection inspection;
     private final Visitors visitors;
+    private final ZoneUsers zoneUsers;
+    private final SplittableRandom attackerRandom;
+    private final List<SimulatedNode> newcomers = new ArrayList<>();
     private int partitions;
 
     MeshRun(RunPlan plan) {
@@ -36,10 +40,20 @@ final class MeshRun {
         this.operators = new Operators(population, time, random.split(), result);
         this.inspection = new Inspection(population, time, result);
         this.visitors = new Visitors(population, time, random.split(), result.visits());
+        this.zoneUsers = new ZoneUsers(population, time, random.split(), result.reads());
+        this.attackerRandom = random.split();
         network.observeCircuits((origin, handle) ->
                 inspection.checkAnchors(origin, handle, plan.settings().cycles().lengthMillis()));
         // These are expected once the run gives occasion for them.
-        EnumSet.complementOf(EnumSet.of(Invariant.KEPT, Invariant.FOUND, Invariant.HEALED, Invariant.VISITED))
+        EnumSet.complementOf(EnumSet.of(
+                        Invariant.KEPT,
+                        Invariant.FOUND,
+                        Invariant.HEALED,
+                        Invariant.VISITED,
+                        Invariant.READ,
+                        Invariant.HONEST_HOP,
+                        Invariant.LISTED,
+                        Invariant.RINGED))
                 .forEach(result::expect);
     }
 
@@ -57,6 +71,11 @@ final class MeshRun {
         } while (time.nowMillis() < plan.millis() && goesOn.test(time.nowMillis() / HOUR_MILLIS));
         result.fetches().abandonOpen();
         result.visits().abandonOpen();
+        result.reads().abandonOpen();
+        newcomers.stream().filter(SimulatedNode::isAlive).forEach(inspection::checkAdmission);
+        population.all().stream()
+                .filter(SimulatedNode::isAlive)
+                .forEach(node -> node.program().stopThreads());
         inspection.count();
         if (result.radii().at(1) > 0) {
             result.expect(Invariant.FOUND);
@@ -101,7 +120,7 @@ final class MeshRun {
             case Scenario.Host(int count) -> visitors.host(count);
             case Scenario.Visit(int count, long withinMillis) -> {
                 result.expect(Invariant.VISITED);
-                visitors.visit(count, withinMillis);
+                spread(count, withinMillis, visitors::visit);
             }
             case Scenario.Join(int count, Conduct conduct) -> population.join(count, conduct);
             case Scenario.SetClocks(double share, long byMillis) ->
@@ -109,8 +128,27 @@ final class MeshRun {
             case Scenario.BeginChurn(double share) -> population.some(share).forEach(churn::begin);
             case Scenario.LimitAttackEdges(int count) -> network.attackEdges().limit(count);
             case Scenario.Publish(int count) -> IntStream.range(0, count).forEach(_ -> operators.publish());
-            case Scenario.Fetch(int count) -> IntStream.range(0, count).forEach(_ -> operators.fetch());
+            case Scenario.Fetch(int count, long withinMillis) -> spread(count, withinMillis, operators::fetch);
+            case Scenario.Share(int count) -> zoneUsers.share(count);
+            case Scenario.Read(int count, long withinMillis) -> {
+                result.expect(Invariant.READ);
+                spread(count, withinMillis, zoneUsers::read);
+            }
+            case Scenario.Newcomer() -> {
+                List.of(Invariant.LISTED, Invariant.RINGED).forEach(result::expect);
+                newcomers.add(population.join(Conduct.HONEST, true));
+            }
+            case Scenario.Flood flood -> {
+                result.expect(Invariant.HONEST_HOP);
+                new FalseIdentities(flood, plan.settings(), network, time, attackerRandom.split())
+                        .begin(population.honest(0));
+                time.afterMillis(flood.withinMillis(), inspection::flooded);
+            }
         }
+    }
+
+    private void spread(int count, long withinMillis, Runnable act) {
+        IntStream.range(0, count).forEach(i -> time.afterMillis(i * withinMillis / count, act));
     }
 
     /** A later partition takes the place of one that still lasts. */

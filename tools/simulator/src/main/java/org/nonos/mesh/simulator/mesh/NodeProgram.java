@@ -27,7 +27,6 @@ import org.nonos.mesh.gossip.ItemVerifiers;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.HopRenewal;
-import org.nonos.mesh.onion.handshake.OnionKeyPeriod;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.ReceiptKind;
@@ -36,6 +35,7 @@ import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.OnionKemKey;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.fee.CreditLimit;
@@ -87,6 +87,9 @@ final class NodeProgram {
     /** Trust's message with rings that a peer lacks. */
     private static final int RING_RECORDS = 5;
 
+    /** How often the gateway asks discovery for all records. */
+    private static final long REACHABLE_MICROS = 3_000_000;
+
     private final SimulatedNode node;
     private final MeshSettings settings;
     private final SimulatedProcess process;
@@ -102,6 +105,8 @@ final class NodeProgram {
 
     private final Set<NodeId> reachable = new LinkedHashSet<>();
     private @Nullable ServiceSide services;
+    private @Nullable ZoneSide zones;
+    private boolean reachableChanged;
     private Storers storers = Storers.NONE;
 
     NodeProgram(SimulatedNode node, MeshSettings settings, SimulatedProcess process) {
@@ -142,7 +147,11 @@ final class NodeProgram {
     }
 
     private SimulatedStream.Listener serve(long stream, String service) {
+        if (!node.conduct().servesStreams()) {
+            return SimulatedStream.Listener.of(_ -> {});
+        }
         return switch (service) {
+            case ZoneStream.SERVICE -> zones().accept(stream);
             case Download.SERVICE -> Download.serve(this, stream);
             case ServiceRequest.SERVICE -> services().accept(stream);
             default -> state.serve(stream);
@@ -153,15 +162,34 @@ final class NodeProgram {
     ServiceSide services() {
         if (services == null) {
             services = new ServiceSide(node, process);
+            services.knowVerified(storers.verified());
             services.know(reachable);
         }
         return services;
     }
 
+    /** Started when first needed. */
+    ZoneSide zones() {
+        if (zones == null) {
+            zones = new ZoneSide(node, process, settings.cryptography());
+        }
+        return zones;
+    }
+
+    void stopThreads() {
+        if (zones != null) {
+            zones.kill();
+        }
+    }
+
     private void setReachable(NodeId id, boolean hasOnionKey) {
         boolean changed = hasOnionKey ? reachable.add(id) : reachable.remove(id);
-        if (changed && services != null) {
-            services.know(reachable);
+        if (changed && services != null && !reachableChanged) {
+            reachableChanged = true;
+            process.after(REACHABLE_MICROS, () -> {
+                reachableChanged = false;
+                services().know(reachable);
+            });
         }
     }
 
@@ -267,10 +295,7 @@ final class NodeProgram {
 
     /** Keys last a week; they are told again each day. */
     private void renewOnionKeys() {
-        long period =
-                OnionKeyPeriod.at(node.id(), process.clocks().wallMillis()).number();
-        OnionKeys keys = OnionKeys.of(node.id(), node.key().deriveSecret("onion-key/" + period))
-                .withPrevious(node.key().deriveSecret("onion-key/" + (period - 1)));
+        OnionKeys keys = node.onionKeys();
         routing.tell(new RoutingInput.OnionKeysReady(keys));
         byte[] both = keys.publicKey();
         discovery.tell(new DiscoveryInput.Advertise(
@@ -290,7 +315,7 @@ final class NodeProgram {
         List<String> endpoints = peer.acceptsLinks() ? List.of(peer.endpoint()) : List.of();
         plane.tell(new ForwardingInput.LinkUp(id, weOpened, secret));
         discovery.tell(new DiscoveryInput.LinkUp(id, peer.endpoint(), !weOpened, endpoints));
-        trust.tell(new TrustInput.LinkUp(id));
+        trust.tell(new TrustInput.LinkUp(id, peer.endpoint()));
         routing.tell(new RoutingInput.LinkUp(id, peer.endpoint()));
         routing.tell(new RoutingInput.LinkQuality(id, rttMicros, 10_000_000));
         gossip.tell(new GossipInput.LinkUp(id, rttMicros));
@@ -462,6 +487,7 @@ final class NodeProgram {
         }
         routing.tell(new RoutingInput.RecordSeen(
                 id, both, view.endpoints(), view.facts().capabilities()));
+        routing.tell(new RoutingInput.BandwidthClaimed(id, view.facts().bandwidthClass()));
         setReachable(id, both.length > 0);
         NodeId introducer = view.introducer();
         if (introducer != null) {
@@ -531,6 +557,11 @@ final class NodeProgram {
         if (effect instanceof RoutingEffect.OriginReady ready) {
             node.network().circuitBuilt(node, ready.handle());
         }
+        if (node.conduct() == Conduct.SYBIL && effect instanceof RoutingEffect.RefuseLink(NodeId next)) {
+            // It keeps no roll, but its owner knows every address.
+            node.network().find(next).ifPresent(to -> node.network().dial(node, next, List.of(to.endpoint())));
+            return;
+        }
         if (plane.carryOut(effect)) {
             return;
         }
@@ -547,12 +578,28 @@ final class NodeProgram {
                 observePrivately(it.subject(), EvidenceClass.RELAY, it.positive(), it.negative(), it.reason());
             case RoutingEffect.StorersChanged(Storers now) -> {
                 storers = now;
+                discovery.tell(new DiscoveryInput.Verified(now.verified()));
+                trust.tell(new TrustInput.Verified(now.verified()));
+                if (services != null) {
+                    services.knowVerified(now.verified());
+                }
                 gossip.tell(new GossipInput.StorersChanged(now));
                 state.tell(new StateInput.StorersChanged(now));
             }
             case RoutingEffect.Acquired it -> it.deliver();
             case RoutingEffect.AcquiredSet it -> it.deliver();
             case RoutingEffect.Described it -> it.deliver();
+            case RoutingEffect.ZoneNodesListed it -> it.deliver();
+            case RoutingEffect.CheckAddress(NodeId id, Endpoint at) -> {
+                if (settings.fault() != PlantedFault.UNCHECKED_ADDRESSES) {
+                    node.network()
+                            .check(
+                                    node,
+                                    id,
+                                    at.text(),
+                                    proven -> routing.tell(new RoutingInput.AddressChecked(id, at, proven)));
+                }
+            }
             default -> {
                 // As above.
             }

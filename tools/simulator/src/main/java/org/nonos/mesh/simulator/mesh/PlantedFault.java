@@ -9,6 +9,9 @@ import org.nonos.mesh.state.catalogue.Tables;
 /** A fault that the simulator must find: what a layer would do that has a mistake in it. */
 enum PlantedFault {
     NONE,
+
+    /** No address is ever checked, so every key counts. */
+    UNCHECKED_ADDRESSES,
     /** Node 1's state layer acknowledges manifests that never reach its disk. */
     FORGOTTEN_WRITE,
     /** No node's gossip sends anything to node 1. */

@@ -62,7 +62,10 @@ final class Population {
 
     /** Hostile nodes can always be dialled: they run on rented machines. */
     SimulatedNode join(Conduct conduct) {
-        boolean dialled = nodes.isEmpty() || conduct != Conduct.HONEST || random.nextDouble() >= plan.natShare();
+        return join(conduct, nodes.isEmpty() || conduct != Conduct.HONEST || random.nextDouble() >= plan.natShare());
+    }
+
+    SimulatedNode join(Conduct conduct, boolean dialled) {
         SimulatedNode.Traits traits = new SimulatedNode.Traits(
                 nodes.size(), dialled, random.nextLong(-CLOCK_SPREAD_MILLIS, CLOCK_SPREAD_MILLIS), conduct);
         SimulatedNode node = new SimulatedNode(traits, random.split(), time, network);

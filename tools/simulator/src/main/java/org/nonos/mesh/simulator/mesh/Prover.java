@@ -114,6 +114,11 @@ final class Prover {
         return Collections.unmodifiableSet(known);
     }
 
+    /** The ring that this node proves with. */
+    Optional<Bytes32> chosenRing() {
+        return rings.chosen().map(Ring::root);
+    }
+
     ReceiptFacts issue(ReceiptKind kind, Bytes32 capsule, long cycle, Bytes32 anchor) {
         ReceiptIssuer.Wish wish = new ReceiptIssuer.Wish(kind, capsule, cycle, LIFETIME_CYCLES, anchor);
         Receipt receipt = kind == ReceiptKind.PUBLISHED

@@ -29,6 +29,7 @@ final class RunResult {
     private final Map<Invariant, Tally> tallies = new EnumMap<>(Invariant.class);
     private final Attempts fetches = new Attempts("fetches", Invariant.FETCHED, this);
     private final Attempts visits = new Attempts("visits", Invariant.VISITED, this);
+    private final Attempts reads = new Attempts("zone reads", Invariant.READ, this);
     private long nodeMillis = 1;
     private int published;
     private final TrustShares trust = new TrustShares();
@@ -52,6 +53,10 @@ final class RunResult {
 
     Attempts fetches() {
         return fetches;
+    }
+
+    Attempts reads() {
+        return reads;
     }
 
     Attempts visits() {
@@ -120,6 +125,10 @@ final class RunResult {
                 .toList();
     }
 
+    double rate(Invariant invariant) {
+        return (double) tallies.getOrDefault(invariant, new Tally()).good / count(invariant);
+    }
+
     long count(Invariant invariant) {
         return tallies.getOrDefault(invariant, new Tally()).all;
     }
@@ -136,6 +145,7 @@ final class RunResult {
         rows.add(times("fetched", fetchMillis));
         rows.addAll(fetches.rows());
         rows.addAll(visits.rows());
+        rows.addAll(reads.rows());
         rows.addAll(gossip.rows(nodeMillis));
         rows.add(row("links of a node: fewest, median, most", "%d, %d, %d", links.at(0), links.at(0.5), links.at(1)));
         rows.add(row("sent by a node: median, most", "%d, %d B/s", bytesPerSecond.at(0.5), bytesPerSecond.at(1)));

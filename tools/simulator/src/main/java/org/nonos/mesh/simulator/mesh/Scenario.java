@@ -43,7 +43,15 @@ record Scenario(List<Happening> happenings) {
 
     record Publish(int count) implements Action {}
 
-    record Fetch(int count) implements Action {}
+    record Fetch(int count, long withinMillis) implements Action {}
+
+    record Flood(int identities, int networks, long withinMillis) implements Action {}
+
+    record Newcomer() implements Action {}
+
+    record Share(int count) implements Action {}
+
+    record Read(int count, long withinMillis) implements Action {}
 
     static Decoded<Scenario> read(List<String> lines) {
         List<Happening> happenings = new ArrayList<>();
@@ -74,7 +82,11 @@ record Scenario(List<Happening> happenings) {
             case CHURN -> new BeginChurn(words.share());
             case EDGES -> new LimitAttackEdges(words.count());
             case PUBLISH -> new Publish(words.count());
-            case FETCH -> new Fetch(words.count());
+            case FETCH -> new Fetch(words.count(), words.hasMore() ? words.millis() : 0);
+            case FLOOD -> new Flood(words.count(), Math.max(1, words.count()), words.millis());
+            case NEWCOMER -> new Newcomer();
+            case SHARE -> new Share(words.count());
+            case READ -> new Read(words.count(), words.millis());
             case VANISH -> new Vanish(words.share());
             case CUT -> new CutLinks(words.share());
             case UPLINK -> new LimitUplinks(words.share(), words.rate());
@@ -97,6 +109,10 @@ record Scenario(List<Happening> happenings) {
         CUT,
         UPLINK,
         HOST,
-        VISIT
+        VISIT,
+        FLOOD,
+        NEWCOMER,
+        SHARE,
+        READ
     }
 }

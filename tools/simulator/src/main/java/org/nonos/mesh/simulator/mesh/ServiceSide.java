@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.rendezvous.ClientCore;
 import org.nonos.mesh.rendezvous.ClientEffect;
 import org.nonos.mesh.rendezvous.ClientInput;
@@ -30,6 +31,7 @@ import org.nonos.mesh.rendezvous.RequestFailure;
 import org.nonos.mesh.rendezvous.ServiceKeys;
 import org.nonos.mesh.rendezvous.StreamEffect;
 import org.nonos.mesh.rendezvous.StreamEvent;
+import org.nonos.mesh.rendezvous.VerifiedRelays;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedLoop;
 import org.nonos.mesh.simulation.SimulatedProcess;
@@ -121,7 +123,14 @@ final class ServiceSide {
     }
 
     void know(Collection<NodeId> others) {
-        ReachableNodes nodes = new ReachableNodes(List.copyOf(others));
+        tellAll(new ReachableNodes(List.copyOf(others)));
+    }
+
+    void knowVerified(VerifiedNodes verified) {
+        tellAll(new VerifiedRelays(verified));
+    }
+
+    private <I extends RelayInput & HostInput & ClientInput> void tellAll(I nodes) {
         relay.loop.tell(nodes);
         host.loop.tell(nodes);
         client.loop.tell(nodes);

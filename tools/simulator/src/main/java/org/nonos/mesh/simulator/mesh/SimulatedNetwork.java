@@ -1,6 +1,7 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,9 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.simulation.VirtualTime;
 
@@ -25,12 +28,16 @@ final class SimulatedNetwork {
 
     private static final long REFUSED_MICROS = 100_000;
 
+    /** About what each end sends in a hybrid TLS handshake. */
+    private static final int HANDSHAKE_BYTES = 3_000;
+
     private final VirtualTime time;
     private final RandomGenerator random;
     private final double loss;
     private final GossipLog gossip;
     private final AttackEdges attackEdges = new AttackEdges();
     private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
+    private final Map<NodeId, Runnable> dormant = new HashMap<>();
     private final Set<NodeId> unplugged = new HashSet<>();
     private ObjLongConsumer<SimulatedNode> circuitObserver = (_, _) -> {};
     private BiPredicate<SimulatedNode, SimulatedNode> reaches = (from, to) -> true;
@@ -53,6 +60,24 @@ final class SimulatedNetwork {
 
     void add(SimulatedNode node) {
         nodes.put(node.id(), node);
+    }
+
+    /** It passes address checks as it is, and starts when it is dialled. */
+    void addDormant(SimulatedNode node, Runnable start) {
+        add(node);
+        dormant.put(node.id(), start);
+    }
+
+    /** A handshake without a link. Its bytes count as routing's message 0. */
+    void check(SimulatedNode from, NodeId to, String endpoint, Consumer<Boolean> proven) {
+        Optional<SimulatedNode> answering = find(to).filter(target -> target.isAlive() || dormant.containsKey(to))
+                .filter(target ->
+                        target.acceptsLinks() && target.endpoint().equals(endpoint) && reaches.test(from, target));
+        from.traffic().sent(Layer.ROUTING, 0, HANDSHAKE_BYTES);
+        answering.ifPresent(target -> target.traffic().sent(Layer.ROUTING, 0, HANDSHAKE_BYTES));
+        from.after(
+                answering.map(target -> 4 * delayMicros(from, target)).orElse(DIAL_MICROS),
+                () -> proven.accept(answering.isPresent()));
     }
 
     Optional<SimulatedNode> find(NodeId id) {
@@ -121,6 +146,7 @@ final class SimulatedNetwork {
 
     /** A node dials another: both hear of the link, or the dialler of its failure. */
     void dial(SimulatedNode from, NodeId to, List<String> endpoints) {
+        Optional.ofNullable(dormant.remove(to)).ifPresent(Runnable::run);
         SimulatedNode target = nodes.get(to);
         if (target == null
                 || unplugged.contains(to)

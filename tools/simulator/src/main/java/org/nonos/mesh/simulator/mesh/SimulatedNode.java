@@ -10,6 +10,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.PenaltyTable;
+import org.nonos.mesh.gateway.zone.node.MemoryStorage;
+import org.nonos.mesh.gateway.zone.node.ZoneStorage;
+import org.nonos.mesh.onion.handshake.OnionKeyPeriod;
+import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -30,6 +34,8 @@ final class SimulatedNode {
     private static final GatewayLimits LIMITS = GatewayLimits.defaults();
 
     private final int number;
+    private final String endpoint;
+    private final ZoneStorage zoneStorage = MemoryStorage.create();
     private final IdentityKey key;
     private final RandomGenerator random;
     private final VirtualTime time;
@@ -54,10 +60,22 @@ final class SimulatedNode {
     private long earlierRunsMillis;
 
     /** What makes one node differ from others. */
-    record Traits(int number, boolean acceptsLinks, long clockAheadMillis, Conduct conduct) {}
+    record Traits(int number, String endpoint, boolean acceptsLinks, long clockAheadMillis, Conduct conduct) {
+
+        /** In a network of its own, as at home. */
+        Traits(int number, boolean acceptsLinks, long clockAheadMillis, Conduct conduct) {
+            this(
+                    number,
+                    (11 + number / 200) + "." + number % 200 + ".0.1:40512",
+                    acceptsLinks,
+                    clockAheadMillis,
+                    conduct);
+        }
+    }
 
     SimulatedNode(Traits traits, RandomGenerator random, VirtualTime time, SimulatedNetwork network) {
         this.number = traits.number();
+        this.endpoint = traits.endpoint();
         this.conduct = traits.conduct();
         this.acceptsLinks = traits.acceptsLinks();
         this.host = new SimulatedHost(time, MeshSettings.EPOCH_MILLIS + traits.clockAheadMillis());
@@ -127,9 +145,19 @@ final class SimulatedNode {
         return uplinkFreeAtMicros - time.nowMicros();
     }
 
-    /** Every node in a network of its own, as at home. */
     String endpoint() {
-        return (11 + number / 200) + "." + number % 200 + ".0.1:40512";
+        return endpoint;
+    }
+
+    ZoneStorage zoneStorage() {
+        return zoneStorage;
+    }
+
+    /** Those of the present week. */
+    OnionKeys onionKeys() {
+        long period = OnionKeyPeriod.at(id(), clocks().wallMillis()).number();
+        return OnionKeys.of(id(), key.deriveSecret("onion-key/" + period))
+                .withPrevious(key.deriveSecret("onion-key/" + (period - 1)));
     }
 
     /** False behind a router that lets nobody in. */
@@ -230,6 +258,9 @@ final class SimulatedNode {
     void kill() {
         earlierRunsMillis = upMillis();
         bans = noBans();
+        if (program != null) {
+            program.stopThreads();
+        }
         program = null;
         host.kill();
         network.died(this);
@@ -259,7 +290,9 @@ final class SimulatedNode {
     }
 
     void frameIn(NodeId peer, Layer layer, int message, byte[] payload) {
-        program().frameIn(peer, layer, message, payload);
+        if (conduct.receives(layer, message)) {
+            program().frameIn(peer, layer, message, payload);
+        }
     }
 
     void cellsIn(NodeId peer, byte[][] cells) {

@@ -195,6 +195,7 @@ final class SimulatedPlane {
             case RoutingEffect.InstallRelay it ->
                 Optional.of(new ForwardingInput.InstallRelay(it.request(), it.keyMaterial(), it.reply()));
             case RoutingEffect.RefuseLink(NodeId peer) -> Optional.of(new ForwardingInput.RefuseLink(peer));
+            case RoutingEffect.ExpectBriefLink(NodeId peer) -> Optional.of(new ForwardingInput.ExpectBriefLink(peer));
             case RoutingEffect.RefuseRelay it ->
                 Optional.of(new ForwardingInput.RefuseRelay(it.request(), it.reason()));
             default -> Optional.empty();

@@ -6,9 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
+import org.nonos.mesh.gateway.zone.message.RequestCodec;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.cell.RelayMessage;
 import org.nonos.mesh.state.message.MessageFraming;
+import org.nonos.mesh.state.message.StreamCodec;
 
 /** One end of a stream over a circuit: messages of the state layer, sent as fast as the plane gives leave. */
 final class SimulatedStream {
@@ -16,7 +18,7 @@ final class SimulatedStream {
     private final long number;
     private final Consumer<ForwardingInput> plane;
     private final Listener listener;
-    private final MessageFraming framing = new MessageFraming();
+    private final MessageFraming framing = new MessageFraming(Math.max(StreamCodec.MAX_BYTES, RequestCodec.MAX_BYTES));
     private final ArrayDeque<byte[]> pieces = new ArrayDeque<>();
     private int leave;
     private boolean finishing;
@@ -27,6 +29,19 @@ final class SimulatedStream {
         void message(byte[] message);
 
         void ended(String reason);
+
+        /** One to which the end does not matter. */
+        static Listener of(Consumer<byte[]> messages) {
+            return new Listener() {
+                @Override
+                public void message(byte[] message) {
+                    messages.accept(message);
+                }
+
+                @Override
+                public void ended(String reason) {}
+            };
+        }
     }
 
     SimulatedStream(long number, Consumer<ForwardingInput> plane, Listener listener) {

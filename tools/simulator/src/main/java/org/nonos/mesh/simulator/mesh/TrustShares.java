@@ -41,7 +41,7 @@ final class TrustShares {
         return List.copyOf(rows);
     }
 
-    private double percent(Collection<Conduct> part) {
+    double percent(Collection<Conduct> part) {
         double all = sum(scores.keySet());
         return all == 0 ? 0 : 100 * sum(part) / all;
     }

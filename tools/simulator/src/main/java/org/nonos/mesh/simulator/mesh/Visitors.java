@@ -45,14 +45,8 @@ final class Visitors {
         }
     }
 
-    /** Evenly spaced. Each is a first visit: it shares nothing with the others. */
-    void visit(int count, long withinMillis) {
-        for (int i = 0; i < count; i++) {
-            time.afterMillis(i * withinMillis / count, this::visit);
-        }
-    }
-
-    private void visit() {
+    /** A first visit: it shares nothing with the others. */
+    void visit() {
         attempts.plan();
         List<SimulatedNode> running = population.honest(READY_MILLIS);
         List<Site> ready = sites.stream()

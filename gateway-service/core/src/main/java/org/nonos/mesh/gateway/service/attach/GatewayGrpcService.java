@@ -11,6 +11,8 @@ import org.nonos.mesh.gateway.service.attach.AttachmentHandler.GatewayParts;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.link.Link;
+import org.nonos.mesh.local.gateway.CheckAddressRequest;
+import org.nonos.mesh.local.gateway.CheckAddressResponse;
 import org.nonos.mesh.local.gateway.CircuitDown;
 import org.nonos.mesh.local.gateway.CircuitUp;
 import org.nonos.mesh.local.gateway.CloseCycleRequest;
@@ -27,6 +29,7 @@ import org.nonos.mesh.local.gateway.SignResponse;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.local.shared.StreamData;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** The gateway layer for the other layers of this node. */
@@ -96,6 +99,17 @@ public final class GatewayGrpcService extends GatewayGrpc.GatewayImplBase {
             parts.links().all().forEach(link -> links.addLinks(info(link)));
             return links.build();
         });
+    }
+
+    @Override
+    public void checkAddress(CheckAddressRequest request, StreamObserver<CheckAddressResponse> response) {
+        var _ = parts.links()
+                .checkAddress(NodeId.of(request.getNodeId().toByteArray()), request.getEndpoint())
+                .thenAccept(proven -> answer(
+                        response,
+                        () -> CheckAddressResponse.newBuilder()
+                                .setProven(proven)
+                                .build()));
     }
 
     @Override

@@ -199,6 +199,7 @@ public final class RoutingHandler {
                         message.getRefuseRelay().getRequest(),
                         message.getRefuseRelay().getReason()));
             case REFUSE_LINK -> node(message.getRefuseLink()).map(ForwardingInput.RefuseLink::new);
+            case BRIEF_LINK -> node(message.getBriefLink()).map(ForwardingInput.ExpectBriefLink::new);
             case DIAL ->
                 node(message.getDial().getNextHop())
                         .map(hop ->

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -89,6 +90,22 @@ final class LinkDialer {
             Optional.ofNullable(attempts.put(peer, punch)).ifPresent(Attempt::cancel);
             punch.begin(waitMillis, retryMillis);
         }
+    }
+
+    CompletableFuture<Boolean> check(NodeId peer, String endpoint) {
+        CompletableFuture<Boolean> proven = new CompletableFuture<>();
+        Opening opening = Opening.check(peer, end -> proven.complete(end == LinkEnd.UNUSED));
+        Endpoints.parse(endpoint, false)
+                .filter(_ -> mayDialDirectly(peer))
+                .flatMap(address -> connect(address, LinkSockets.ANY_PORT, opening))
+                .ifPresentOrElse(
+                        connecting -> connecting.addListener(connected -> {
+                            if (!connected.isSuccess()) {
+                                proven.complete(false);
+                            }
+                        }),
+                        () -> proven.complete(false));
+        return proven;
     }
 
     void useDetours(Detour.Source source) {

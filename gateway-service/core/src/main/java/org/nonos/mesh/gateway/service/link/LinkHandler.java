@@ -107,6 +107,10 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             refuse(context, refusal);
             return;
         }
+        if (opening.isCheck()) {
+            end(context, LinkEnd.UNUSED);
+            return;
+        }
         LinkTls.channelBinding(context.pipeline().get(SslHandler.class))
                 .ifPresentOrElse(
                         session -> greet(context, proven, new IdentityHandshake(node.identity(), proven, session)),

@@ -115,6 +115,11 @@ public final class Links implements AutoCloseable {
                 .ifPresent(address -> dialer.punch(peer, address, seenBy, waitMillis, retryMillis));
     }
 
+    /** Whether that node answers a TLS handshake at that address. Makes no link, and leaves one that stands alone. */
+    public CompletableFuture<Boolean> checkAddress(NodeId peer, String endpoint) {
+        return dialer.check(peer, endpoint);
+    }
+
     /** Whether all links run over an overlay. */
     public boolean isHidden() {
         return node.settings().hidden();

@@ -25,10 +25,21 @@ record Opening(
         Consumer<LinkEnd> failed,
         Optional<Carrier> carrier) {
 
+    private static final long NO_LINK = -1;
+
     static final Opening ACCEPTED = new Opening(true, null, 0, false, _ -> {});
 
     Opening(boolean inbound, @Nullable NodeId expected, long dialSequence, boolean punched, Consumer<LinkEnd> failed) {
         this(inbound, expected, dialSequence, punched, failed, Optional.empty());
+    }
+
+    /** A check ends after TLS, as {@link LinkEnd#UNUSED} if the expected node has answered. */
+    static Opening check(NodeId expected, Consumer<LinkEnd> ended) {
+        return new Opening(false, expected, NO_LINK, false, ended);
+    }
+
+    boolean isCheck() {
+        return dialSequence == NO_LINK;
     }
 
     Opening over(Carrier by) {

@@ -12,8 +12,10 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 class LinksTest {
 
@@ -36,6 +38,26 @@ class LinksTest {
             assertThat(b.frames.getFirst().layer()).isEqualTo(Layer.GOSSIP.wireNumber());
             assertThat(a.frames.getFirst().message()).isEqualTo(250);
             await("rtt", () -> a.linkTo(b).figures().rttMicros() > 0);
+        }
+    }
+
+    @Test
+    void anAddressCheckProvesTheKeyAndMakesNoLink() {
+        try (TestNode a = new TestNode(1);
+                TestNode b = new TestNode(2)) {
+            assertThat(a.links.checkAddress(b.id(), b.endpoint()).join()).isTrue();
+            assertThat(a.links
+                            .checkAddress(new NodeId(Bytes32.ZERO), b.endpoint())
+                            .join())
+                    .isFalse();
+            assertThat(a.links.checkAddress(b.id(), "127.0.0.1:1").join()).isFalse();
+            await(
+                    "all closed",
+                    () -> a.links.admission().connections()
+                                    + b.links.admission().connections()
+                            == 0);
+            assertThat(a.log).isEmpty();
+            assertThat(b.log).isEmpty();
         }
     }
 

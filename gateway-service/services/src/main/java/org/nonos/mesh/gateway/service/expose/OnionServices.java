@@ -12,6 +12,8 @@ import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.gateway.service.stream.BondedStreams;
 import org.nonos.mesh.gateway.stream.ServiceLimits;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.RoutingClient;
+import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
@@ -20,9 +22,12 @@ import org.nonos.mesh.rendezvous.ClientCore;
 import org.nonos.mesh.rendezvous.ClientInput;
 import org.nonos.mesh.rendezvous.ExposedService;
 import org.nonos.mesh.rendezvous.HostCore;
+import org.nonos.mesh.rendezvous.HostInput;
 import org.nonos.mesh.rendezvous.ReachableNodes;
 import org.nonos.mesh.rendezvous.RelayCore;
+import org.nonos.mesh.rendezvous.RelayInput;
 import org.nonos.mesh.rendezvous.ServiceKeys;
+import org.nonos.mesh.rendezvous.VerifiedRelays;
 
 /** Services that hide where they are: those of this node, the way to others', and what this node does for all. */
 public final class OnionServices implements AutoCloseable {
@@ -33,6 +38,7 @@ public final class OnionServices implements AutoCloseable {
     private final IdentityKey identity;
     private final RelayService relay;
     private final MeshNodes nodes;
+    private final Watch<?> storers;
     private final HostService host;
     private final ClientService client;
     private final LocalTarget targets;
@@ -65,14 +71,18 @@ public final class OnionServices implements AutoCloseable {
         this.host = new HostService(new HostCore(identity.nodeId(), realmTag, random), runner, dialer, targets);
         this.client = new ClientService(new ClientCore(identity.nodeId(), realmTag, random), runner, dialer);
         this.nodes = new MeshNodes(
-                identity.nodeId(), channels, this::know, ids -> client.tell(new ClientInput.NonRelays(ids)));
+                identity.nodeId(),
+                channels,
+                others -> tellAll(new ReachableNodes(others)),
+                ids -> client.tell(new ClientInput.NonRelays(ids)));
+        this.storers = new RoutingClient(channels).storers(now -> tellAll(new VerifiedRelays(now.verified())));
+        storers.start();
     }
 
-    private void know(List<NodeId> others) {
-        ReachableNodes reachable = new ReachableNodes(others);
-        relay.tell(reachable);
-        host.tell(reachable);
-        client.tell(reachable);
+    private <I extends RelayInput & HostInput & ClientInput> void tellAll(I input) {
+        relay.tell(input);
+        host.tell(input);
+        client.tell(input);
     }
 
     // This node's own
@@ -169,6 +179,7 @@ public final class OnionServices implements AutoCloseable {
 
     @Override
     public void close() {
+        storers.stop();
         host.close();
         client.close();
         relay.close();

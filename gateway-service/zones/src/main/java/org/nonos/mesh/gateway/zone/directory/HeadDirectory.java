@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.directory;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import org.nonos.mesh.gateway.zone.remote.ZoneRing;
 import org.nonos.mesh.gateway.zone.store.DenyList;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -34,6 +36,7 @@ import org.nonos.mesh.zone.ZoneVersion;
 /** Stores the highest head of the zones near this node on the ring, and passes it to nodes that become its directories. */
 public final class HeadDirectory {
     private static final long RING_CHECK_MILLIS = 10 * Intervals.SECOND;
+    private static final int MAX_OVERFLOW = 512;
     private static final RowFormat<Listing> FORMAT = new RowFormat<>(
             (it, out) -> Fields.writeRecords(out.bytes(it.head().encode()), it.holders(), Holder::encode),
             in -> new Listing(RowFormat.readHead(in), Fields.readHolders(in)));
@@ -51,6 +54,10 @@ public final class HeadDirectory {
     private final RowTable<Listing> table;
     private final Schedule schedule;
     private final Map<Bytes32, Summary> summaries = new ConcurrentHashMap<>();
+
+    /** Heads that a full directory has refused. It still serves them, so filling it once shuts nobody out. */
+    private final Map<Bytes32, Listing> overflow;
+
     private @Nullable ZoneRing lastRing;
     private long nextRingCheckMillis = Long.MIN_VALUE;
 
@@ -60,13 +67,14 @@ public final class HeadDirectory {
         this.network = network;
         this.denied = denied;
         this.maxHeads = maxHeads;
+        this.overflow = Collections.synchronizedMap(new BoundedMap<>(Math.min(maxHeads / 2, MAX_OVERFLOW)));
         this.table = tables.open("directory", FORMAT);
         this.schedule = new Schedule(context);
         table.keys().forEach(zone -> schedule.wake(zone, context.jitter(Intervals.MINUTE + size() * Intervals.SECOND)));
     }
 
     public Optional<Listing> find(Bytes32 zone) {
-        return table.get(zone);
+        return table.get(zone).or(() -> Optional.ofNullable(overflow.get(zone)));
     }
 
     public ZoneReply put(ZoneHead head, List<Holder> holders) {
@@ -75,7 +83,7 @@ public final class HeadDirectory {
 
     private synchronized ZoneReply put(ZoneHead head, List<Holder> holders, ZoneRing ring) {
         Bytes32 zone = head.zone().hash();
-        Optional<Listing> old = table.get(zone);
+        Optional<Listing> old = find(zone);
         if (denied.contains(zone)
                 || !context.accepts(head)
                 || (old.isEmpty() && !ring.mayBeDirectory(context.self(), head.zone()))) {
@@ -84,13 +92,14 @@ public final class HeadDirectory {
         if (old.isPresent() && head.compareTo(old.get().head()) < 0) {
             return ZoneReply.Refusal.OUTDATED;
         }
-        if (old.isEmpty() && isFull() && !evictOne()) {
+        Listing listing =
+                new Listing(head, merge(head, old.map(Listing::holders).orElse(List.of()), holders, ring));
+        if (!table.keys().contains(zone) && isFull() && !evictOne()) {
+            overflow.put(zone, listing);
             context.count(ZoneEvent.DIRECTORY_FULL);
             return ZoneReply.Refusal.FULL;
         }
-        Listing listing =
-                new Listing(head, merge(head, old.map(Listing::holders).orElse(List.of()), holders, ring));
-        if (!old.equals(Optional.of(listing))) {
+        if (overflow.remove(zone) != null || !old.equals(Optional.of(listing))) {
             table.put(zone, listing);
         }
         summarize(head, ring.directories(head.zone()));
@@ -132,6 +141,7 @@ public final class HeadDirectory {
     public synchronized void remove(Bytes32 zone) {
         table.remove(zone);
         summaries.remove(zone);
+        overflow.remove(zone);
     }
 
     public int size() {

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -25,13 +24,14 @@ final class ParallelRequest {
     private final Isolation isolation;
     private final ZoneRequest request;
     private final long startMillis;
-    private final BlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Outcome> outcomes;
     private final Set<NodeId> asked = new HashSet<>();
     private final Set<NodeId> awaited = new HashSet<>();
 
     ParallelRequest(ZoneContext context, ZoneNetwork network, Isolation isolation, ZoneRequest request) {
         this.context = context;
         this.network = network;
+        this.outcomes = network.newQueue();
         this.isolation = isolation;
         this.request = request;
         this.startMillis = context.steadyMillis();

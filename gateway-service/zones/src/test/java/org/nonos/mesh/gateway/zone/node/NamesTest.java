@@ -190,6 +190,7 @@ class NamesTest extends WithMesh {
         owner.share("", FIRST);
         ZoneHead third = owner.owned(owner.share("third", FIRST)).head();
         assertThat(full.put(third, List.of())).isEqualTo(ZoneReply.Refusal.FULL);
+        assertThat(full.find(third.zone().hash())).as("served from the cache").isPresent();
         OwnedZone updated = owner.owned(owner.share("blog", SECOND));
         mesh.clock.addAndGet(7 * Intervals.DAY);
         assertThat(full.put(third, List.of())).isEqualTo(new ZoneReply.Done());

@@ -1,28 +1,54 @@
 package org.nonos.mesh.gateway.zone.node;
 
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
-import org.nonos.mesh.gateway.service.zone.disk.FileChunkCache;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.store.ChunkCache;
 import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** Tables and packs of one chunk each, in memory, for long simulations. */
-final class MemoryStorage implements RowTable.Source, PackStore {
+/** Tables and packs of one chunk each, in memory, for simulations. */
+public final class MemoryStorage implements RowTable.Source, PackStore {
     private final Map<Bytes32, Map<Bytes32, PackChunk>> packs = new ConcurrentHashMap<>();
 
-    static ZoneStorage create() {
+    private final Map<String, RowTable<?>> tables = new ConcurrentHashMap<>();
+
+    private MemoryStorage() {}
+
+    public static ZoneStorage create() {
         MemoryStorage own = new MemoryStorage();
-        return new ZoneStorage(own, own, own, new MemoryStorage(), new FileChunkCache(Path.of("target/no-cache"), 0));
+        return new ZoneStorage(own, own, own, new MemoryStorage(), new NoCache());
+    }
+
+    private record NoCache() implements ChunkCache {
+        @Override
+        public Optional<PackChunk> get(ChunkId id) {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean contains(ChunkId id) {
+            return false;
+        }
+
+        @Override
+        public void put(ChunkId id, PackChunk chunk, Collection<Bytes32> inUse) {}
+
+        @Override
+        public void remove(Collection<Bytes32> packs) {}
+
+        @Override
+        public long capacityBytes() {
+            return 0;
+        }
     }
 
     private record MemoryTable<V>(Map<Bytes32, V> rows) implements RowTable<V> {
@@ -48,8 +74,9 @@ final class MemoryStorage implements RowTable.Source, PackStore {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // A name always comes with the same format.
     public <V> RowTable<V> open(String name, RowFormat<V> format) {
-        return new MemoryTable<>(new ConcurrentHashMap<>());
+        return (RowTable<V>) tables.computeIfAbsent(name, _ -> new MemoryTable<V>(new ConcurrentHashMap<>()));
     }
 
     private Map<Bytes32, PackChunk> of(Bytes32 zone) {

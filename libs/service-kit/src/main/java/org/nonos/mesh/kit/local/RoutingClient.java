@@ -1,0 +1,29 @@
+package org.nonos.mesh.kit.local;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.nonos.mesh.local.routing.RoutingGrpc;
+import org.nonos.mesh.local.routing.StorersView;
+import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.topology.Storers;
+
+/** This node's routing, as its other layers use it. */
+public record RoutingClient(LocalChannels channels) {
+    /** Follows the storers, and with them the verified nodes. While routing is down, its last answer stands. */
+    public Watch<StorersView> storers(Consumer<Storers> listener) {
+        return new Watch<>(
+                observer -> RoutingGrpc.newStub(channels.to(Layer.ROUTING))
+                        .watchStorers(Empty.getDefaultInstance(), observer),
+                view -> listener.accept(storersOf(view)));
+    }
+
+    private static Storers storersOf(StorersView view) {
+        List<Storers.Storer> all = view.getStorersList().stream()
+                .map(storer -> new Storers.Storer(
+                        NodeId.of(storer.getNodeId().toByteArray()), storer.getPlace(), storer.getNetwork()))
+                .toList();
+        return new Storers(view.getRadius(), all, view.getVerified());
+    }
+}

@@ -1,0 +1,57 @@
+package org.nonos.mesh.state.catalogue;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
+
+/**
+ * The nodes for which tables reserve room: those with a verified address, and those with some trust, which a node behind a NAT can earn
+ * too. There are none where no addresses are verified, so full tables in a small or local mesh stay equal.
+ */
+public final class EstablishedNodes {
+
+    /** The least that the evidence of others adds to a score; a peer earns it in about half an hour. */
+    private static final double MIN_SCORE = 0.004;
+
+    /** More than trust keeps scores of by default. */
+    private static final int MAX_SCORED = 8_192;
+
+    private final ManifestTable manifests;
+    private final Set<NodeId> scored = new HashSet<>();
+    private VerifiedNodes verified = VerifiedNodes.NONE;
+
+    EstablishedNodes(NodeId self, ManifestTable manifests) {
+        this.manifests = manifests;
+        scored.add(self);
+    }
+
+    public void scored(NodeId node, double score) {
+        if (score < MIN_SCORE ? scored.remove(node) : scored.size() < MAX_SCORED && scored.add(node)) {
+            manifests.setEstablished(node, contains(node));
+        }
+    }
+
+    void verified(VerifiedNodes now) {
+        VerifiedNodes before = verified;
+        verified = now;
+        Stream.of(scored, before.networks().keySet(), now.networks().keySet())
+                .flatMap(Set::stream)
+                .forEach(node -> manifests.setEstablished(node, contains(node)));
+    }
+
+    private boolean contains(NodeId node) {
+        return verified.contains(node) || (!verified.isEmpty() && scored.contains(node));
+    }
+
+    /** The established ones among these, in their order, with one verified node of each network. */
+    public List<NodeId> among(Collection<NodeId> nodes) {
+        List<NodeId> first = verified.firstOfEachNetwork(nodes);
+        return nodes.stream()
+                .filter(node -> verified.contains(node) ? first.contains(node) : contains(node))
+                .toList();
+    }
+}
