@@ -39,7 +39,7 @@ final class Witnesses {
     private static final long NEWS_MILLIS = 30_000;
 
     private static final long QUESTION_MILLIS = 240_000;
-private static final long QUIET_MILLIS = 3_600_000;
+    private static final long QUIET_MILLIS = 3_600_000;
     private static final int MAX_ASKING = 1_024;
 
     private final Roll roll;

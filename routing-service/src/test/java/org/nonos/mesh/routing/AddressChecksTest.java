@@ -12,9 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 
 /** One node among 20 honest relays, with a gateway that checks addresses and peers that act as witnesses. */
 class AddressChecksTest {
@@ -171,6 +173,18 @@ class AddressChecksTest {
         assertThat(node.seen)
                 .containsOnlyOnce(
                         new RoutingEffect.Send(id(3), new RollMessage.DialledBack(new Endpoint("11.3.0.1", 40_512))));
+    }
+
+    @Test
+    void guardsAreDrawnFromVerifiedNetworks() {
+        IntStream.range(100, 250)
+                .forEach(i -> node.tell(new RoutingInput.RecordSeen(
+                        id(i), new byte[OnionKeys.PUBLIC_BYTES], List.of("13." + i + ".0.1:1"), true)));
+        IntStream.range(100, 250).forEach(i -> node.line(i, "13." + i + ".0.1:1"));
+        List<NodeId> first = node.guards();
+        first.forEach(guard -> node.tell(new RoutingInput.TrustChanged(guard, TrustLevel.DISTRUSTED, 0)));
+        node.time.passMillis(5 * MINUTE);
+        assertThat(node.guards()).hasSizeGreaterThan(first.size()).isSubsetOf(answering.keySet());
     }
 
     @Test

@@ -39,11 +39,13 @@ final class OwnObservations {
         return bySubject.containsKey(subject) || bySubject.size() < maxObserved;
     }
 
-    /** Drops the least recently seen evictable node and answers which; empty when none may go. */
+    /** Drops the least recently seen evictable node, one with uptime last: receipts are free. Empty when none may go. */
     Optional<NodeId> evict(Predicate<NodeId> evictable) {
         Optional<NodeId> leaving = bySubject.keySet().stream()
                 .filter(evictable)
-                .min(Comparator.comparingLong(this::seenAtMillis).thenComparing(n -> n));
+                .min(Comparator.comparing((NodeId node) -> of(node).containsKey(EvidenceClass.UPTIME))
+                        .thenComparingLong(this::seenAtMillis)
+                        .thenComparing(n -> n));
         leaving.ifPresent(bySubject::remove);
         return leaving;
     }

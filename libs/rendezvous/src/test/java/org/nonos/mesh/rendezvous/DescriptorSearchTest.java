@@ -1,7 +1,5 @@
 package org.nonos.mesh.rendezvous;
 
-import java.util.stream.Collectors;
-import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +13,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.cell.EndReason;
@@ -30,6 +29,7 @@ import org.nonos.mesh.protocol.onionservice.DescriptorRing;
 import org.nonos.mesh.protocol.onionservice.IntroductionPoint;
 import org.nonos.mesh.protocol.onionservice.ServiceDescriptor;
 import org.nonos.mesh.protocol.onionservice.ServicePeriod;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Six directories of whom some say nothing, fail, or hand out what is old: one honest one is enough. */
@@ -49,7 +49,7 @@ class DescriptorSearchTest {
     private final Map<NodeId, Directory> directories = new HashMap<>();
     private final Set<NodeId> asked = new HashSet<>();
     private VerifiedNodes verified = VerifiedNodes.NONE;
-private long now = NOW;
+    private long now = NOW;
 
     private long elapsedMillis;
 
@@ -108,7 +108,7 @@ private long now = NOW;
         RequestTable<ClientEffect> requests = new RequestTable<>(effect -> effect);
         DirectoryView view = new DirectoryView(self, REALM);
         view.know(nodes.subList(1, nodes.size()));
-view.knowVerified(verified);
+        view.knowVerified(verified);
         DescriptorSearch search = new DescriptorSearch(
                 new ClientInput.Connect(address, client, 80, "x", Set.of(), millis, result -> true),
                 1_000 * millis,
@@ -188,17 +188,19 @@ view.knowVerified(verified);
 
     @Test
     void eitherSetOfDirectoriesIsEnoughWhileTheOtherIsSilent() {
-verified = new VerifiedNodes(IntStream.range(0, 6).boxed().collect(Collectors.toMap(_ -> NodeId.of(bytes()), i -> "11." + i)));
-Directory honest = honest(descriptor(ServicePeriod.at(NOW), 7, NOW + 1_000));
-for (boolean releasedHost : List.of(false, true)) {
-verified.networks().keySet().forEach(node -> directories.put(node, releasedHost ? silent() : honest));
-directoriesOf(ServicePeriod.at(NOW)).forEach(node -> directories.put(node, releasedHost ? honest : silent()));
-assertThat(find(1_000)).isEqualTo(7);
-}
-}
+        verified = new VerifiedNodes(
+                IntStream.range(0, 6).boxed().collect(Collectors.toMap(_ -> NodeId.of(bytes()), i -> "11." + i)));
+        Directory honest = honest(descriptor(ServicePeriod.at(NOW), 7, NOW + 1_000));
+        for (boolean releasedHost : List.of(false, true)) {
+            verified.networks().keySet().forEach(node -> directories.put(node, releasedHost ? silent() : honest));
+            directoriesOf(ServicePeriod.at(NOW))
+                    .forEach(node -> directories.put(node, releasedHost ? honest : silent()));
+            assertThat(find(1_000)).isEqualTo(7);
+        }
+    }
 
-@Test
-void twoAreAskedAtFirstAndOneMoreEveryTwoSeconds() {
+    @Test
+    void twoAreAskedAtFirstAndOneMoreEveryTwoSeconds() {
         directoriesOf(ServicePeriod.at(NOW)).forEach(directory -> directories.put(directory, silent()));
         for (int waits = 1; waits <= 3; waits++) {
             long millis = 2_000L * waits;

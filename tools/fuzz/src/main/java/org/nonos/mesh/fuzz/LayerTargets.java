@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
@@ -151,6 +152,10 @@ final class LayerTargets {
                         encoder.apply(new RollMessage.Ask(7, 9)),
                         encoder.apply(new RollMessage.Digest(9)),
                         encoder.apply(new RollMessage.AskRecord()),
+                        encoder.apply(new RollMessage.Proven(List.of(Samples.bytes(128, 96)))),
+                        encoder.apply(new RollMessage.AskDialBack(9)),
+                        encoder.apply(new RollMessage.DialledBack(new Endpoint("192.0.2.1", 9))),
+                        encoder.apply(new RollMessage.Summary(List.of(7L, 9L))),
                         encoder.apply(new RollMessage.SliceDigests(Collections.nCopies(256, -9))),
                         encoder.apply(new RollMessage.OwnRecord(Samples.bytes(128, 96))),
                         encoder.apply(new RollMessage.Slices(7, 256, List.of(Samples.bytes(128, 96)))));
