@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.identity.Passphrase;
 import org.nonos.mesh.gateway.identity.SealedSeed;
@@ -39,7 +40,7 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
     /**
      * Opens the folder, and the key in it; makes both at the first start.
      *
-     * @param passphraseFile the operator's own; null: a random one is kept beside the key
+     * @param passphraseFile the operator's own, which replaces one beside the key; null: a random one is kept there
      * @throws OperatorError with one sentence, for everything that an operator can mend
      */
     public static IdentityCustody open(Path folderPath, @Nullable Path passphraseFile, SecureRandom random) {
@@ -80,8 +81,35 @@ public record IdentityCustody(IdentityKey key, DataFolder folder, boolean passph
                 tell(opened, file, passphraseFile, passphrase);
                 yield keyOf(opened.seed());
             }
-            case Decoded.Refused<Unsealed> refused -> throw refusal(file, passphraseFile, refused);
+            case Decoded.Refused<Unsealed> refused ->
+                replaceOwnPassphrase(file, passphraseFile, passphrase, random)
+                        .orElseThrow(() -> refusal(file, passphraseFile, refused));
         };
+    }
+
+    /** Encrypts the key with the operator's passphrase, if the one beside it still opens it. */
+    private static Optional<IdentityKey> replaceOwnPassphrase(
+            Path file, Path passphraseFile, Passphrase passphrase, SecureRandom random) throws IOException {
+        Path own = file.resolveSibling(OWN_PASSPHRASE_FILE);
+        if (!Files.exists(own)
+                || Files.isSameFile(own, passphraseFile)
+                || passphrase.text().asOptional().isEmpty()) {
+            return Optional.empty();
+        }
+        DataFolder.refuseOpenPermissions(own);
+        try (Passphrase previous = PassphraseFile.read(own)) {
+            if (!(closed(file).unseal(previous) instanceof Decoded.Ok<Unsealed>(Unsealed opened))) {
+                return Optional.empty();
+            }
+            // In this order, a crash leaves a key that the same settings open.
+            seal(file, opened.seed(), passphrase, SealedSeed::seal, random);
+            Files.delete(own);
+            LOG.warn(
+                    "{} now opens only with the passphrase in {}, so keep a copy of that; earlier backups still open without it",
+                    file,
+                    passphraseFile);
+            return Optional.of(keyOf(opened.seed()));
+        }
     }
 
     private static IdentityKey create(

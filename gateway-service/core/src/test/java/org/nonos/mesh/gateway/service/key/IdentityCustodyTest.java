@@ -92,6 +92,35 @@ class IdentityCustodyTest {
     }
 
     @Test
+    void aPassphraseThatIsNamedLaterReplacesTheGeneratedOne() throws Exception {
+        NodeId node = open(null);
+        Path own = temp.resolve("gateway/passphrase");
+        byte[] generated = Files.readAllBytes(own);
+
+        assertThat(open(passphrase("right horse"))).isEqualTo(node);
+
+        assertThat(own).doesNotExist();
+        assertThat(SealedSeed.decode(Files.readAllBytes(temp.resolve("gateway/identity.key")))
+                        .asOptional())
+                .map(SealedSeed::memoryKib)
+                .hasValue(65_536);
+        // What a crash before the deletion leaves.
+        DataFolder.createPrivateFile(own, generated);
+        assertRefused(passphrase("wrong horse"), "does not open");
+        assertThat(open(passphrase("right horse"))).isEqualTo(node);
+    }
+
+    @Test
+    void anUnusablePassphraseReplacesNothing() throws Exception {
+        NodeId node = open(null);
+
+        assertRefused(passphrase("\n"), "is empty");
+        assertRefused(saved(CYRILLIC, WINDOWS_1251), "is not UTF-8");
+
+        assertThat(open(null)).isEqualTo(node);
+    }
+
+    @Test
     void openPermissionsAreRefused() throws Exception {
         open(null);
         Path key = temp.resolve("gateway/identity.key");
