@@ -79,6 +79,14 @@ final class GatewayStatus {
                         "GATEWAY-NO-MULTICAST",
                         "No network interface can multicast, so nodes nearby are not found by themselves.",
                         "Set mesh.gateway.beacon-interfaces, or join a node with an invitation."));
+        List<String> unresolved = beacons == null ? List.of() : beacons.unresolvedTargets();
+        findings.when(
+                !unresolved.isEmpty(),
+                Finding.warning(
+                        "GATEWAY-LOOKUP-FAILED",
+                        "Nodes behind these names are not found, because their DNS lookup fails: "
+                                + String.join(", ", unresolved),
+                        "Check the names in mesh.discovery.unicast-targets, and that this node reaches its name server on port 53."));
         findings.when(
                 links.endpoints().isEmpty() && !links.isHidden(),
                 Finding.warning(

@@ -9,6 +9,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -30,8 +31,6 @@ public final class BeaconSockets implements AutoCloseable {
     /** No datagram in or out is longer: it fits every path without fragments. */
     public static final int MAX_DATAGRAM_BYTES = 1_200;
 
-    private static final int MAX_ADDRESSES_PER_NAME = 64;
-
     public static final String MULTICAST = "multicast";
 
     private static final Logger LOG = LoggerFactory.getLogger(BeaconSockets.class);
@@ -41,6 +40,7 @@ public final class BeaconSockets implements AutoCloseable {
     private final Consumer<String> refusals;
     private final Receiver receiver;
     private final TokenBuckets<InetSocketAddress> rates;
+    private final NamedTargets names;
     private volatile @Nullable BeaconSocket ipv4;
     private volatile @Nullable BeaconSocket ipv6;
 
@@ -62,6 +62,11 @@ public final class BeaconSockets implements AutoCloseable {
         this.receiver = receiver;
         int perSecond = limits.datagramsPerSecondPerSource();
         this.rates = new TokenBuckets<>(perSecond, 2.0 * perSecond, limits.maxRemembered());
+        this.names = new NamedTargets(
+                target -> Endpoints.parseAll(target, true),
+                this::unicast,
+                lookup -> Thread.ofPlatform().name("beacon-lookup").daemon().start(lookup),
+                clock);
     }
 
     /** @throws OperatorError when the port is held by a program that does not share it */
@@ -118,7 +123,7 @@ public final class BeaconSockets implements AutoCloseable {
 
     /**
      * @param target {@link #MULTICAST}, or "host:port"
-     * @return whether it left this node
+     * @return whether it has left this node; to a name it leaves later, after the lookup
      */
     public boolean send(String target, byte[] payload) {
         if (payload.length > MAX_DATAGRAM_BYTES) {
@@ -133,12 +138,17 @@ public final class BeaconSockets implements AutoCloseable {
             return sent > 0;
         }
         // The operator's own targets may be names; the sources that discovery answers are addresses.
-        // A name may stand for many nodes, as a headless service of a cluster does.
-        return Endpoints.parseAll(target, true).stream()
-                        .limit(MAX_ADDRESSES_PER_NAME)
-                        .filter(address -> unicast(address, payload))
-                        .count()
-                > 0;
+        Optional<InetSocketAddress> address = Endpoints.parse(target, false);
+        if (address.isEmpty()) {
+            names.send(target, payload);
+            return false;
+        }
+        return unicast(address.get(), payload);
+    }
+
+    /** The targets whose last DNS lookup failed. */
+    public List<String> unresolvedTargets() {
+        return names.unresolved();
     }
 
     private boolean unicast(InetSocketAddress target, byte[] payload) {
