@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web;
 
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
@@ -41,6 +42,9 @@ public final class AdminGuard implements WebFilter, Ordered {
 
     /** No other origin's page can send it: a browser would ask first, and this node allows none. */
     private static final String OWN_PAGE_HEADER = "X-Mesh-Page";
+
+    /** Among the hosts, for a node behind address translation. DNS rebinding needs a name, so it stays impossible. */
+    private static final String ANY_ADDRESS = "ip:*";
 
     private static final String BEARER = "Bearer ";
     private static final String CONTENT_POLICY = "default-src 'self'; object-src 'none';"
@@ -90,7 +94,7 @@ public final class AdminGuard implements WebFilter, Ordered {
     private @Nullable CallFailure judge(ServerWebExchange exchange, String path) {
         ServerHttpRequest request = exchange.getRequest();
         String host = host(request.getHeaders().getFirst(HttpHeaders.HOST));
-        if (!hosts.contains(host)) {
+        if (!answersTo(host)) {
             return new CallFailure(
                     CallFailure.Kind.FORBIDDEN,
                     ErrorCodes.UNKNOWN_HOST,
@@ -125,6 +129,12 @@ public final class AdminGuard implements WebFilter, Ordered {
                         ErrorCodes.OTHER_ORIGIN,
                         "Another web site may not change this node.")
                 : null;
+    }
+
+    boolean answersTo(String host) {
+        return hosts.contains(host)
+                || hosts.contains(ANY_ADDRESS)
+                        && (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host));
     }
 
     private static CallFailure unauthorised() {
