@@ -195,7 +195,7 @@ class ShareIT {
             // A file that the running node renames meanwhile makes cp complain.
             Typed.other("cp", "-a", node.folder().resolve("gateway"), copy);
             try (IdentityCustody identity = IdentityCustody.open(copy, null, new SecureRandom())) {
-                FileTables tables = ZoneDisk.open(copy, identity.key(), 0, new SecureRandom(), () -> {})
+                FileTables tables = ZoneDisk.open(copy, identity.key(), 0, 0, new SecureRandom(), () -> {})
                         .records();
                 Stream.of("directory", "mirrored", "audits")
                         .flatMap(name -> tables.open(

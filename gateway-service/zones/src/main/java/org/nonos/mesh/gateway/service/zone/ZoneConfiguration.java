@@ -62,6 +62,7 @@ public class ZoneConfiguration {
         return fromDisk(() -> ZoneDisk.open(
                 identity.folder().path(),
                 identity.key(),
+                properties.quotaBytes(),
                 properties.cacheBytes(),
                 gatewayRandom,
                 () -> metrics.count(ZoneEvent.CHUNK_DAMAGED)));

@@ -11,6 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The settings of zones.
  *
  * @param openQuotaBytes what strangers may store here; 0: what {@code mesh mirror open} says, which is nothing at first
+ * @param quotaBytes for the content of own and mirrored zones together; 0: none
  * @param cacheBytes of chunks that this node has read
  * @param maxHeads kept as a directory
  * @param maxSelfHosted own zones without a mirror; each takes three circuits
@@ -20,6 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("mesh.gateway.zones")
 public record ZoneProperties(
         @DefaultValue("0") long openQuotaBytes,
+        @DefaultValue("0") long quotaBytes,
         @DefaultValue("2147483648") long cacheBytes,
         @DefaultValue("4096") int maxHeads,
         @DefaultValue("32") int maxSelfHosted,
@@ -30,6 +32,7 @@ public record ZoneProperties(
 
     public ZoneProperties {
         require("open-quota-bytes", openQuotaBytes, 0, Long.MAX_VALUE);
+        require("quota-bytes", quotaBytes, 0, Long.MAX_VALUE);
         require("cache-bytes", cacheBytes, 0, Long.MAX_VALUE);
         require("max-heads", maxHeads, 1, MAX_COUNT);
         require("max-self-hosted", maxSelfHosted, 0, MAX_COUNT);

@@ -93,7 +93,7 @@ final class VirtualNode implements HiddenServices {
                 0);
         storage = mesh.folder.isEmpty()
                 ? MemoryStorage.create()
-                : mortal(ZoneDisk.open(folder(), key, 1L << 30, new SecureRandom(), () -> {})
+                : mortal(ZoneDisk.open(folder(), key, 0, 1L << 30, new SecureRandom(), () -> {})
                         .storage());
         roles = NodeRoles.open(context, network, this, storage, limits);
         roles.ownerUpkeep().start();

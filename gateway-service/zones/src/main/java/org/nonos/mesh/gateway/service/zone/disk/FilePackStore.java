@@ -32,12 +32,14 @@ public final class FilePackStore implements PackStore {
     private static final int ROOM_CHECK_CHUNKS = 16;
 
     private final ZoneFolder folder;
+    private final PackQuota quota;
     private final Runnable damageSeen;
     private final Map<Bytes32, Map<Bytes32, PackFile>> byZone = new HashMap<>();
     private final AtomicLong storedChunks = new AtomicLong();
     private final AtomicLong drafts = new AtomicLong();
 
-    public FilePackStore(Path path, Runnable damageSeen) {
+    FilePackStore(Path path, PackQuota quota, Runnable damageSeen) {
+        this.quota = quota;
         this.folder = new ZoneFolder(path);
         this.damageSeen = damageSeen;
         folder.recover(NAME)
@@ -109,10 +111,11 @@ public final class FilePackStore implements PackStore {
 
     @Override
     public long freeBytes() {
-        return folder.freeBytes();
+        return Math.min(folder.freeBytes(), quota.freeBytes());
     }
 
     private FileChannel openToAppend(String name, int index) throws IOException {
+        quota.requireRoomForChunk();
         if (index % ROOM_CHECK_CHUNKS == 0 && folder.freeBytes() == 0) {
             throw folder.failure(StoreTrouble.FULL);
         }
@@ -186,6 +189,7 @@ public final class FilePackStore implements PackStore {
 
         private synchronized void setStored(int count) {
             storedChunks.addAndGet(count - stored);
+            quota.addChunks(count - stored);
             stored = count;
         }
     }
@@ -202,6 +206,7 @@ public final class FilePackStore implements PackStore {
         @Override
         public void append(byte[] content) {
             try (FileChannel file = openToAppend(name, chunks)) {
+                quota.addChunks(1);
                 ChunkSlots.writeContent(file, chunks++, content);
             } catch (IOException e) {
                 throw folder.failure(e);
@@ -215,6 +220,7 @@ public final class FilePackStore implements PackStore {
                     ChunkSlots.writeProof(file, index, proofs.apply(index));
                 }
                 file(zone, pack, chunks).commit(file, name);
+                releaseQuota();
             } catch (IOException e) {
                 throw folder.failure(e);
             }
@@ -222,7 +228,13 @@ public final class FilePackStore implements PackStore {
 
         @Override
         public void close() {
+            releaseQuota();
             folder.delete(name);
+        }
+
+        private void releaseQuota() {
+            quota.addChunks(-chunks);
+            chunks = 0;
         }
     }
 }

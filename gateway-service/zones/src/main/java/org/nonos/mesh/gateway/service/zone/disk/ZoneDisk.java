@@ -16,14 +16,20 @@ public record ZoneDisk(
     public static final BackupRules BACKUP_RULES = new BackupRules(Set.of(KEYS), Set.of(CACHE));
 
     public static ZoneDisk open(
-            Path folder, IdentityKey identity, long cacheBytes, SecureRandom random, Runnable damageSeen) {
+            Path folder,
+            IdentityKey identity,
+            long quotaBytes,
+            long cacheBytes,
+            SecureRandom random,
+            Runnable damageSeen) {
         byte[] secret = identity.deriveSecret("zone-tables");
         Path zones = folder.resolve("zones");
+        PackQuota quota = new PackQuota(quotaBytes);
         return new ZoneDisk(
                 new FileTables(folder.resolve(KEYS), secret, random),
                 new FileTables(zones, secret, random),
-                new FilePackStore(zones.resolve("own-packs"), damageSeen),
-                new FilePackStore(zones.resolve("mirrored-packs"), damageSeen),
+                new FilePackStore(zones.resolve("own-packs"), quota, damageSeen),
+                new FilePackStore(zones.resolve("mirrored-packs"), quota, damageSeen),
                 new FileChunkCache(folder.resolve(CACHE), cacheBytes));
     }
 

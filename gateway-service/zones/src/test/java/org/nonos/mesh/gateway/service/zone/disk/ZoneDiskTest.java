@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.zone.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -16,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
+import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 
@@ -41,7 +44,7 @@ class ZoneDiskTest {
 
     @Test
     void aTruncatedPackKeepsItsOtherChunksReadable() throws IOException {
-        FilePackStore store = new FilePackStore(folder, () -> {});
+        FilePackStore store = new FilePackStore(folder, new PackQuota(0), () -> {});
         Stream.of(1, 0, 0, 1).forEach(index -> store.append(A, new ChunkId(B, index), CHUNK, 2));
         assertThat(store.has(A, B)).isTrue();
         try (FileChannel file =
@@ -51,6 +54,29 @@ class ZoneDiskTest {
         assertThat(store.read(A, new ChunkId(B, 1))).isEmpty();
         assertThat(store.read(A, new ChunkId(B, 0))).isPresent();
         assertThat(store.has(A, B)).isFalse();
+    }
+
+    @Test
+    void ownAndMirroredPacksAndDraftsShareOneQuota() {
+        ZoneDisk disk = openWithRoomForThreeChunks();
+        disk.mirrored().append(A, new ChunkId(B, 0), CHUNK, 1);
+        try (PackStore.Draft kept = disk.own().newDraft(B);
+                PackStore.Draft refused = disk.own().newDraft(B)) {
+            kept.append(new byte[1]);
+            kept.commit(A, _ -> new byte[0]);
+            refused.append(new byte[1]);
+            assertThatThrownBy(() -> refused.append(new byte[1])).hasMessageContaining("zones.quota-bytes");
+            assertThat(disk.mirrored().freeBytes()).isZero();
+        }
+        assertThat(disk.own().freeBytes()).isEqualTo(ChunkSlots.BYTES);
+        assertThat(openWithRoomForThreeChunks().own().freeBytes()).isEqualTo(ChunkSlots.BYTES);
+        disk.mirrored().retain(A, List.of());
+        assertThat(disk.own().freeBytes()).isEqualTo(2L * ChunkSlots.BYTES);
+    }
+
+    private ZoneDisk openWithRoomForThreeChunks() {
+        return ZoneDisk.open(
+                folder, new IdentityKey(A.toArray()), 3L * ChunkSlots.BYTES, 0, new SecureRandom(), () -> {});
     }
 
     @Test
