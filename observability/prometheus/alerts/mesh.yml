@@ -135,3 +135,27 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} has found damaged chunks of zones on its disk."
           remedy: "Check the disk that holds the gateway's data folder."
+
+      - alert: MeshMirrorRefusesZones
+        expr: sum by (node) (increase(mesh_gateway_zone_events_total{event="mirror-full"}[1h])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} has refused to mirror a zone for lack of room."
+          remedy: "Strangers may fill a tenth of the quota a day. If mesh mirror list shows room, check the disk and mesh.gateway.zones.quota-bytes."
+
+      - alert: MeshMirrorAuditFailed
+        expr: sum by (node) (increase(mesh_gateway_zone_events_total{event="audit-failed"}[1h])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A mirror has given node {{ $labels.node }} a false answer about a zone that it should store."
+          remedy: "Repair copies the zone to another open mirror, if there is one. mesh zone list on the owner shows the copies that remain."
+
+      - alert: MeshZoneDirectoryFull
+        expr: sum by (node) (increase(mesh_gateway_zone_events_total{event="directory-full"}[1h])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} has refused to list a new zone, since its directory is full."
+          remedy: "Raise mesh.gateway.zones.max-heads; each head takes 20 kB of disk."

@@ -302,3 +302,41 @@ tests:
             exp_annotations:
               summary: "Node a has found damaged chunks of zones on its disk."
               remedy: "Check the disk that holds the gateway's data folder."
+
+  - name: refused zones and failed audits, each on another node, and none on a node with old counts
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_zone_events_total{node="a",event="mirror-full"}'
+        values: '0 1x30'
+      - series: 'mesh_gateway_zone_events_total{node="d",event="mirror-full"}'
+        values: '4x30'
+      - series: 'mesh_gateway_zone_events_total{node="b",event="audit-failed"}'
+        values: '0 1x30'
+      - series: 'mesh_gateway_zone_events_total{node="d",event="audit-failed"}'
+        values: '4x30'
+      - series: 'mesh_gateway_zone_events_total{node="c",event="directory-full"}'
+        values: '0 1x30'
+      - series: 'mesh_gateway_zone_events_total{node="d",event="directory-full"}'
+        values: '4x30'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MeshMirrorRefusesZones
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a}
+            exp_annotations:
+              summary: "Node a has refused to mirror a zone for lack of room."
+              remedy: "Strangers may fill a tenth of the quota a day. If mesh mirror list shows room, check the disk and mesh.gateway.zones.quota-bytes."
+      - eval_time: 20m
+        alertname: MeshMirrorAuditFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, node: b}
+            exp_annotations:
+              summary: "A mirror has given node b a false answer about a zone that it should store."
+              remedy: "Repair copies the zone to another open mirror, if there is one. mesh zone list on the owner shows the copies that remain."
+      - eval_time: 20m
+        alertname: MeshZoneDirectoryFull
+        exp_alerts:
+          - exp_labels: {severity: warning, node: c}
+            exp_annotations:
+              summary: "Node c has refused to list a new zone, since its directory is full."
+              remedy: "Raise mesh.gateway.zones.max-heads; each head takes 20 kB of disk."
