@@ -26,6 +26,7 @@ proof:
 
 identity:
   # A Secret that holds the passphrase of the identity key. Only the gateway's container sees it.
+  # It can be added later, but not changed or removed.
   passphrase:
     existingSecret: ""
     key: passphrase
@@ -49,59 +50,61 @@ services:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 100m, memory: 384Mi}
+      requests: {cpu: 100m, memory: 208Mi}
       limits: {memory: 832Mi}
   discovery:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 25m, memory: 224Mi}
+      requests: {cpu: 25m, memory: 112Mi}
       limits: {memory: 384Mi}
   trust:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 25m, memory: 224Mi}
+      requests: {cpu: 25m, memory: 112Mi}
       limits: {memory: 384Mi}
   routing:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 50m, memory: 224Mi}
+      requests: {cpu: 50m, memory: 112Mi}
       limits: {memory: 384Mi}
   gossip:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 50m, memory: 224Mi}
+      requests: {cpu: 50m, memory: 112Mi}
       limits: {memory: 384Mi}
   state:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 100m, memory: 320Mi}
+      requests: {cpu: 100m, memory: 144Mi}
       limits: {memory: 640Mi}
 
 # The container that runs capsules, from the gateway's image. It mounts neither the node's volume nor its token.
 runtime:
   resources:
-    requests: {cpu: 10m, memory: 64Mi}
+    requests: {cpu: 10m, memory: 32Mi}
     limits: {memory: 1Gi}
 
 persistence:
-  # Without it a node loses its identity and its capsules with its pod: for trials only.
+  # Without it a node loses its identity and its capsules with its pod: for trials only. Quotas then keep it within the size.
   enabled: true
   # For records, capsules, own zones and the 2 GiB cache of zones that were read; mirror.quota is added.
   size: 10Gi
   # Empty: the cluster's default class.
   storageClass: ""
+  # For a cluster without a class: an existing, empty folder for each pod, in their order, as {hostname: MACHINE, path: FOLDER}.
+  local: []
   accessModes: [ReadWriteOnce]
   annotations: {}
 
 # Scratch space of each container (native libraries are unpacked there).
 tmpSize: 128Mi
 
-# The admin API and web page of the nodes, for clients inside the cluster.
+# The admin API and web page of the first node, for clients inside the cluster.
 service:
   type: ClusterIP
   port: 8640

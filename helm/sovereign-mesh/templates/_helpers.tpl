@@ -88,7 +88,7 @@ state: 8645
 {{- $name := include "mesh.fullname" .root -}}
 {{- $namespace := .root.Release.Namespace -}}
 {{- $_ := set $settings "MESH_GATEWAY_ADMINADDRESS" "0.0.0.0" -}}
-{{- $hosts := list "$(POD_IP)" .root.Values.ingress.host -}}
+{{- $hosts := list "$(POD_IP)" "ip:*" .root.Values.ingress.host -}}
 {{- range $host := list $name (printf "$(POD_NAME).%s-peers" $name) -}}
 {{- $qualified := printf "%s.%s" $host $namespace -}}
 {{- $hosts = concat $hosts (list $host $qualified (printf "%s.svc" $qualified) (printf "%s.svc.%s" $qualified $.root.Values.clusterDomain)) -}}
@@ -106,6 +106,16 @@ state: 8645
 {{- end -}}
 {{- if and (eq .service "gateway") .root.Values.identity.passphrase.existingSecret -}}
 {{- $_ := set $settings "MESH_GATEWAY_PASSPHRASEFILE" "/run/secrets/nonos-mesh/passphrase" -}}
+{{- end -}}
+{{- /* An emptyDir shows the free space of the machine's disk, and its pod is evicted beyond sizeLimit. A quarter is left for records. */ -}}
+{{- if not .root.Values.persistence.enabled -}}
+{{- $percent := div (include "mesh.bytes" .root.Values.persistence.size) 100 -}}
+{{- if eq .service "state" -}}
+{{- $_ := set $settings "MESH_STATE_STORAGE_QUOTABYTES" (mul 45 $percent) -}}
+{{- else if eq .service "gateway" -}}
+{{- $_ := set $settings "MESH_GATEWAY_ZONES_QUOTABYTES" (mul 20 $percent | add (include "mesh.mirrorBytes" .root)) -}}
+{{- $_ := set $settings "MESH_GATEWAY_ZONES_CACHEBYTES" (mul 10 $percent) -}}
+{{- end -}}
 {{- end -}}
 {{- if .values.javaOptions -}}
 {{- $_ := set $settings "JDK_JAVA_OPTIONS" .values.javaOptions -}}
@@ -151,15 +161,53 @@ capabilities:
 {{- end -}}
 {{- end -}}
 
-{{/* Kubernetes refuses any change to the claim template of a StatefulSet, so one that exists keeps its size. */}}
-{{- define "mesh.claimSize" -}}
+{{/* The StatefulSet that an upgrade finds, as JSON. */}}
+{{- define "mesh.installed" -}}
 {{- $installed := dict -}}
 {{- if .Release.IsUpgrade -}}
 {{- $installed = lookup "apps/v1" "StatefulSet" .Release.Namespace (include "mesh.fullname" .) -}}
 {{- end -}}
+{{- toJson $installed -}}
+{{- end -}}
+
+{{/* What kubectl scale has set stays until the value "replicas" changes: server-side apply refuses to overwrite it. */}}
+{{- define "mesh.replicas" -}}
+{{- $installed := include "mesh.installed" . | fromJson -}}
+{{- $replicas := int .Values.replicas -}}
+{{- if eq $replicas (dig "metadata" "annotations" "sovereign-mesh/replicas" $replicas $installed | int) -}}
+{{- range ($installed.metadata).managedFields -}}
+{{- if eq (get . "subresource") "scale" -}}
+{{- $replicas = int $installed.spec.replicas -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- $replicas -}}
+{{- end -}}
+
+{{/* Kubernetes refuses any change to the claim template of a StatefulSet, so one that exists keeps its size. */}}
+{{- define "mesh.claimSize" -}}
+{{- $installed := include "mesh.installed" . | fromJson -}}
 {{- with ($installed.spec).volumeClaimTemplates -}}
 {{- (first .).spec.resources.requests.storage -}}
 {{- else -}}
 {{- include "mesh.volumeSize" . -}}
 {{- end -}}
+{{- end -}}
+
+{{/* On which machines the nodes and the pod of helm test may run. */}}
+{{- define "mesh.machines" -}}
+{{- range $field := list "nodeSelector" "tolerations" }}
+{{- with get $.Values $field }}
+{{ toYaml (dict $field .) }}
+{{- end }}
+{{- end }}
+{{- end -}}
+
+{{/* A container that runs a shell script from the gateway's image. */}}
+{{- define "mesh.scriptContainer" -}}
+image: {{ include "mesh.image" (dict "root" . "service" "gateway") }}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+terminationMessagePolicy: FallbackToLogsOnError
+securityContext:
+  {{- include "mesh.containerSecurity" . | nindent 2 }}
 {{- end -}}

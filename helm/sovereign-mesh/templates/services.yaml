@@ -21,7 +21,7 @@ spec:
       targetPort: beacon
       protocol: UDP
 ---
-# The admin API and web page. Every node has its own token, so a client stays with the node it met first.
+# The admin API and web page of the first node, since each has a token of its own. The others are at POD.NAME-peers.
 apiVersion: v1
 kind: Service
 metadata:
@@ -35,9 +35,9 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
-  sessionAffinity: ClientIP
   selector:
     {{- include "mesh.selectorLabels" . | nindent 4 }}
+    statefulset.kubernetes.io/pod-name: {{ include "mesh.fullname" . }}-0
   ports:
     - name: admin
       port: {{ .Values.service.port }}
@@ -64,7 +64,7 @@ spec:
       targetPort: http-{{ $service }}
     {{- end }}
 {{- if .Values.externalLinks.enabled }}
-{{- range $ordinal := until (int .Values.replicas) }}
+{{- range $ordinal := until (include "mesh.replicas" . | int) }}
 ---
 # Links from outside reach one node each: a node's identity is checked, so they cannot be balanced over nodes.
 apiVersion: v1

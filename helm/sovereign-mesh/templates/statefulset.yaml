@@ -7,8 +7,10 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "mesh.labels" . | nindent 4 }}
+  annotations:
+    sovereign-mesh/replicas: {{ .Values.replicas | quote }}
 spec:
-  replicas: {{ .Values.replicas }}
+  replicas: {{ include "mesh.replicas" . }}
   serviceName: {{ include "mesh.fullname" . }}-peers
   # Nodes are equals: none waits for another.
   podManagementPolicy: Parallel
@@ -48,12 +50,35 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
+      {{- if .Values.persistence.enabled }}
+      # Left to the kubelet, the services' folders would belong to root on a volume that ignores fsGroup.
+      initContainers:
+        - name: volume
+          {{- include "mesh.scriptContainer" . | nindent 10 }}
+          command:
+            - sh
+            - -c
+            - |
+              for service in {{ keys $ports | sortAlpha | join " " }}; do
+                mkdir -p /data/$service && test -w /data/$service && continue
+                echo "User 10001 cannot write to this pod's volume. If it ignores fsGroup, as hostPath and NFS do," \
+                  "run on its machine: chown -R 10001:10001 FOLDER. The pod then starts by itself."
+                exit 1
+              done
+          # These add nothing to the pod's, and meet the same quotas.
+          resources:
+            {{- toYaml .Values.services.discovery.resources | nindent 12 }}
+          volumeMounts:
+            - name: data
+              mountPath: /data
+      {{- end }}
       containers:
         {{- range $service, $values := .Values.services }}
         {{- $port := index $ports $service | int }}
         - name: {{ $service }}
           image: {{ include "mesh.image" (dict "root" $root "service" $service) }}
           imagePullPolicy: {{ $root.Values.image.pullPolicy }}
+          terminationMessagePolicy: FallbackToLogsOnError
           env:
             - name: POD_IP
               valueFrom:
@@ -65,7 +90,7 @@ spec:
                   fieldPath: metadata.name
             {{- range $name, $value := fromYaml (include "mesh.settings" (dict "root" $root "service" $service "values" $values)) }}
             - name: {{ $name }}
-              value: {{ $value | quote }}
+              value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}
             {{- end }}
           ports:
             - name: http-{{ $service }}
@@ -109,13 +134,10 @@ spec:
             {{- end }}
         {{- end }}
         - name: runtime
-          image: {{ include "mesh.image" (dict "root" $root "service" "gateway") }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- include "mesh.scriptContainer" . | nindent 10 }}
           command: [/opt/mesh/runtime]
           resources:
             {{- toYaml .Values.runtime.resources | nindent 12 }}
-          securityContext:
-            {{- include "mesh.containerSecurity" . | nindent 12 }}
           volumeMounts:
             - name: runtime
               mountPath: /run/nonos-mesh-runtime
@@ -147,14 +169,7 @@ spec:
           emptyDir:
             sizeLimit: {{ include "mesh.volumeSize" . }}
         {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- include "mesh.machines" . | indent 6 }}
       {{- with .Values.affinity }}
       affinity:
         {{- toYaml . | nindent 8 }}

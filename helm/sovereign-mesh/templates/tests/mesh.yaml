@@ -9,7 +9,9 @@ metadata:
     {{- include "mesh.testLabels" . | nindent 4 }}
   annotations:
     helm.sh/hook: test
-    helm.sh/hook-delete-policy: before-hook-creation
+    # helm uninstall leaves hooks behind, so the pod goes when it has ended.
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded,hook-failed
+    helm.sh/hook-output-log-policy: hook-failed
 spec:
   restartPolicy: Never
   automountServiceAccountToken: false
@@ -17,6 +19,12 @@ spec:
   {{- with .Values.image.pullSecrets }}
   imagePullSecrets:
     {{- toYaml . | nindent 4 }}
+  {{- end }}
+  {{- include "mesh.machines" . | indent 2 }}
+  {{- with (.Values.affinity).nodeAffinity }}
+  affinity:
+    nodeAffinity:
+      {{- toYaml . | nindent 6 }}
   {{- end }}
   securityContext:
     runAsNonRoot: true
@@ -26,15 +34,12 @@ spec:
       type: RuntimeDefault
   containers:
     - name: test
-      image: {{ include "mesh.image" (dict "root" . "service" "gateway") }}
-      imagePullPolicy: {{ .Values.image.pullPolicy }}
+      {{- include "mesh.scriptContainer" . | nindent 6 }}
       command: [/opt/mesh/check-mesh]
       args:
-        {{- range $ordinal := until (int .Values.replicas) }}
+        {{- range $ordinal := until (include "mesh.replicas" . | int) }}
         - {{ $name }}-{{ $ordinal }}.{{ $name }}-peers
         {{- end }}
       resources:
         requests: {cpu: 10m, memory: 16Mi}
         limits: {memory: 64Mi}
-      securityContext:
-        {{- include "mesh.containerSecurity" . | nindent 8 }}

@@ -21,11 +21,12 @@ config:
 services:
   state:
     javaOptions: -XX:+UseG1GC
-    config: {MESH_REALM: quiet}
+    config: {MESH_REALM: quiet, MESH_STATE_STORAGE_QUOTABYTES: 20000000000, MANAGEMENT_METRICS_ENABLE_JVM: false}
 persistence:
   enabled: true
   size: 50Gi
   storageClass: fast
+  local: [{hostname: left, path: /srv/mesh}]
   annotations: {backup: nightly}
 service:
   type: NodePort

@@ -19,14 +19,14 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.tests.acceptance.TestMesh;
 
 /** Sharing between two linked nodes in containers, over REST alone. */
-public final class MirroredShare {
+final class MirroredShare {
     /** What the deployment's one value is set to. */
-    public static final String QUOTA = "1Gi";
+    static final String QUOTA = "1Gi";
 
     private MirroredShare() {}
 
     /** A file that the owner shares comes to lie on the open mirror, and is read there. */
-    public static void check(NodeClient owner, NodeClient mirror) throws IOException {
+    static void check(NodeClient owner, NodeClient mirror) throws IOException {
         byte[] content = new byte[700_000];
         new Random(1).nextBytes(content);
         assertThat(mirror.list(MirrorApi.grants()))

@@ -2,17 +2,12 @@ package org.nonos.mesh.tests.helm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.marcnuri.helm.DryRun;
-import com.marcnuri.helm.Helm;
-import com.marcnuri.helm.InstallCommand;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,45 +49,5 @@ class ChartMirrorTest {
                                 .map(EnvVar::getValue)
                                 .collect(Collectors.joining()))
                         .isEqualTo(container.getName().equals("gateway") ? quotaBytes : ""));
-    }
-
-    /** The mock server forgets releases but keeps their objects, so the upgrade is played by a second installation. */
-    @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void claimsThatExistKeepTheirSizeAndTheNotesSayHowToEnlargeThem() throws IOException {
-        Helm upgrade = MeshChart.altered(
-                folder, ".Release.IsUpgrade", "true", "templates/statefulset.yaml", "templates/NOTES.txt");
-        try (MockCluster cluster = MockCluster.start()) {
-            assertThat(install(MeshChart.helm(), cluster).call().getOutput()).doesNotContain("patch pvc");
-
-            assertThat(install(upgrade, cluster)
-                            .set("mirror.quota", "20Gi")
-                            .dryRun()
-                            .withDryRunOption(DryRun.SERVER)
-                            .call()
-                            .getOutput())
-                    .contains("made with 10Gi", "need 30Gi", "patch pvc data-" + MeshChart.FULL_NAME + "-2");
-        }
-    }
-
-    @Test
-    void theStatefulSetRepeatsTheInstalledClaim() throws IOException {
-        String installed = "{spec: {volumeClaimTemplates: [{spec: {resources: {requests: {storage: 7Gi}}}}]}}";
-        Helm upgrade = MeshChart.altered(
-                folder,
-                "$installed := dict",
-                "$installed := fromYaml `" + installed + "`",
-                "templates/statefulset.yaml");
-
-        assertThat(MeshChart.template(upgrade).set("mirror.quota", "20Gi").call())
-                .contains("storage: 7Gi");
-    }
-
-    private static InstallCommand install(Helm chart, MockCluster cluster) {
-        return chart.install()
-                .withName(MeshChart.RELEASE)
-                .withNamespace(MeshChart.NAMESPACE)
-                .disableOpenApiValidation()
-                .withKubeConfigContents(cluster.kubeConfig());
     }
 }

@@ -20,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ChartRenderingTest {
@@ -45,7 +46,7 @@ class ChartRenderingTest {
         for (Map<String, Object> object : objects) {
             if (!"monitoring.coreos.com/v1".equals(object.get("apiVersion"))) {
                 assertThat(StrictKubernetes.parse(object).getMetadata().getNamespace())
-                        .isEqualTo(MeshChart.NAMESPACE);
+                        .isEqualTo("PersistentVolume".equals(object.get("kind")) ? null : MeshChart.NAMESPACE);
             }
         }
     }
@@ -154,13 +155,46 @@ class ChartRenderingTest {
     }
 
     @Test
-    void externalLinksReachExactlyOneNodeEach() {
-        List<Object> pods = ofKind(MeshChart.render(MeshChart.values("everything")), "Service").stream()
-                .map(service -> asMap(at(service, "spec", "selector")).get("statefulset.kubernetes.io/pod-name"))
-                .filter(pod -> pod != null)
-                .toList();
+    void theAdminServiceAndExternalLinksReachExactlyOneNodeEach() {
+        assertThat(ofKind(MeshChart.render(MeshChart.values("everything")), "Service"))
+                .map(it -> at(it, "metadata", "name") + " "
+                        + at(it, "spec", "selector", "statefulset.kubernetes.io/pod-name"))
+                .map(it -> it.replace(MeshChart.FULL_NAME, "mesh"))
+                .containsExactlyInAnyOrder(
+                        "mesh mesh-0",
+                        "mesh-node-0 mesh-0",
+                        "mesh-node-1 mesh-1",
+                        "mesh-peers null",
+                        "mesh-metrics null");
+    }
 
-        assertThat(pods).containsExactly(MeshChart.FULL_NAME + "-0", MeshChart.FULL_NAME + "-1");
+    @Test
+    void objectsAreNamedAfterTheReleaseAndALocalVolumeIsReservedForItsPod() {
+        List<Map<String, Object>> objects = MeshChart.render(MeshChart.values("everything"));
+
+        assertThat(List.of("StatefulSet", "ServiceAccount", "PodDisruptionBudget", "NetworkPolicy", "ServiceMonitor"))
+                .map(kind -> at(only(objects, kind), "metadata", "name"))
+                .containsOnly(MeshChart.FULL_NAME);
+        assertThat(at(only(objects, "PersistentVolume"), "spec", "claimRef", "name"))
+                .isEqualTo("data-" + MeshChart.FULL_NAME + "-0");
+    }
+
+    @Test
+    void numbersAndBooleansInConfigAreWrittenOut() {
+        assertThat(settings(containers("everything").get(SERVICES.indexOf("state"))))
+                .containsEntry("MESH_STATE_STORAGE_QUOTABYTES", "20000000000")
+                .containsEntry("MANAGEMENT_METRICS_ENABLE_JVM", "false");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"one-node, 805306350", "defaults, 0"})
+    void onlyWithoutPersistenceQuotasTakeThreeQuartersOfTheSize(String valuesName, long bytes) {
+        assertThat(containers(valuesName).stream()
+                        .flatMap(container -> settings(container).entrySet().stream())
+                        .filter(setting -> setting.getKey().endsWith("BYTES"))
+                        .mapToLong(setting -> Long.parseLong(setting.getValue()))
+                        .sum())
+                .isEqualTo(bytes);
     }
 
     @Test
@@ -210,14 +244,18 @@ class ChartRenderingTest {
                 .map(from -> at(from, "podSelector", "matchLabels"))
                 .containsExactly(
                         at(only(objects, "StatefulSet"), "spec", "selector", "matchLabels"),
-                        at(MeshChart.testPod(scratch, 3), "metadata", "labels"));
+                        at(MeshChart.testPod(scratch, "defaults"), "metadata", "labels"));
     }
 
     @Test
     void theTestPodAsksEveryNode(@TempDir Path scratch) throws IOException {
-        Pod pod = (Pod) StrictKubernetes.parse(MeshChart.testPod(scratch, 2));
+        Pod pod = (Pod) StrictKubernetes.parse(MeshChart.testPod(scratch, "everything"));
 
         assertThat(pod.getMetadata().getAnnotations()).containsEntry("hook", "test");
+        assertThat(pod.getMetadata().getAnnotations().get("hook-delete-policy"))
+                .contains("hook-succeeded", "hook-failed");
+        assertThat(pod.getSpec().getNodeSelector()).containsEntry("disk", "ssd");
+        assertThat(pod.getSpec().getTolerations()).hasSize(1);
         assertThat(pod.getSpec().getContainers().getFirst().getArgs())
                 .containsExactly(
                         "blue-sovereign-mesh-0.blue-sovereign-mesh-peers",

@@ -29,7 +29,7 @@ class ChartSchemaTest {
                     {image: {pullPolicy: Sometimes}}                | pullPolicy
                     {image: {tag: "a tag"}}                         | tag
                     {config: {mesh.realm: x}}                       | mesh.realm
-                    {config: {MESH_REALM: 5}}                       | MESH_REALM
+                    {config: {MESH_REALM: [5]}}                     | MESH_REALM
                     {services: {gateway: {memory: 5Gi}}}            | memory
                     {services: {radio: {resources: {}}}}            | radio
                     {services: {state: null}}                       | state
@@ -37,6 +37,7 @@ class ChartSchemaTest {
                     {mirror: {quota: plenty}}                       | quota
                     {persistence: {size: large}}                    | size
                     {persistence: {accessModes: []}}                | accessModes
+                    {persistence: {local: [{path: /srv}]}}          | hostname
                     {service: {port: 70000}}                        | port
                     {service: {type: ExternalName}}                 | type
                     {discovery: {unicastTargets: ["no-port"]}}      | unicastTargets

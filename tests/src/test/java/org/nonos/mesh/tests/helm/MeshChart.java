@@ -53,9 +53,9 @@ final class MeshChart {
     }
 
     /** The pod of {@code helm test}. This binding of Helm renders no hooks, so it is rendered from a copy in which it is none. */
-    static Map<String, Object> testPod(Path scratch, int replicas) throws IOException {
+    static Map<String, Object> testPod(Path scratch, String valuesName) throws IOException {
         Helm copy = altered(scratch, "helm.sh/hook", "hook", "templates/tests/mesh.yaml");
-        return only(objects(template(copy).set("replicas", replicas).call()), "Pod");
+        return only(objects(template(copy).withValuesFile(values(valuesName)).call()), "Pod");
     }
 
     /** A copy with only these templates, in which one text is replaced. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -27,6 +28,8 @@ final class StrictKubernetes {
             Service.class,
             "v1/ConfigMap",
             ConfigMap.class,
+            "v1/PersistentVolume",
+            PersistentVolume.class,
             "v1/Pod",
             Pod.class,
             "networking.k8s.io/v1/Ingress",
