@@ -50,13 +50,13 @@ services:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 100m, memory: 208Mi}
+      requests: {cpu: 100m, memory: 240Mi}
       limits: {memory: 832Mi}
   discovery:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 25m, memory: 112Mi}
+      requests: {cpu: 25m, memory: 96Mi}
       limits: {memory: 384Mi}
   trust:
     javaOptions: ""
@@ -68,7 +68,7 @@ services:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 50m, memory: 112Mi}
+      requests: {cpu: 50m, memory: 96Mi}
       limits: {memory: 384Mi}
   gossip:
     javaOptions: ""
@@ -80,7 +80,7 @@ services:
     javaOptions: ""
     config: {}
     resources:
-      requests: {cpu: 100m, memory: 144Mi}
+      requests: {cpu: 100m, memory: 128Mi}
       limits: {memory: 640Mi}
 
 # The container that runs capsules, from the gateway's image. It mounts neither the node's volume nor its token.

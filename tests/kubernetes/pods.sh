@@ -40,6 +40,8 @@ ready() {
     is "0 0 0 0 0 0 0" field "pod/$pod" '.status.containerStatuses[*].restartCount'
     field "pod/$pod" .status.podIP >"$pod.address"
     echo "Authorization: Bearer $(kubectl exec "$pod" -- cat /var/lib/nonos-mesh/gateway/admin-token)" >"$pod.token"
+    # Each container is ready by itself, before the gateway has reconnected to it.
+    eventually is true ask "$pod" status 'all(.layers[]; .state == "up")'
   done
 }
 
