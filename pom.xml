@@ -71,6 +71,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <jgit.version>7.8.0.202609011348-r</jgit.version>
     <endive.version>1.0.0</endive.version>
+    <javet.version>5.0.6</javet.version>
     <graalvm.version>25.0.2</graalvm.version>
     <guava.version>33.6.0-jre</guava.version>
     <jsoup.version>1.24.1</jsoup.version>
@@ -349,6 +350,16 @@
         <groupId>run.endive</groupId>
         <artifactId>compiler</artifactId>
         <version>${endive.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.caoccao.javet</groupId>
+        <artifactId>javet</artifactId>
+        <version>${javet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.caoccao.javet</groupId>
+        <artifactId>javet-v8-linux-x86_64</artifactId>
+        <version>${javet.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>

@@ -9,5 +9,7 @@ public enum Engine {
     /** The module, compiled for the JVM. */
     BYTECODE,
     /** Only answered: bytecode, but with functions that are too large for it interpreted. Such a run gets no receipt. */
-    MIXED
+    MIXED,
+    /** The module, compiled to machine code by V8. Only in a confined runner. */
+    NATIVE
 }

@@ -20,8 +20,13 @@ public sealed interface SandboxMessage {
     int PIECE_BYTES = 256 * 1024;
     int MOST_SENTENCE_BYTES = 2_048;
 
-    /** Asks for one run, in a new instance. */
-    record Run(Invocation invocation, byte[] input, Engine engine) implements SandboxMessage {}
+    /** Asks for one run, in a new instance. Input and files have at most 16 MiB together. */
+    record Run(Invocation invocation, byte[] input, Engine engine, RunFiles files) implements SandboxMessage {
+        /** Without input files. */
+        public Run(Invocation invocation, byte[] input, Engine engine) {
+            this(invocation, input, engine, RunFiles.NONE);
+        }
+    }
 
     /** Asks for a piece of a site's file. For users of this library: a node reads sites without a runner. */
     record Read(String path, int offset) implements SandboxMessage {}
@@ -42,11 +47,25 @@ public sealed interface SandboxMessage {
     }
 
     /** @param trap what stopped the module; empty where it ended by itself */
-    record Ended(String trap, int exitCode, long steps, byte[] output, byte[] errors, Bytes32 memory, Engine engine)
+    record Ended(
+            String trap,
+            int exitCode,
+            long steps,
+            byte[] output,
+            byte[] errors,
+            Bytes32 memory,
+            Engine engine,
+            RunFiles files)
             implements SandboxMessage {
+        /** Without output files. */
+        public Ended(
+                String trap, int exitCode, long steps, byte[] output, byte[] errors, Bytes32 memory, Engine engine) {
+            this(trap, exitCode, steps, output, errors, memory, engine, RunFiles.NONE);
+        }
+
         /** Means something only without a trap. */
         public RunDigest digest() {
-            return new RunDigest(Hashes.sha256(output), Hashes.sha256(errors), exitCode, steps, memory);
+            return new RunDigest(Hashes.sha256(output), Hashes.sha256(errors), exitCode, steps, memory, files.hash());
         }
     }
 
@@ -64,8 +83,9 @@ public sealed interface SandboxMessage {
         ByteWriter out = new ByteWriter();
         switch (this) {
             case Run it -> {
-                it.invocation.write(out.u8(1));
+                it.invocation.write(out.u8(1).u8(it.invocation.profile().number()));
                 out.u32(it.input.length).bytes(it.input).text(it.engine.name());
+                it.files.write(out);
             }
             case Read it -> out.u8(2).var(it.path.getBytes(UTF_8)).u32(it.offset);
             case Opened it ->
@@ -75,7 +95,7 @@ public sealed interface SandboxMessage {
                         .u8(it.asksRandom ? 1 : 0)
                         .u16(it.memoryMib)
                         .u8(it.confined ? 1 : 0);
-            case Ended it ->
+            case Ended it -> {
                 out.u8(4)
                         .text(printable(it.trap))
                         .i64(it.exitCode)
@@ -86,6 +106,8 @@ public sealed interface SandboxMessage {
                         .bytes(it.errors)
                         .bytes32(it.memory)
                         .text(it.engine.name());
+                it.files.write(out);
+            }
             case Piece it -> out.u8(5).u32(it.fileBytes).u32(it.bytes.length).bytes(it.bytes);
             case NoFile _ -> out.u8(6);
             case Failed it -> out.u8(7).text(printable(it.reason));
@@ -105,7 +127,12 @@ public sealed interface SandboxMessage {
     static Decoded<SandboxMessage> decode(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         SandboxMessage message = switch (in.u8()) {
-            case 1 -> new Run(Invocation.read(in), blob(in, Invocation.MOST_INPUT_BYTES), engine(in));
+            case 1 ->
+                new Run(
+                        Invocation.read(in, RunProfile.read(in)),
+                        blob(in, Invocation.MOST_INPUT_BYTES),
+                        engine(in),
+                        RunFiles.read(in));
             case 2 -> new Read(new String(in.var(0xffff), UTF_8), Invocation.atMost(in, MOST_CAPSULE_BYTES));
             case 3 ->
                 new Opened(
@@ -122,7 +149,8 @@ public sealed interface SandboxMessage {
                         blob(in, Invocation.MOST_OUTPUT_BYTES),
                         blob(in, Invocation.MOST_OUTPUT_BYTES),
                         in.bytes32(),
-                        engine(in));
+                        engine(in),
+                        RunFiles.read(in));
             case 5 -> new Piece(Invocation.atMost(in, MOST_CAPSULE_BYTES), blob(in, PIECE_BYTES));
             case 6 -> new NoFile();
             default -> new Failed(in.text(MOST_SENTENCE_BYTES));

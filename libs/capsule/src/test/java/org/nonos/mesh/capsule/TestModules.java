@@ -19,8 +19,10 @@ public final class TestModules {
     private TestModules() {}
 
     /** From a C file. */
-    public static byte[] compiled(Path source) throws Exception {
-        return built("clang", "--target=wasm32-wasi", "-O2", source.toString(), "-lm");
+    public static byte[] compiled(Path source, String... flags) throws Exception {
+        return built(Stream.concat(
+                        Stream.of("clang", "--target=wasm32-wasi", "-O2", source.toString(), "-lm"), Stream.of(flags))
+                .toArray(String[]::new));
     }
 
     /** From the text format, unvalidated; the module gets a page of memory unless it has its own. */

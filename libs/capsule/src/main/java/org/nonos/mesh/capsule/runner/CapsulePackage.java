@@ -18,14 +18,20 @@ import org.nonos.mesh.capsule.wasm.ModuleRewriter;
  *
  * @param module empty for a site
  * @param files of its folder, by their paths in it
+ * @param filesAndFolders also has the folders, whose paths end in a slash
  */
-record CapsulePackage(CapsuleSettings settings, byte[] module, NavigableMap<String, byte[]> files) {
+record CapsulePackage(
+        CapsuleSettings settings,
+        byte[] module,
+        NavigableMap<String, byte[]> files,
+        NavigableMap<String, byte[]> filesAndFolders) {
     private static final int MOST_ENTRIES = 10_000;
 
     /** @throws IOException with a clause for people */
     static CapsulePackage open(byte[] bytes) throws IOException {
         if (ModuleRewriter.isModule(bytes)) {
-            return new CapsulePackage(CapsuleSettings.usual(CapsuleKind.PROGRAM), bytes, new TreeMap<>());
+            return new CapsulePackage(
+                    CapsuleSettings.usual(CapsuleKind.PROGRAM), bytes, new TreeMap<>(), new TreeMap<>());
         }
         Map<String, byte[]> entries = unpack(bytes);
         CapsuleSettings settings = settings(entries);
@@ -34,16 +40,18 @@ record CapsulePackage(CapsuleSettings settings, byte[] module, NavigableMap<Stri
             throw new IOException("it has no file " + settings.run());
         }
         String prefix = settings.folder().isEmpty() ? "" : settings.folder() + "/";
-        NavigableMap<String, byte[]> files = new TreeMap<>();
+        NavigableMap<String, byte[]> filesAndFolders = new TreeMap<>();
         entries.forEach((name, content) -> {
-            if (name.startsWith(prefix) && !name.endsWith("/")) {
-                files.put(name.substring(prefix.length()), content);
+            if (name.startsWith(prefix)) {
+                filesAndFolders.put(name.substring(prefix.length()), content);
             }
         });
+        NavigableMap<String, byte[]> files = new TreeMap<>(filesAndFolders);
+        files.keySet().removeIf(path -> (prefix + path).endsWith("/"));
         if (files.isEmpty()) {
             throw new IOException("it has no files in " + settings.folder());
         }
-        return new CapsulePackage(settings, module, files);
+        return new CapsulePackage(settings, module, files, filesAndFolders);
     }
 
     private static CapsuleSettings settings(Map<String, byte[]> entries) throws IOException {

@@ -26,11 +26,17 @@ public record CapsuleSettings(CapsuleKind kind, String run, String folder, List<
     public static final String FILE = "capsule.json";
     static final String USUAL_MODULE = "main.wasm";
     private static final int MOST_MEMORY_MIB = 64;
+    private static final int MAX_PROGRAM_MEMORY_MIB = 256;
     private static final List<String> FIELDS = List.of("format", "as", "run", "folder", "ask", "memoryMiB");
 
     /** Of a capsule without the file. */
     public static CapsuleSettings usual(CapsuleKind kind) {
-        return new CapsuleSettings(kind, USUAL_MODULE, "", List.of(), MOST_MEMORY_MIB);
+        return new CapsuleSettings(
+                kind,
+                USUAL_MODULE,
+                "",
+                List.of(),
+                kind == CapsuleKind.PROGRAM ? MAX_PROGRAM_MEMORY_MIB : MOST_MEMORY_MIB);
     }
 
     /** @throws IOException with a clause for people */
@@ -40,19 +46,21 @@ public record CapsuleSettings(CapsuleKind kind, String run, String folder, List<
         BinaryOperator<String> text =
                 (name, otherwise) -> String.join(",", fields.getOrDefault(name, List.of(otherwise)));
         List<String> asks = fields.getOrDefault("ask", List.of());
-        String memory = text.apply("memoryMiB", String.valueOf(MOST_MEMORY_MIB));
         if (!text.apply("format", "1").equals("1")) {
             throw wrong("has a format that this node does not know; it knows 1");
         }
         if (!Set.of("clock", "random").containsAll(asks)) {
             throw wrong("may ask for clock and random, not " + asks);
         }
-        if (!memory.matches("[1-9]\\d?") || Integer.parseInt(memory) > MOST_MEMORY_MIB) {
-            throw wrong("needs memoryMiB from 1 to " + MOST_MEMORY_MIB);
+        CapsuleKind kind = CapsuleKind.ofId(text.apply("as", "program").toLowerCase(Locale.ROOT))
+                .orElseThrow(() -> wrong("needs program, web or site for \"as\""));
+        int maxMemoryMib = usual(kind).memoryMib;
+        String memory = text.apply("memoryMiB", String.valueOf(maxMemoryMib));
+        if (!memory.matches("[1-9]\\d{0,2}") || Integer.parseInt(memory) > maxMemoryMib) {
+            throw wrong("needs memoryMiB from 1 to " + maxMemoryMib);
         }
         return new CapsuleSettings(
-                CapsuleKind.ofId(text.apply("as", "program").toLowerCase(Locale.ROOT))
-                        .orElseThrow(() -> wrong("needs program, web or site for \"as\"")),
+                kind,
                 path(text.apply("run", USUAL_MODULE)),
                 path(text.apply("folder", "")),
                 asks,

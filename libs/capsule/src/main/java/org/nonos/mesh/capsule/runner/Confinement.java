@@ -51,25 +51,33 @@ final class Confinement {
 
     private Confinement() {}
 
-    /** False where this system has no such thing, or does not allow it. */
-    static boolean enter() {
-        return call(SET_MODE_FILTER);
+    static boolean isSupported() {
+        return System.getProperty("os.name").equals("Linux")
+                && System.getProperty("os.arch").equals("amd64");
+    }
+
+    /**
+     * False where this system has no such thing, or does not allow it.
+     *
+     * @param before runs while the filter is made, and may still open files
+     */
+    static boolean enter(Runnable before) {
+        return call(SET_MODE_FILTER, before);
     }
 
     /** Takes the same way as {@link #enter}, but with an operation that the kernel does not know, so that nothing is confined. */
     static void rehearse() {
-        call(NO_OPERATION);
+        call(NO_OPERATION, () -> {});
     }
 
     @SuppressWarnings("restricted")
-    private static boolean call(int operation) {
-        if (!System.getProperty("os.name").equals("Linux")
-                || !System.getProperty("os.arch").equals("amd64")) {
+    private static boolean call(int operation, Runnable before) {
+        if (!isSupported()) {
             return false;
         }
-        // Each of the two takes a fifth of a runner's start.
+        // Each of the three takes a good part of a runner's start.
         CompletableFuture<Void> opened =
-                CompletableFuture.runAsync(Confinement::openWhatIsNeeded, work -> new Thread(work).start());
+                CompletableFuture.allOf(inNewThread(before), inNewThread(Confinement::openWhatIsNeeded));
         Linker linker = Linker.nativeLinker();
         MethodHandle call = linker.downcallHandle(
                 linker.defaultLookup().findOrThrow("syscall"),
@@ -86,6 +94,10 @@ final class Confinement {
             opened.join();
             return allowed && succeeds(call, SECCOMP, operation, ALL_THREADS, program);
         }
+    }
+
+    private static CompletableFuture<Void> inNewThread(Runnable work) {
+        return CompletableFuture.runAsync(work, task -> new Thread(task).start());
     }
 
     private static boolean succeeds(MethodHandle call, long number, long first, long second, long third) {

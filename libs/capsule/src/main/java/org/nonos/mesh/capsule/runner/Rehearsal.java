@@ -8,19 +8,21 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.capsule.RunProfile;
 import org.nonos.mesh.capsule.SandboxFrame;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.wasm.ModuleRewriter;
 
 /**
  * A runner's usual work, from which the JVM records its ahead-of-time cache. It is not confined, since the JVM has that file to write,
- * so it reads nothing and runs no module but its own. That is never compiled: its classes would go into the cache, and the JVM would
+ * so it reads nothing and runs no module but its own. That never becomes bytecode: its classes would go into the cache, and the JVM would
  * take them for those of any module that agree in name, length and CRC.
  */
 public final class Rehearsal {
@@ -29,12 +31,13 @@ public final class Rehearsal {
 
     private Rehearsal() {}
 
-    /** Takes no arguments. */
+    /** @param args as for {@link Runner#main} */
     public static void main(String[] args) throws IOException {
         Confinement.rehearse();
+        boolean hasV8 = args.length > 0 && V8Library.load(Path.of(args[0]));
         Pipe questions = Pipe.open();
         Pipe answers = Pipe.open();
-        Thread.ofPlatform().daemon().start(() -> serve(questions, answers));
+        Thread.ofPlatform().daemon().start(() -> serve(questions, answers, hasV8));
         DataOutputStream out = new DataOutputStream(Channels.newOutputStream(questions.sink()));
         DataInputStream in = new DataInputStream(Channels.newInputStream(answers.source()));
         byte[] capsule = capsule();
@@ -42,17 +45,22 @@ public final class Rehearsal {
         out.write(capsule);
         boolean well = SandboxFrame.read(in).message() instanceof SandboxMessage.Opened;
         for (int number = 1; number <= RUNS; number++) {
-            new SandboxFrame(number, new SandboxMessage.Run(Invocation.of(List.of("a")), new byte[1], Engine.QUICKEST))
+            boolean interpreted = hasV8 && number % 2 == 0;
+            Invocation invocation = Invocation.of(List.of("a")).in(RunProfile.V2);
+            new SandboxFrame(
+                            number,
+                            new SandboxMessage.Run(
+                                    invocation, new byte[1], interpreted ? Engine.INTERPRETER : Engine.QUICKEST))
                     .write(out);
             well &= SandboxFrame.read(in).message() instanceof SandboxMessage.Ended ended
-                    && ended.engine() == Engine.INTERPRETER;
+                    && ended.engine() == (hasV8 && !interpreted ? Engine.NATIVE : Engine.INTERPRETER);
         }
         System.exit(well ? 0 : 1);
     }
 
-    private static void serve(Pipe questions, Pipe answers) {
+    private static void serve(Pipe questions, Pipe answers, boolean hasV8) {
         try {
-            new Runner(Channels.newOutputStream(answers.sink()))
+            new Runner(Channels.newOutputStream(answers.sink()), hasV8)
                     .serve(false, new DataInputStream(Channels.newInputStream(questions.source())));
         } catch (IOException e) {
             System.exit(1);

@@ -8,12 +8,14 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.SandboxFrame;
@@ -22,24 +24,32 @@ import org.nonos.mesh.capsule.SandboxMessage;
 /** Reads one capsule from standard input, then answers {@link SandboxFrame}s. It ends with its input, so it outlives no node. */
 public final class Runner {
     private static final int THREADS = 4;
-    private static final long STACK_BYTES = 64 << 20;
+    static final long STACK_BYTES = 64 << 20;
+
+    /** The sum of the JVM's limits for heap, metaspace and these stacks. V8 gets no more. */
+    private static final long MAX_RESIDENT_BYTES = 896 << 20;
 
     private final DataOutputStream out;
+    private final boolean hasV8;
     private final ExecutorService threads = Executors.newFixedThreadPool(
             THREADS, Thread.ofPlatform().stackSize(STACK_BYTES).factory());
     private volatile Map<String, byte[]> files = Map.of();
     private volatile @Nullable PreparedModule module;
 
-    Runner(OutputStream answers) {
+    Runner(OutputStream answers, boolean hasV8) {
+        this.hasV8 = hasV8;
         this.out = new DataOutputStream(new BufferedOutputStream(answers));
     }
 
-    /** Takes no arguments. */
+    /** @param args the folder of {@link V8Library}; without it, modules run on Endive */
     public static void main(String[] args) throws IOException {
         try {
+            AtomicBoolean loaded = new AtomicBoolean();
+            boolean confined = Confinement.enter(() -> loaded.set(
+                    args.length > 0 && V8Library.load(Path.of(args[0])) && MemoryWatchdog.start(MAX_RESIDENT_BYTES)));
             // Not System.in: its buffer asks how much there is to read, which a confined process may not.
-            new Runner(new FileOutputStream(FileDescriptor.out))
-                    .serve(Confinement.enter(), new DataInputStream(new FileInputStream(FileDescriptor.in)));
+            new Runner(new FileOutputStream(FileDescriptor.out), confined && loaded.get())
+                    .serve(confined, new DataInputStream(new FileInputStream(FileDescriptor.in)));
         } finally {
             Runtime.getRuntime().halt(0);
         }
@@ -57,7 +67,7 @@ public final class Runner {
         answer(0, () -> {
             CapsulePackage capsule = CapsulePackage.open(bytes);
             CapsuleSettings said = capsule.settings();
-            module = said.kind() == CapsuleKind.SITE ? null : new PreparedModule(capsule);
+            module = said.kind() == CapsuleKind.SITE ? null : new PreparedModule(capsule, hasV8);
             files = capsule.files();
             return new SandboxMessage.Opened(
                     said.kind(),

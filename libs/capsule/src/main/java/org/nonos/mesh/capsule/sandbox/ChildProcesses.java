@@ -12,12 +12,15 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.nonos.mesh.capsule.runner.Rehearsal;
 import org.nonos.mesh.capsule.runner.Runner;
+import org.nonos.mesh.capsule.runner.V8Library;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Starts runners as children of this process: the same Java, an empty environment, a bounded heap, and a low priority. */
@@ -49,6 +52,7 @@ public final class ChildProcesses implements RunnerPipe.Origin {
     private static final List<String> LIBRARIES = List.of(
             Runner.class.getName(),
             Bytes32.class.getName(),
+            "com.caoccao.javet.interop.V8Host",
             "run.endive.wasm.Parser",
             "run.endive.runtime.Instance",
             "run.endive.compiler.MachineFactoryCompiler",
@@ -61,6 +65,7 @@ public final class ChildProcesses implements RunnerPipe.Origin {
 
     private final Path scratch;
     private final List<Path> jars = new ArrayList<>();
+    private boolean unpackedV8;
 
     /** @param scratch a folder for libraries that are no plain jars here */
     public ChildProcesses(Path scratch) {
@@ -72,8 +77,11 @@ public final class ChildProcesses implements RunnerPipe.Origin {
         new ChildProcesses(Path.of(System.getProperty("java.io.tmpdir"), "mesh-runner")).recordCache();
     }
 
-    /** Leaves an ahead-of-time cache (JEP 514) beside the runner's jar. The JVM passes over one that does not fit its jars. */
+    /** Leaves an ahead-of-time cache (JEP 514) and V8 beside the runner's jar. The JVM passes over a cache that does not fit its jars. */
     void recordCache() throws IOException, InterruptedException {
+        if (V8Library.isSupported()) {
+            V8Library.unpack(installation());
+        }
         Process process = java(List.of("-XX:AOTCacheOutput=" + cache()), Rehearsal.class)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -102,6 +110,7 @@ public final class ChildProcesses implements RunnerPipe.Origin {
         command.addAll(flags);
         String classPath = jars().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         command.addAll(List.of("-cp", classPath, program.getName()));
+        v8Folder().ifPresent(folder -> command.add(folder.toString()));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
         // For letters beyond ASCII in the class path.
@@ -109,8 +118,33 @@ public final class ChildProcesses implements RunnerPipe.Origin {
         return builder;
     }
 
+    private Path installation() throws IOException {
+        return Objects.requireNonNull(jars().getFirst().toAbsolutePath().getParent());
+    }
+
     private Path cache() throws IOException {
-        return jars().getFirst().resolveSibling(CACHE);
+        return installation().resolve(CACHE);
+    }
+
+    /** Where the installation lacks V8, it is unpacked into the scratch folder, once for this process. */
+    private synchronized Optional<Path> v8Folder() throws IOException {
+        if (!V8Library.isSupported()) {
+            return Optional.empty();
+        }
+        if (V8Library.isIn(installation())) {
+            return Optional.of(installation());
+        }
+        if (!unpackedV8 || !V8Library.isIn(scratch)) {
+            try {
+                V8Library.unpack(scratch);
+                unpackedV8 = true;
+            } catch (IOException e) {
+                System.getLogger(ChildProcesses.class.getName())
+                        .log(System.Logger.Level.WARNING, "V8 cannot be unpacked, so only small programs run: " + e);
+                return Optional.empty();
+            }
+        }
+        return Optional.of(scratch.toAbsolutePath());
     }
 
     private synchronized List<Path> jars() throws IOException {

@@ -3,7 +3,6 @@ package org.nonos.mesh.capsule.wasi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -14,7 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import org.nonos.mesh.protocol.wire.Hashes;
 
-/** A module's open files: its input, and its capsule's folder, read-only, as descriptor 3. Methods answer an {@link Errno}. */
+/** A module's open files in profile 1: its input, and its capsule's folder, read-only, as descriptor 3. Methods answer an {@link Errno}. */
 final class GuestFiles {
     private static final int ROOT = 3;
     private static final int MOST_OPEN = 256;
@@ -22,7 +21,6 @@ final class GuestFiles {
     private static final int FILE = 4;
     private static final int ONLY_FOLDER = 2;
     private static final long RIGHT_TO_WRITE = 1 << 6;
-    private static final int ENTRY_HEAD_BYTES = 24;
 
     private static final class Descriptor {
         final String path;
@@ -179,19 +177,10 @@ final class GuestFiles {
                 .toList();
         int used = 0;
         for (int i = Math.clamp(cookie, 0, names.size()); i < names.size() && used < room; i++) {
-            byte[] name = names.get(i).getBytes(UTF_8);
             String path = prefix + names.get(i);
-            byte[] entry = ByteBuffer.allocate(ENTRY_HEAD_BYTES + name.length)
-                    .order(ByteOrder.LITTLE_ENDIAN)
-                    .putLong(i + 1L)
-                    .putLong(inode(path))
-                    .putInt(name.length)
-                    .putInt(files.containsKey(path) ? FILE : FOLDER)
-                    .put(name)
-                    .array();
-            int fits = Math.min(entry.length, room - used);
-            memory.write(at + used, Arrays.copyOf(entry, fits));
-            used += fits;
+            int type = files.containsKey(path) ? FILE : FOLDER;
+            used += memory.writeAtMost(
+                    at + used, room - used, DescriptorCalls.dirent(i + 1L, inode(path), type, names.get(i)));
         }
         memory.putInt(result, used);
         return Errno.SUCCESS;

@@ -2,6 +2,7 @@ package org.nonos.mesh.capsule.wasi;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /** A module's memory, whichever engine holds it. An address beyond it throws, which is a trap. Numbers are little-endian. */
 public interface GuestMemory {
@@ -10,6 +11,13 @@ public interface GuestMemory {
 
     /** All of them. */
     void write(int at, byte[] bytes);
+
+    /** As many as there is room for; returns their number. */
+    default int writeAtMost(int at, int room, byte[] bytes) {
+        int fits = Math.min(bytes.length, room);
+        write(at, Arrays.copyOf(bytes, fits));
+        return fits;
+    }
 
     /** To take fields from. */
     default ByteBuffer struct(int at, int length) {

@@ -3,15 +3,18 @@ package org.nonos.mesh.capsule.wasi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.capsule.RunFiles;
+import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
@@ -19,16 +22,11 @@ import org.nonos.mesh.protocol.wire.Hashes;
  * microsecond for each look and as far as the module sleeps, and random bytes are hashes of the seed.
  */
 public final class Wasi {
-    private static final long TICK_NANOS = 1_000;
-    private static final int SUBSCRIPTION_BYTES = 48;
-    private static final int EVENT_BYTES = 32;
-
     private final Invocation invocation;
     private final GuestMemory memory;
-    private final GuestFiles files;
+    private final SystemCalls system;
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    private long nanos;
     private long randomBlocks;
     private OptionalInt exitCode = OptionalInt.empty();
 
@@ -43,10 +41,24 @@ public final class Wasi {
 
     /** @param files by their paths, without a slash before them */
     public Wasi(Invocation invocation, byte[] input, NavigableMap<String, byte[]> files, GuestMemory memory) {
-        this.invocation = invocation;
+        this(new SandboxMessage.Run(invocation, input, Engine.QUICKEST), files, memory);
+    }
+
+    /** @param files of the capsule, by their paths; in profile 2 also its folders, whose paths end in a slash */
+    public Wasi(SandboxMessage.Run run, NavigableMap<String, byte[]> files, GuestMemory memory) {
+        this.invocation = run.invocation();
         this.memory = memory;
-        this.files = new GuestFiles(files, input, memory);
-        this.nanos = invocation.clockNanos();
+        List<Inode.Sink> outputs =
+                List.of((at, length) -> write(output, at, length), (at, length) -> write(errors, at, length));
+        this.system = switch (invocation.profile()) {
+            case V1 ->
+                new Profile1Calls(
+                        new GuestFiles(files, run.input(), memory),
+                        memory,
+                        new VirtualClock(invocation.clockNanos()),
+                        outputs);
+            case V2 -> new Profile2Calls(run, files, memory, outputs);
+        };
     }
 
     /** Answers an errno. What it throws ends the run: by the module's own wish if {@link #exitCode} is there. */
@@ -56,30 +68,21 @@ public final class Wasi {
             case "args_get" -> give(arguments(), (int) args[0], (int) args[1]);
             case "environ_sizes_get" -> measure(invocation.environment(), (int) args[0], (int) args[1]);
             case "environ_get" -> give(invocation.environment(), (int) args[0], (int) args[1]);
-            case "clock_res_get" -> memory.putLongs((int) args[1], TICK_NANOS);
-            case "clock_time_get" -> {
-                nanos += TICK_NANOS;
-                memory.putLongs((int) args[2], nanos);
-            }
             case "random_get" -> random((int) args[0], (int) args[1]);
-            case "poll_oneoff" -> poll((int) args[0], (int) args[1], (int) args[2], (int) args[3]);
             case "sched_yield" -> {}
             case "proc_exit" -> {
                 exitCode = OptionalInt.of((int) args[0]);
                 throw new Stop("exit");
             }
-            case "fd_write" -> {
-                return write((int) args[0], (int) args[1], (int) args[2], (int) args[3]);
-            }
             default -> {
-                return name.startsWith("fd_") || name.startsWith("path_") ? files.call(name, args) : Errno.NOSYS;
+                return system.call(name, args);
             }
         }
         return Errno.SUCCESS;
     }
 
     private List<String> arguments() {
-        return Stream.concat(Stream.of("capsule"), invocation.arguments().stream())
+        return Stream.concat(Stream.of(invocation.programName()), invocation.arguments().stream())
                 .toList();
     }
 
@@ -110,38 +113,16 @@ public final class Wasi {
         }
     }
 
-    /** All that is waited for happens at once. */
-    private void poll(int subscriptions, int events, int count, int result) {
-        long before = nanos;
-        for (int i = 0; i < count; i++) {
-            ByteBuffer asked = memory.struct(subscriptions + SUBSCRIPTION_BYTES * i, SUBSCRIPTION_BYTES);
-            long type = asked.get(8) & 0xff;
-            boolean absolute = (asked.get(40) & 1) != 0;
-            if (type == 0) {
-                nanos = Math.max(nanos, asked.getLong(24) + (absolute ? 0 : before));
-            }
-            memory.putLongs(events + EVENT_BYTES * i, asked.getLong(0), type << Short.SIZE, 0, 0);
+    private void write(ByteArrayOutputStream stream, int at, int length) {
+        if (Integer.toUnsignedLong(length) + output.size() + errors.size() > invocation.mostOutputBytes()) {
+            throw new Stop("it wrote more than " + invocation.mostOutputBytes() + " bytes");
         }
-        memory.putInt(result, count);
+        stream.writeBytes(memory.read(at, length));
     }
 
-    private int write(int descriptor, int vectors, int count, int result) {
-        if (descriptor != 1 && descriptor != 2) {
-            return Errno.BADF;
-        }
-        int written = 0;
-        for (int i = 0; i < count; i++) {
-            ByteBuffer vector = memory.struct(vectors + Long.BYTES * i, Long.BYTES);
-            int at = vector.getInt();
-            int length = vector.getInt();
-            if (Integer.toUnsignedLong(length) + output.size() + errors.size() > invocation.mostOutputBytes()) {
-                throw new Stop("it wrote more than " + invocation.mostOutputBytes() + " bytes");
-            }
-            (descriptor == 1 ? output : errors).writeBytes(memory.read(at, length));
-            written += length;
-        }
-        memory.putInt(result, written);
-        return Errno.SUCCESS;
+    /** What is in {@code /out}, unless that breaks a limit. */
+    public Decoded<RunFiles> outputFiles() {
+        return system.outputFiles((long) RunFiles.MAX_BYTES - output.size() - errors.size());
     }
 
     /** So far. */

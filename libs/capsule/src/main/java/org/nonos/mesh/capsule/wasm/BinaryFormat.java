@@ -9,6 +9,7 @@ final class BinaryFormat {
     static final int I64 = 0x7e;
     static final int F32 = 0x7d;
     static final int F64 = 0x7c;
+    static final int V128 = 0x7b;
     private static final int FUNCREF = 0x70;
     private static final int EXTERNREF = 0x6f;
 
@@ -37,13 +38,18 @@ final class BinaryFormat {
         return in.failed() ? 0 : (int) count;
     }
 
-    static void valueType(ByteReader in) {
-        valueType(in, in.u8());
+    /** The length of something that follows. */
+    static int length(ByteReader in) {
+        long length = number(in);
+        if (length < 0 || length > in.remaining()) {
+            refuse(in, "a part that runs past its end; the file is damaged or incomplete");
+        }
+        return in.failed() ? 0 : (int) length;
     }
 
     static void valueType(ByteReader in, int type) {
         if ((type < F64 || type > I32) && type != FUNCREF && type != EXTERNREF) {
-            refuse(in, "a type of SIMD or garbage collection");
+            refuse(in, "a type of exceptions or garbage collection");
         }
     }
 

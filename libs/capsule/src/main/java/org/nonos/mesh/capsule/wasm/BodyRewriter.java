@@ -4,16 +4,16 @@ import static org.nonos.mesh.capsule.wasm.BinaryFormat.count;
 import static org.nonos.mesh.capsule.wasm.BinaryFormat.leb;
 import static org.nonos.mesh.capsule.wasm.BinaryFormat.number;
 import static org.nonos.mesh.capsule.wasm.BinaryFormat.refuse;
-import static org.nonos.mesh.capsule.wasm.BinaryFormat.valueType;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 
 /** Rewrites one function (Core Specification 2.0, §5.4): a step at its entry and in each turn of a loop, and one NaN after arithmetic. */
 final class BodyRewriter {
-    private static final int MOST_LOCALS = 2_000;
-
     private static final int UNREACHABLE = 0x00;
     private static final int BLOCK = 0x02;
     private static final int LOOP = 0x03;
@@ -25,67 +25,99 @@ final class BodyRewriter {
     private static final int LOCAL_TEE = 0x22;
     private static final int GLOBAL_GET = 0x23;
     private static final int GLOBAL_SET = 0x24;
+    private static final int MEMORY_SIZE = 0x3f;
+    private static final int MEMORY_GROW = 0x40;
     private static final int NO_RESULT = 0x40;
+    private static final int I32_CONST = 0x41;
     private static final int I64_CONST = 0x42;
     private static final int F32_CONST = 0x43;
     private static final int F64_CONST = 0x44;
+    private static final int I32_LE_U = 0x4d;
     private static final int I64_LT_S = 0x53;
-    private static final int F32_EQ = 0x5b;
-    private static final int F64_EQ = 0x61;
+    private static final int I32_SUB = 0x6b;
+    private static final int I32_AND = 0x71;
     private static final int I64_SUB = 0x7d;
-    private static final byte[] F32_NAN = {F32_CONST, 0, 0, (byte) 0xc0, 0x7f};
-    private static final byte[] F64_NAN = {F64_CONST, 0, 0, 0, 0, 0, 0, (byte) 0xf8, 0x7f};
+    private static final int I32_WRAP = 0xa7;
+    private static final int I64_EXTEND_S = 0xac;
 
     private final byte[] module;
     private final ByteReader in;
     private final int globals;
+    private final ModuleContext context;
+    private final List<Integer> addedLocalTypes = new ArrayList<>(List.of(BinaryFormat.I64));
     private final ByteWriter out = new ByteWriter();
     private int locals;
 
-    /** @param globals how many the module has; the next counts the steps */
-    BodyRewriter(byte[] module, ByteReader in, int parameters, int globals) {
+    BodyRewriter(byte[] module, ModuleContext context, int parameters) {
         this.module = module;
-        this.in = in;
+        this.context = context;
+        this.in = context.in;
         this.locals = parameters;
-        this.globals = globals;
+        this.globals = context.globals;
     }
 
     /** From where the reader stands. */
     byte[] rewrite(int length) {
         int end = in.position() + length;
-        declareLocals();
+        int groups = countLocals();
+        byte[] declared = readLocals(groups);
         step();
         while (in.position() < end && !in.failed()) {
-            int from = in.position();
-            int opcode = in.u8();
-            passImmediates(opcode);
-            copy(from);
-            after(opcode);
+            instruction();
         }
         if (in.position() != end) {
             refuse(in, "a function that runs past its end");
         }
-        return out.toArray();
+        ByteWriter body = new ByteWriter()
+                .bytes(leb((long) groups + addedLocalTypes.size()))
+                .bytes(declared);
+        addedLocalTypes.forEach(type -> body.u8(1).u8(type));
+        return body.bytes(out.toArray()).toArray();
+    }
+
+    private void instruction() {
+        int from = in.position();
+        int opcode = in.u8();
+        if (opcode == SimdInstructions.PREFIX) {
+            Optional<CanonicalNan> nan = SimdInstructions.read(context);
+            copy(from);
+            nan.ifPresent(this::oneNan);
+            return;
+        }
+        passImmediates(opcode);
+        if (opcode == MEMORY_GROW) {
+            out.u8(LOCAL_TEE).bytes(addedLocal(BinaryFormat.I32));
+        }
+        copy(from);
+        after(opcode);
     }
 
     private void copy(int from) {
         out.bytes(Arrays.copyOfRange(module, from, in.position()));
     }
 
-    /** Three more, for what is added here: an i64, an f32 and an f64. */
-    private void declareLocals() {
-        int groups = count(in, MOST_LOCALS, "locals in a function");
+    private int countLocals() {
+        return count(in, context.limits.locals(), "locals in a function");
+    }
+
+    private byte[] readLocals(int groups) {
         int from = in.position();
         for (int i = 0; i < groups && !in.failed(); i++) {
-            locals += count(in, MOST_LOCALS, "locals in a function");
-            valueType(in);
+            locals += countLocals();
+            context.valueType();
+            if (locals > context.limits.locals()) {
+                refuse(in, "more than " + context.limits.locals() + " locals in a function");
+            }
         }
-        if (locals > MOST_LOCALS) {
-            refuse(in, "more than " + MOST_LOCALS + " locals in a function");
+        return Arrays.copyOfRange(module, from, in.position());
+    }
+
+    /** The index of a local for the code that is added here. The first is the i64 for steps. */
+    private byte[] addedLocal(int type) {
+        if (!addedLocalTypes.contains(type)) {
+            addedLocalTypes.add(type);
         }
-        out.bytes(leb(groups + 3));
-        copy(from);
-        out.u8(1).u8(BinaryFormat.I64).u8(1).u8(BinaryFormat.F32).u8(1).u8(BinaryFormat.F64);
+        return leb((long) locals + addedLocalTypes.indexOf(type));
     }
 
     /** The list of all that is allowed. */
@@ -106,14 +138,14 @@ final class BodyRewriter {
             case 0x11 -> numbers(2); // call_indirect
             case 0x1c -> {
                 if (count(in, 1, "type in a select") == 1) {
-                    valueType(in);
+                    context.valueType();
                 }
             }
             case LOCAL_GET, LOCAL_SET, LOCAL_TEE -> index(locals);
             case GLOBAL_GET, GLOBAL_SET -> index(globals);
             case F32_CONST -> in.u32();
             case F64_CONST -> in.i64();
-            case 0xd0 -> valueType(in); // ref.null
+            case 0xd0 -> context.valueType(); // ref.null
             case 0xfc -> bulk(count(in, 17, "as the number of a bulk instruction"));
             default -> memoryOrNumeric(opcode);
         }
@@ -127,7 +159,7 @@ final class BodyRewriter {
             refuse(
                     in,
                     "instruction 0x" + Integer.toHexString(opcode)
-                            + ": threads, SIMD, exceptions, tail calls and garbage collection are not run");
+                            + ": threads, exceptions, tail calls and garbage collection are not run");
         }
     }
 
@@ -142,7 +174,7 @@ final class BodyRewriter {
         if (first >= 0x80) {
             count(in, 63, "times 128 types");
         } else if (first > NO_RESULT) {
-            valueType(in, first);
+            context.valueType(first);
         }
     }
 
@@ -163,10 +195,12 @@ final class BodyRewriter {
     private void after(int opcode) {
         if (opcode == LOOP) {
             step();
+        } else if (opcode == MEMORY_GROW) {
+            checkGrowth();
         } else if (opcode >= 0x8d && opcode <= 0x97 || opcode == 0xb6) {
-            oneNan(leb(locals + 1), F32_NAN, F32_EQ);
+            oneNan(CanonicalNan.F32);
         } else if (opcode >= 0x9b && opcode <= 0xa5 || opcode == 0xbb) {
-            oneNan(leb(locals + 2), F64_NAN, F64_EQ);
+            oneNan(CanonicalNan.F64);
         }
     }
 
@@ -179,8 +213,21 @@ final class BodyRewriter {
     }
 
     /** {@code x == x ? x : NaN} */
-    private void oneNan(byte[] local, byte[] nan, int equal) {
-        out.u8(LOCAL_TEE).bytes(local).bytes(nan);
-        out.u8(LOCAL_GET).bytes(local).u8(LOCAL_GET).bytes(local).u8(equal).u8(SELECT);
+    private void oneNan(CanonicalNan nan) {
+        byte[] local = addedLocal(nan.type);
+        out.u8(LOCAL_TEE).bytes(local).bytes(nan.constant);
+        out.u8(LOCAL_GET).bytes(local).u8(LOCAL_GET).bytes(local).bytes(nan.compareAndSelect);
+    }
+
+    /** {@code if (result < 0 && pages <= maximum - size) trap}: a module must not observe that this machine is short of memory. */
+    private void checkGrowth() {
+        byte[] result = addedLocal(BinaryFormat.I64);
+        out.u8(I64_EXTEND_S).u8(LOCAL_TEE).bytes(result).u8(I32_WRAP);
+        out.u8(LOCAL_GET).bytes(result).u8(I64_CONST).u8(0).u8(I64_LT_S);
+        out.u8(LOCAL_GET).bytes(addedLocal(BinaryFormat.I32));
+        // Signed LEB128 in two bytes, which hold up to 8,191 pages.
+        out.u8(I32_CONST).u8((context.maxPages & 0x7f) | 0x80).u8(context.maxPages >> 7);
+        out.u8(MEMORY_SIZE).u8(0).u8(I32_SUB).u8(I32_LE_U).u8(I32_AND);
+        out.u8(IF).u8(NO_RESULT).u8(UNREACHABLE).u8(END);
     }
 }

@@ -5,13 +5,15 @@ import static org.nonos.mesh.capsule.wasm.BinaryFormat.count;
 import static org.nonos.mesh.capsule.wasm.BinaryFormat.leb;
 import static org.nonos.mesh.capsule.wasm.BinaryFormat.number;
 import static org.nonos.mesh.capsule.wasm.BinaryFormat.refuse;
-import static org.nonos.mesh.capsule.wasm.BinaryFormat.valueType;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
+import org.nonos.mesh.capsule.RunProfile;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -25,16 +27,17 @@ public final class ModuleRewriter {
     /** An exported i64: the steps that are left. Set it before the start; the module traps when it falls below 0. */
     public static final String STEPS_LEFT = "mesh:steps";
 
+    /** The name under which the memory is exported, whatever the module calls it. */
+    public static final String MEMORY_EXPORT = "mesh:memory";
+
     /** The only module that can be imported from. */
     public static final String WASI = "wasi_snapshot_preview1";
 
+    /** In profile 1. */
     public static final int MOST_BYTES = 16 << 20;
 
     private static final byte[] HEAD = {0, 'a', 's', 'm', 1, 0, 0, 0};
-    private static final int MOST_ITEMS = 50_000;
-    private static final int MOST_FUNCTION_BYTES = 500_000;
     private static final int MOST_PARAMETERS = 100;
-    private static final int MOST_TABLE_ENTRIES = 100_000;
     private static final int PAGES_PER_MIB = 16;
 
     private static final int CUSTOM = 0;
@@ -61,13 +64,17 @@ public final class ModuleRewriter {
     private final Map<Integer, byte[]> sections = new HashMap<>();
     private final List<Integer> parametersOfType = new ArrayList<>();
     private final List<Integer> parametersOfFunction = new ArrayList<>();
-    private int globals;
+    private final ModuleContext context;
+    private final Initializers initializers;
+    private int codeBytes;
     private int lastPlace = -1;
 
-    private ModuleRewriter(byte[] module, int memoryMib) {
+    private ModuleRewriter(byte[] module, int memoryMib, ModuleLimits limits) {
         this.module = module;
         this.in = new ByteReader(module);
-        this.mostPages = memoryMib * PAGES_PER_MIB;
+        this.mostPages = Math.min(memoryMib, limits.memoryMib()) * PAGES_PER_MIB;
+        this.context = new ModuleContext(in, limits);
+        this.initializers = new Initializers(context);
     }
 
     /** Whether these bytes begin as a module does. */
@@ -75,29 +82,53 @@ public final class ModuleRewriter {
         return Arrays.equals(Arrays.copyOf(bytes, HEAD.length), HEAD);
     }
 
-    /** @param module from anyone */
+    /** In profile 1. */
     public static Decoded<byte[]> rewrite(byte[] module, int memoryMib) {
-        return isModule(module) && module.length <= MOST_BYTES
-                ? new ModuleRewriter(module, memoryMib).all()
-                : Decoded.refused("no-module", "it is no WebAssembly module of at most 16 MiB");
+        return switch (rewrite(module, memoryMib, RunProfile.V1)) {
+            case Decoded.Ok<RewrittenModule>(RewrittenModule rewritten) -> new Decoded.Ok<>(rewritten.bytes());
+            case Decoded.Refused<RewrittenModule>(String code, String detail) -> Decoded.refused(code, detail);
+        };
     }
 
-    private Decoded<byte[]> all() {
-        ByteWriter out = new ByteWriter(module.length).bytes(in.bytes(HEAD.length));
+    /**
+     * Checks a module against a profile, and rewrites it.
+     *
+     * @param module from anyone
+     * @param memoryMib is lowered to what the profile allows
+     */
+    public static Decoded<RewrittenModule> rewrite(byte[] module, int memoryMib, RunProfile profile) {
+        ModuleLimits limits = ModuleLimits.of(profile);
+        return isModule(module) && module.length <= limits.moduleMib() << 20
+                ? new ModuleRewriter(module, memoryMib, limits).all()
+                : Decoded.refused("no-module", "it is no WebAssembly module of at most " + limits.moduleMib() + " MiB");
+    }
+
+    private Decoded<RewrittenModule> all() {
+        in.bytes(HEAD.length);
         sections.put(GLOBAL, new ByteWriter().u8(1).bytes(COUNTER).toArray());
         while (in.remaining() > 0 && !in.failed()) {
-            section(in.u8(), count(in, MOST_BYTES, "bytes"));
+            section(in.u8(), BinaryFormat.length(in));
         }
         if (!sections.containsKey(MEMORY) || !sections.containsKey(EXPORT)) {
             refuse(in, "no memory or no exports; build it for wasm32-wasi");
         }
+        return in.finish(() -> new RewrittenModule(joinSections(), codeBytes, context.usesSimd));
+    }
+
+    /** Into an array of the exact size, since a few copies of a large module would fill the heap. */
+    private byte[] joinSections() {
+        ByteBuffer out = ByteBuffer.allocate(HEAD.length
+                + sections.values().stream()
+                        .mapToInt(content -> 1 + leb(content.length).length + content.length)
+                        .sum());
+        out.put(HEAD);
         for (int id : ORDER) {
             byte[] content = sections.get(id);
             if (content != null) {
-                out.u8(id).bytes(leb(content.length)).bytes(content);
+                out.put((byte) id).put(leb(content.length)).put(content);
             }
         }
-        return in.finish(out::toArray);
+        return out.array();
     }
 
     private void section(int id, int length) {
@@ -110,33 +141,73 @@ public final class ModuleRewriter {
             refuse(in, "a start function, exceptions, or sections out of order");
         }
         lastPlace = ORDER.indexOf(id);
-        int items = count(
-                in,
-                id == TABLE || id == MEMORY ? 1 : MOST_ITEMS,
-                "of one kind: memories, tables, functions or the like");
-        ByteWriter out = new ByteWriter().bytes(leb(id == GLOBAL || id == EXPORT ? items + 1 : items));
-        switch (id) {
-            case GLOBAL -> {
-                globals = items;
-                out.bytes(rest(end)).bytes(COUNTER);
-            }
-            case EXPORT ->
-                out.bytes(rest(end))
-                        .u8(STEPS_LEFT.length())
-                        .bytes(STEPS_LEFT.getBytes(UTF_8))
-                        .u8(3)
-                        .bytes(leb(globals));
-            case ELEMENT, DATA, DATA_COUNT -> out.bytes(rest(end));
-            default -> {
-                for (int i = 0; i < items && !in.failed(); i++) {
-                    out.bytes(item(id, i));
-                }
-            }
+        int from = in.position();
+        int items = countItems(id);
+        sections.put(
+                id,
+                switch (id) {
+                    case GLOBAL -> {
+                        context.globals = items;
+                        yield new ByteWriter()
+                                .bytes(leb(items + 1L))
+                                .bytes(unchanged(() -> repeat(items, initializers::global)))
+                                .bytes(COUNTER)
+                                .toArray();
+                    }
+                    case EXPORT -> exports(items, end);
+                    case ELEMENT, DATA -> {
+                        repeat(items, id == DATA ? initializers::dataSegment : initializers::elementSegment);
+                        yield Arrays.copyOfRange(module, from, in.position());
+                    }
+                    case DATA_COUNT -> leb(items);
+                    default -> items(id, items, length);
+                });
+        if (id == CODE) {
+            codeBytes = length;
         }
         if (in.position() != end) {
             refuse(in, "a section of a wrong length");
         }
-        sections.put(id, out.toArray());
+    }
+
+    private int countItems(int id) {
+        int max = context.limits.items();
+        return switch (id) {
+            case TYPE -> count(in, max, "types");
+            case IMPORT -> count(in, max, "imports");
+            case FUNCTION, CODE -> count(in, context.limits.functions(), "functions");
+            case TABLE -> count(in, 1, "table");
+            case MEMORY -> count(in, 1, "memory");
+            case GLOBAL -> count(in, max, "globals");
+            case EXPORT -> count(in, max, "exports");
+            case ELEMENT -> count(in, max, "element segments");
+            default -> count(in, max, "data segments");
+        };
+    }
+
+    private void repeat(int times, Runnable read) {
+        for (int i = 0; i < times && !in.failed(); i++) {
+            read.run();
+        }
+    }
+
+    /** Adds the counter of steps and the memory. */
+    private byte[] exports(int items, int end) {
+        ByteWriter out = new ByteWriter().bytes(leb(items + 2L));
+        out.u8(STEPS_LEFT.length()).bytes(STEPS_LEFT.getBytes(UTF_8)).u8(3).bytes(leb(context.globals));
+        out.u8(MEMORY_EXPORT.length())
+                .bytes(MEMORY_EXPORT.getBytes(UTF_8))
+                .u8(2)
+                .u8(0);
+        return out.bytes(rest(end)).toArray();
+    }
+
+    private byte[] items(int id, int items, int length) {
+        ByteWriter out = new ByteWriter(length + length / 4 + Long.BYTES).bytes(leb(items));
+        for (int i = 0; i < items && !in.failed(); i++) {
+            out.bytes(item(id, i));
+        }
+        return out.toArray();
     }
 
     private byte[] rest(int end) {
@@ -150,13 +221,17 @@ public final class ModuleRewriter {
             case FUNCTION -> unchanged(() -> parametersOfFunction.add(at(parametersOfType, number(in))));
             case TABLE ->
                 new ByteWriter()
-                        .bytes(unchanged(() -> valueType(in)))
-                        .bytes(limits(MOST_TABLE_ENTRIES, "entries in a table"))
+                        .bytes(unchanged(context::valueType))
+                        .bytes(limits(context.limits.tableEntries(), "entries in a table", _ -> {}))
                         .toArray();
-            case MEMORY -> limits(mostPages, "pages of memory");
+            case MEMORY ->
+                limits(
+                        mostPages,
+                        "pages of memory (" + mostPages / PAGES_PER_MIB + " MiB)",
+                        pages -> context.maxPages = pages);
             default -> {
-                byte[] body = new BodyRewriter(module, in, at(parametersOfFunction, index), globals)
-                        .rewrite(count(in, MOST_FUNCTION_BYTES, "bytes in a function"));
+                byte[] body = new BodyRewriter(module, context, at(parametersOfFunction, index))
+                        .rewrite(count(in, context.limits.functionBytes(), "bytes in a function"));
                 yield new ByteWriter(body.length + 5)
                         .bytes(leb(body.length))
                         .bytes(body)
@@ -190,7 +265,7 @@ public final class ModuleRewriter {
     private int valueTypes() {
         int count = count(in, MOST_PARAMETERS, "parameters or results");
         for (int i = 0; i < count && !in.failed(); i++) {
-            valueType(in);
+            context.valueType();
         }
         return count;
     }
@@ -208,16 +283,14 @@ public final class ModuleRewriter {
         return new String(in.bytes(count(in, 128, "bytes in a name")), UTF_8);
     }
 
-    private byte[] limits(int most, String what) {
+    private byte[] limits(int most, String what, IntConsumer onMaximum) {
         int flags = in.u8();
         if (flags > 1) {
             refuse(in, "shared or 64-bit memory");
         }
         int least = count(in, most, what);
-        return new ByteWriter()
-                .u8(1)
-                .bytes(leb(least))
-                .bytes(leb(flags == 1 ? Math.clamp(number(in), 0, most) : most))
-                .toArray();
+        int maximum = flags == 1 ? Math.clamp(number(in), 0, most) : most;
+        onMaximum.accept(maximum);
+        return new ByteWriter().u8(1).bytes(leb(least)).bytes(leb(maximum)).toArray();
     }
 }

@@ -22,7 +22,7 @@ class ConfinementTest {
                     SocketChannel::open,
                     () -> new ProcessBuilder("true").start());
             System.out.println(tries.stream().map(Escaped::works).toList());
-            System.out.println(Confinement.enter());
+            System.out.println(Confinement.enter(() -> {}));
             System.out.println(tries.stream().map(Escaped::works).toList());
         }
 
@@ -38,17 +38,23 @@ class ConfinementTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
     void noFileNoSocketAndNoProcessAfterwards(@TempDir Path folder) throws IOException {
-        Process child = new ProcessBuilder(
+        Process child = start(
+                Escaped.class,
+                Files.writeString(folder.resolve("key"), "secret").toString());
+        assertThat(child.inputReader().lines())
+                .containsSubsequence("[true, true, true]", "true", "[false, false, false]");
+    }
+
+    static Process start(Class<?> program, String argument) throws IOException {
+        return new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:-UsePerfData",
                         "--enable-native-access=ALL-UNNAMED",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Escaped.class.getName(),
-                        Files.writeString(folder.resolve("key"), "secret").toString())
+                        program.getName(),
+                        argument)
                 .redirectErrorStream(true)
                 .start();
-        assertThat(child.inputReader().lines())
-                .containsSubsequence("[true, true, true]", "true", "[false, false, false]");
     }
 }

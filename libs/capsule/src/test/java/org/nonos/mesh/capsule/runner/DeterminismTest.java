@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,15 +30,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunDigest;
+import org.nonos.mesh.capsule.RunProfile;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.capsule.wasi.GuestMemory;
 import org.nonos.mesh.capsule.wasi.Wasi;
 import org.nonos.mesh.capsule.wasm.ModuleRewriter;
+import org.nonos.mesh.capsule.wasm.RewrittenModule;
 import org.nonos.mesh.protocol.wire.Hashes;
 import run.endive.wasm.Parser;
 
-/** A rewritten module gives one output, exit code, count of steps and memory: interpreted, as bytecode, and on GraalWasm. */
+/** A rewritten module gives one output, exit code, count of steps and memory: interpreted, as bytecode, on V8 and on GraalWasm. */
 class DeterminismTest {
     private static final List<String> SPECIAL =
             List.of("0", "-0", "-1.5", "inf", "-inf", "nan", "-nan", "nan:0x1", "-nan:0x200001");
@@ -45,14 +48,14 @@ class DeterminismTest {
     private static SandboxMessage.Ended sameEverywhere(byte[] capsule, int repeats, String... arguments)
             throws IOException {
         CapsulePackage opened = CapsulePackage.open(capsule);
-        PreparedModule module = new PreparedModule(opened);
+        PreparedModule module = new PreparedModule(opened, TestEngines.HAS_V8);
         Invocation invocation = Invocation.of(List.of(arguments));
         byte[] input = {1, 2, 3};
         RunDigest other = onGraal(opened, invocation, input);
         SandboxMessage.Ended ended = module.run(new SandboxMessage.Run(invocation, input, Engine.QUICKEST));
         assertThat(ended.digest()).as("the first run").isEqualTo(other);
-        for (int i = 0; i < 2 * repeats; i++) {
-            Engine engine = i % 2 == 0 ? Engine.BYTECODE : Engine.INTERPRETER;
+        for (int i = 0; i < TestEngines.ALL.size() * repeats; i++) {
+            Engine engine = TestEngines.ALL.get(i % TestEngines.ALL.size());
             ended = module.run(new SandboxMessage.Run(invocation, input, engine));
             assertThat(ended.engine()).isEqualTo(engine);
             assertThat(ended.trap()).isEmpty();
@@ -80,8 +83,10 @@ class DeterminismTest {
     }
 
     private static RunDigest onGraal(CapsulePackage capsule, Invocation invocation, byte[] input) throws IOException {
-        byte[] module =
-                ModuleRewriter.rewrite(capsule.module(), 64).asOptional().orElseThrow();
+        byte[] module = ModuleRewriter.rewrite(capsule.module(), 64, invocation.profile())
+                .asOptional()
+                .orElseThrow()
+                .bytes();
         GraalMemory guest = new GraalMemory();
         Wasi wasi = new Wasi(invocation, input, capsule.files(), guest);
         Map<String, Object> imports = new HashMap<>();
@@ -218,5 +223,69 @@ class DeterminismTest {
         SandboxMessage.Ended ended = sameEverywhere(TestModules.assembled(grows), 1);
         assertThat(ended.steps()).isEqualTo(1 + 11);
         assertThat(ended.memory()).isEqualTo(Hashes.sha256(new byte[1_001 * 65_536]));
+    }
+
+    /** The scalar operations, which the other tests compare between engines, say what each lane must be. */
+    @Test
+    void vectorArithmeticGivesTheBitsOfScalarArithmetic() throws Exception {
+        TestEngines.assumeV8();
+        StringBuilder checks = new StringBuilder();
+        for (int bits : new int[] {32, 64}) {
+            for (String x : SPECIAL) {
+                for (String unary : List.of("ceil", "floor", "trunc", "nearest", "sqrt")) {
+                    checks.append(laneCheck(bits, unary, unary, bits, x));
+                }
+                for (String binary : List.of("add", "sub", "mul", "div", "min", "max")) {
+                    SPECIAL.forEach(y -> checks.append(laneCheck(bits, binary, binary, bits, x, y)));
+                }
+                checks.append(
+                        bits == 32
+                                ? laneCheck(32, "demote_f64", "demote_f64x2_zero", 64, x)
+                                : laneCheck(64, "promote_f32", "promote_low_f32x4", 32, x));
+            }
+        }
+        byte[] module = TestModules.assembled(TestModules.start(checks + """
+        (v128.store16_lane offset=3 3 (i32.const 0) (i8x16.shuffle 3 3 3 3 3 3 3 3 3 3 3 3 3 3 3 3
+          (v128.const i32x4 0x03030303 3 3 3) (v128.load64_zero offset=3 (i32.const 0))))
+        """));
+
+        SandboxMessage.Ended ended = TestEngines.run(TestEngines.prepared(module), Engine.NATIVE);
+
+        assertThat(ended.trap()).isEmpty();
+        assertThat(ended.steps()).as("no immediate was taken for a loop").isOne();
+        assertThat(ended.digest())
+                .isEqualTo(onGraal(
+                        CapsulePackage.open(module), Invocation.of(List.of()).in(RunProfile.V2), new byte[0]));
+    }
+
+    private static String laneCheck(int bits, String scalar, String vector, int operandBits, String... operands) {
+        StringBuilder scalars = new StringBuilder();
+        StringBuilder vectors = new StringBuilder();
+        for (String operand : operands) {
+            String constant = "(f%d.const %s)".formatted(operandBits, operand);
+            scalars.append(constant);
+            vectors.append("(f%dx%d.splat %s)".formatted(operandBits, 128 / operandBits, constant));
+        }
+        String expected = "(i%d.reinterpret_f%1$d (f%1$d.%s %s))".formatted(bits, scalar, scalars);
+        String lane = "(i%dx%d.extract_lane 1 (f%1$dx%2$d.%s %s))".formatted(bits, 128 / bits, vector, vectors);
+        return "(if (i%d.ne %s %s) (then unreachable))".formatted(bits, expected, lane);
+    }
+
+    /** A lower maximum, patched in after the rewriting, stands for a machine that is short of memory. */
+    @Test
+    void growthThatFailsBelowTheMaximumIsATrap() throws Exception {
+        byte[] module = TestModules.assembled("(memory 1 3)" + TestModules.start("(drop (memory.grow (i32.const 2)))"));
+        String rewritten = HexFormat.of()
+                .formatHex(ModuleRewriter.rewrite(module, 64).asOptional().orElseThrow());
+        CapsulePackage capsule = CapsulePackage.open(module);
+        SandboxMessage.Run run = new SandboxMessage.Run(Invocation.of(List.of()), new byte[0], Engine.INTERPRETER);
+
+        assertThat(List.of(rewritten, rewritten.replace("050401010103", "050401010102")))
+                .map(hex -> new EndiveModule(
+                                capsule, new RewrittenModule(HexFormat.of().parseHex(hex), 0, false))
+                        .run(run)
+                        .trap()
+                        .isEmpty())
+                .containsExactly(true, false);
     }
 }

@@ -2,15 +2,17 @@ package org.nonos.mesh.capsule.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.TestModules;
 
-/** Which engine a run gets. */
+/** Which engine a run gets; without V8, unless a test says otherwise. */
 class PreparedModuleTest {
     /** Turns 100,000 times for each argument. */
     private static final String TURNS = """
@@ -23,7 +25,7 @@ class PreparedModuleTest {
                     """);
 
     private static PreparedModule prepared(String fields) throws Exception {
-        return new PreparedModule(CapsulePackage.open(TestModules.assembled(fields)));
+        return new PreparedModule(CapsulePackage.open(TestModules.assembled(fields)), false);
     }
 
     private static SandboxMessage.Ended run(PreparedModule module, int arguments) {
@@ -61,5 +63,23 @@ class PreparedModuleTest {
         PreparedModule module = prepared(
                 TURNS + "(memory (export \"memory\") 4) (data (i32.const 8) \"" + "x".repeat(128 * 1024) + "\")");
         assertThat(run(module, 0).engine()).isEqualTo(Engine.BYTECODE);
+    }
+
+    @Test
+    void withV8OnlySmallWebCapsulesStayOnEndive() throws Exception {
+        TestEngines.assumeV8();
+        assertThat(withV8("program", "")).isEqualTo(Engine.NATIVE);
+        assertThat(withV8("web", "")).isEqualTo(Engine.BYTECODE);
+        assertThat(withV8("web", "(local v128)")).isEqualTo(Engine.NATIVE);
+        assertThat(withV8("web", "nop ".repeat(256 * 1024))).isEqualTo(Engine.NATIVE);
+    }
+
+    private static Engine withV8(String kind, String body) throws Exception {
+        byte[] capsule = TestModules.zip(Map.of(
+                "main.wasm",
+                TestModules.assembled(TestModules.start(body)),
+                "capsule.json",
+                ("{\"as\": \"" + kind + "\"}").getBytes(StandardCharsets.UTF_8)));
+        return TestEngines.run(TestEngines.prepared(capsule), Engine.QUICKEST).engine();
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -47,13 +48,34 @@ class SandboxTest {
         }
     }
 
+    /** Together the runs touch more memory than a runner may hold, and each isolate meets the stacks of several threads. */
+    @Test
+    @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+    void concurrentRunsGiveTheirMemoryBackAndOverflowOnlyTheirOwnStacks(@TempDir Path scratch) throws Exception {
+        byte[] module = TestModules.assembled("(memory 1024) (func $deep (call $deep))"
+                + TestModules.start("(memory.fill (i32.const 0) (i32.const 1) (i32.const 0x4000000)) (call $deep)"));
+        SandboxMessage.Run run = new SandboxMessage.Run(Invocation.of(List.of()), new byte[0], Engine.QUICKEST);
+        try (Sandbox sandbox = new Sandbox(new ChildProcesses(scratch).start())) {
+            sandbox.open(module.length, runner -> runner.write(module), PATIENCE)
+                    .join();
+
+            assertThat(Stream.generate(() -> sandbox.ask(run, PATIENCE))
+                            .limit(16)
+                            .toList())
+                    .allSatisfy(answer -> assertThat(answer.join())
+                            .isInstanceOfSatisfying(
+                                    SandboxMessage.Ended.class,
+                                    ended -> assertThat(ended.trap()).contains("stack")));
+        }
+    }
+
     private static SandboxMessage.Opened greets(Sandbox sandbox) throws Exception {
         byte[] module = TestModules.compiled(Path.of("../../examples/hello.c"));
         SandboxMessage opened = sandbox.open(module.length, runner -> runner.write(module), PATIENCE)
                 .join();
         assertThat(opened).isInstanceOf(SandboxMessage.Opened.class);
         List<Engine> used = new ArrayList<>();
-        for (Engine engine : List.of(Engine.QUICKEST, Engine.BYTECODE)) {
+        for (Engine engine : List.of(Engine.QUICKEST, Engine.INTERPRETER, Engine.BYTECODE)) {
             SandboxMessage answer = sandbox.ask(
                             new SandboxMessage.Run(Invocation.of(List.of("you")), new byte[3], engine), PATIENCE)
                     .join();
@@ -63,7 +85,8 @@ class SandboxTest {
                 used.add(ended.engine());
             });
         }
-        assertThat(used).containsExactly(Engine.INTERPRETER, Engine.BYTECODE);
+        Engine quickest = ((SandboxMessage.Opened) opened).confined() ? Engine.NATIVE : Engine.INTERPRETER;
+        assertThat(used).containsExactly(quickest, Engine.INTERPRETER, Engine.BYTECODE);
         return (SandboxMessage.Opened) opened;
     }
 }
