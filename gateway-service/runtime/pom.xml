@@ -25,5 +25,9 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-capsule</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
   </dependencies>
 </project>

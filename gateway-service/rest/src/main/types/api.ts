@@ -83,6 +83,7 @@ declare namespace Api {
   interface Running { capsuleId: string; reported: boolean; kind: string; address?: string }
   interface Run {
     runId: string; capsuleId: string; state: string; steps: number; mostSteps: number; startedAtMillis: number; exitCode?: number; failure?: string;
+    outputFiles: number;
   }
   interface Receipt {
     receiptId: string; system: string; capsuleId: string; kind: string; cycle: number; expiresCycle: number; prover: string;

@@ -1,10 +1,14 @@
-import { get, send } from '../api.js';
+import { apiUrl, get, send, upload } from '../api.js';
+import { tar } from '../files/tar.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
 import { closeDialog, showDialog } from '../ui/dialog.js';
 import { Facts } from '../ui/facts.js';
+import { Field } from '../ui/field.js';
+import { Form } from '../ui/form.js';
 
 const MAX_CHARS = 100_000;
+const MAX_INPUT_BYTES = 16 << 20;
 
 /** @param {string} text */
 const output = text => html`<pre>${text || '(nothing)'}</pre>`;
@@ -24,7 +28,29 @@ export async function showRun(run) {
   const text = await get(`${path}/output`) + await get(`${path}/output?errors=true`);
   showDialog('A run', html`
     <${Facts} of=${{ capsule: run.capsuleId, outcome: outcome(run), steps: `${run.steps} of ${run.mostSteps}` }} />
-    ${output(text.slice(0, MAX_CHARS))}`);
+    ${output(text.slice(0, MAX_CHARS))}
+    ${run.outputFiles > 0 && html`<p><a href=${apiUrl(`${path}/files`)} download>Download the output files (${run.outputFiles})</a></p>`}`);
+}
+
+/** @param {{capsuleId: string, asks: string[]}} props */
+function RunForm({ capsuleId, asks }) {
+  /** @param {Record<string, string>} fields */
+  async function run(fields) {
+    const query = new URLSearchParams({ allow: asks.join(), archive: 'true' });
+    for (const name of ['arg', 'env']) {
+      for (const line of fields[name].split(/\r?\n/).filter(Boolean)) query.append(name, line);
+    }
+    const { files } = /** @type {HTMLInputElement} */ (document.getElementById('run-files'));
+    const archive = tar([...files ?? []].map(file => ({ path: `in/${file.name}`, file })));
+    if (archive.size > MAX_INPUT_BYTES) throw new Error('Choose input files of at most 16 MiB together.');
+    await showRun(await upload(`capsules/${capsuleId}/runs?${query}`, archive));
+  }
+  return html`
+    <${Form} id="run-form" label="Run" work=${run}>
+      <${Field} label="Arguments, one per line" name="arg" tag="textarea" />
+      <${Field} label="Environment, NAME=value per line" name="env" tag="textarea" />
+      <${Field} label="Files for /in" id="run-files" type="file" multiple />
+    <//>`;
 }
 
 /**
@@ -33,12 +59,11 @@ export async function showRun(run) {
  */
 export async function showRunnable({ capsuleId, name }) {
   const { kind, asks, memoryMib } = await send('POST', `capsules/${capsuleId}/inspection`);
-  /** @param {string} what */
-  const start = what => send('POST', `capsules/${capsuleId}/${what}?allow=${asks}`);
+  const serve = () => send('POST', `capsules/${capsuleId}/service?allow=${asks}`);
   const more = kind === 'site' ? { 'over the proxy': `${capsuleId}.capsule.mesh` } : { memory: `${memoryMib} MiB at most` };
   showDialog(name, html`
     <${Facts} of=${{ kind, 'asks for': asks.join(', ') || 'nothing', ...more }} />
     ${kind === 'program'
-      ? html`<${Action} label="Run" about=${name} work=${() => start('runs').then(showRun)} />`
-      : html`<${Action} label="Serve" about=${name} work=${() => start('service').then(() => closeDialog())} />`}`);
+      ? html`<${RunForm} capsuleId=${capsuleId} asks=${asks} />`
+      : html`<${Action} label="Serve" about=${name} work=${() => serve().then(() => closeDialog())} />`}`);
 }

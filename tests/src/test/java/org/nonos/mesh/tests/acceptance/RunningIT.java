@@ -14,9 +14,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.demo.DemoNode;
+import org.nonos.mesh.ctl.publish.RunInputs;
 
 /** Capsules that run, on two real nodes and by the commands that people type. */
 class RunningIT {
@@ -108,13 +111,84 @@ class RunningIT {
         String program = publish(TestModules.compiled(Path.of("../examples/hello.c")), "told.wasm");
         Path token = first.folder().resolve("gateway/admin-token");
         Map.of(List.<String>of(), Files.readAllBytes(token), List.of(Files.readString(token)), new byte[1])
-                .forEach((arguments, input) -> {
-                    RunJson run = first.client()
-                            .send(RunApi.start(program, input, new RunOptions(arguments, "", null, null)));
-                    failure(run);
-                    assertThatThrownBy(() -> first.client().send(RunApi.attest(run.runId())))
-                            .hasMessageContaining("contains this node's admin token");
-                });
+                .forEach((arguments, input) ->
+                        getsNoReceipt(RunApi.start(program, input, new RunOptions(arguments, "", null, null))));
+    }
+
+    @Test
+    void filesAndEnvironmentAreCoveredByTheReceipt() throws Exception {
+        String program = publish(TestModules.compiled(Path.of("../examples/upper.c")), "upper.wasm");
+        Path notes = Files.createDirectory(folder.resolve("notes"));
+        Files.writeString(notes.resolve("a"), "one ");
+        Path single = Files.writeString(folder.resolve("b"), "two");
+        Path output = folder.resolve("result");
+        assertThat(first.client().send(RunApi.preparation(program)).stage()).isEqualTo("none");
+
+        Typed ran = mesh(
+                first.folder(),
+                "capsule",
+                "run",
+                program,
+                "--file=" + notes,
+                "--file=" + single,
+                "--env=TITLE=x",
+                "--env=TITLE=a,b",
+                "--argv0=upper",
+                "--output=" + output,
+                "--receipt",
+                "/in/notes/a",
+                "/in/b",
+                "/in/c");
+
+        assertThat(ran.status()).isOne();
+        assertThat(ran.err()).contains("upper: cannot read /in/c");
+        assertThat(output.resolve("upper.txt")).hasContent("a,b\nONE TWO");
+        assertThat(first.client().send(RunApi.preparation(program)).stage()).isEqualTo("ready");
+        String receipt = ran.err().substring(ran.err().lastIndexOf(' ')).strip();
+        String record = first.client().send(ReceiptApi.show(receipt)).capsuleId();
+        nodes.awaitEverywhere(record, receipt);
+        assertThat(second.client().send(RunApi.rerun(receipt)).verdict()).isEqualTo("same");
+
+        byte[] otherOutput = TestMesh.content(first, record);
+        byte[] withoutFiles = otherOutput.clone();
+        otherOutput[otherOutput.length - 33] ^= 1;
+        Arrays.fill(withoutFiles, withoutFiles.length - 32, withoutFiles.length, (byte) 0);
+        assertThat(check(publish(otherOutput, "run/output"))).startsWith("differs Not as recorded: output files.");
+        assertThat(check(publish(withoutFiles, "run/input"))).startsWith("differs");
+    }
+
+    @Test
+    void aRunWithASecretInItsEnvironmentOrFilesGetsNoReceipt() throws Exception {
+        String program = publish(TestModules.compiled(Path.of("../examples/hello.c")), "given.wasm");
+        Path token = first.folder().resolve("gateway/admin-token");
+        RunOptions variable = new RunOptions(List.of(), "", null, null, List.of("A=" + Files.readString(token)), null);
+        byte[] archive = new RunInputs(Optional.empty()).archive(new byte[0], List.of(token));
+
+        getsNoReceipt(RunApi.start(program, new byte[0], variable));
+        getsNoReceipt(RunApi.startWithFiles(program, archive, RunOptions.DEFAULT));
+    }
+
+    private static void getsNoReceipt(Call<RunJson> start) {
+        RunJson run = first.client().send(start);
+        failure(run);
+        assertThatThrownBy(() -> first.client().send(RunApi.attest(run.runId())))
+                .hasMessageContaining("contains this node's admin token");
+    }
+
+    private void runsFromThePage(Browser browser) throws Exception {
+        String program = publish(TestModules.compiled(Path.of("../examples/upper.c")), "page.wasm");
+        browser.resolve(
+                "import('./operator/run-dialogs.js').then(it => it.showRunnable({capsuleId: '%s', name: 'page.wasm'}))"
+                        .formatted(program));
+        PageIT.shows(browser, "document.querySelectorAll('#run-form').length", "1");
+        browser.choose("run-files", Files.writeString(folder.resolve("chosen"), "text"));
+        browser.evaluate(
+                "var form = document.forms['run-form']; form.arg.value = '/in/chosen'; form.env.value = 'TITLE=top'");
+        browser.screenshot(Path.of("target", "page-run.png"));
+        browser.evaluate("form.requestSubmit()");
+        PageIT.shows(browser, "document.querySelectorAll('dialog a[download]').length", "1");
+        assertThat(browser.resolve("fetch(document.querySelector('dialog a[download]').href).then(it => it.text())"))
+                .contains("top\nTEXT");
     }
 
     private static void attest(String id) {
@@ -130,6 +204,9 @@ class RunningIT {
         failure(run);
         byte[] honest = TestMesh.content(
                 first, first.client().send(RunApi.attest(run.runId())).capsuleId());
+        assertThat(honest[0])
+                .as("the profile, which earlier releases can check")
+                .isOne();
         assertThat(check(publish(honest, "run/copy"))).startsWith("same");
         // By docs/spec/runs.md: the argument, the input, the output's hash, the exit code, the steps; then the program.
         for (int at :
@@ -188,15 +265,17 @@ class RunningIT {
                         () -> "(table 1 funcref)"
                                 + start(mustFail.formatted("(table.grow 0 (ref.null func) (i32.const 2000000000))"))),
                 new Hostile("many locals", "locals", () -> start("(local" + " i64".repeat(50_000) + ")")),
-                new Hostile("many functions", "functions", () -> "(func)".repeat(60_000) + start("")),
-                new Hostile("a long function", "bytes in a function", () -> start("nop ".repeat(600_000))),
+                new Hostile("many functions", "functions", () -> "(func)".repeat(250_000) + start("")),
+                new Hostile("a long function", "bytes in a function", () -> start("f64.const 0 drop ".repeat(400_000))),
                 new Hostile(
                         "locals times branches",
                         "memory|longer than",
                         () -> ("(func (local" + " i64".repeat(2_000) + ")"
                                                 + "(block (br_if 0 (i32.const 0)))".repeat(1_500) + ")")
                                         .repeat(50)
-                                + start("")),
+                                // V8 compiles only what is called.
+                                + start("(local" + " i64".repeat(39_000) + ")"
+                                        + "(block (br_if 0 (i32.const 0)))".repeat(5_000))),
                 new Hostile(
                         "output without end",
                         "wrote more",
@@ -352,6 +431,7 @@ class RunningIT {
             browser.resize(1_400, 2_400);
             PageIT.shows(browser, "document.querySelectorAll('#running tr').length", "2");
             browser.screenshot(Path.of("target", "page-running.png"));
+            runsFromThePage(browser);
         }
         assertThat(curl(webUrl, "-b", "token=secret", "-d", "posted"))
                 .endsWith("posted")

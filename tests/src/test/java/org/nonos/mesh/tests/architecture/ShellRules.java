@@ -40,6 +40,7 @@ final class ShellRules {
             "Receipt",
             "SlashingRecord",
             "VerifyingKeyCodec",
+            "RunFiles",
             "RunRecord",
             // Lie on this node's disk, or are typed.
             "CeremonyKey",

@@ -3,9 +3,11 @@ package org.nonos.mesh.ctl;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
@@ -15,9 +17,10 @@ import org.nonos.mesh.admin.run.RunJson;
 import org.nonos.mesh.admin.run.RunOptions;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.Archive;
 import org.nonos.mesh.ctl.file.FileTrouble;
-import org.nonos.mesh.ctl.publish.ScannedStream;
-import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.file.ScratchFolder;
+import org.nonos.mesh.ctl.publish.RunInputs;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,8 +34,6 @@ import tools.jackson.databind.node.ObjectNode;
         description =
                 "Runs a WebAssembly capsule in a sandbox. Output and exit status are the program's; 125 if it was stopped.")
 final class RunCommand implements Callable<Integer> {
-
-    private static final int MOST_INPUT_BYTES = 16 << 20;
 
     @Mixin
     NodeOptions node = new NodeOptions();
@@ -53,19 +54,60 @@ final class RunCommand implements Callable<Integer> {
     @Nullable
     Path input;
 
-    @Option(names = "--receipt", description = "attest the run; this publishes its arguments and input")
+    @Option(names = "--file", paramLabel = "PATH", description = "a file or folder that it finds in /in; repeatable")
+    List<Path> files = List.of();
+
+    @Option(names = "--env", paramLabel = "NAME=VALUE", description = "an environment variable; repeatable")
+    List<String> environment = List.of();
+
+    @Option(names = "--argv0", paramLabel = "NAME", description = "the name by which it is called (default: capsule)")
+    @Nullable
+    String programName;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "DIR",
+            description = "a new folder for what it leaves in /out")
+    @Nullable
+    Path output;
+
+    @Option(
+            names = "--receipt",
+            description = "attest the run; this publishes its arguments, environment, input and input files")
     boolean receipt;
 
     @Override
     public Integer call() throws IOException {
-        byte[] bytes = input == null ? new byte[0] : read(input);
+        if (output != null) {
+            requireNewFolder(output);
+        }
+        boolean publishesInput = receipt && (input != null || !files.isEmpty());
+        RunInputs inputs = new RunInputs(publishesInput ? Optional.of(node.secrets()) : Optional.empty());
+        byte[] stdin = input == null ? new byte[0] : inputs.read(input);
+        byte[] body = files.isEmpty() ? stdin : inputs.archive(stdin, files);
         try (NodeClient client = node.connect()) {
-            RunOptions options = new RunOptions(arguments, capsule.allowed, null, null);
-            Answer<RunJson> run = client.exchange(RunApi.start(capsule.fetch(client), bytes, options));
+            Answer<RunJson> run = start(client, body);
             while (run.value().state().equals("running")) {
                 run = client.exchange(RunApi.await(run.value().runId()));
             }
             return report(client, run.value(), run.json().asObject());
+        }
+    }
+
+    private static void requireNewFolder(Path folder) {
+        if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)
+                || !Files.isDirectory(folder.toAbsolutePath().resolveSibling("."))) {
+            throw new CtlFailure(
+                    ExitCode.FAILED, "cannot create " + folder + ": --output needs a new name in a folder that exists");
+        }
+    }
+
+    private Answer<RunJson> start(NodeClient client, byte[] body) {
+        String id = capsule.fetch(client);
+        RunOptions options = new RunOptions(arguments, capsule.allowed, null, null, environment, programName);
+        try (PreparationBar _ = new PreparationBar(client, id)) {
+            return client.exchange(
+                    files.isEmpty() ? RunApi.start(id, body, options) : RunApi.startWithFiles(id, body, options));
         }
     }
 
@@ -74,6 +116,11 @@ final class RunCommand implements Callable<Integer> {
         CapsuleOutput.print(client, RunApi.errors(run.runId()), System.err);
         if (run.failure() != null) {
             throw new CtlFailure(ExitCode.STOPPED, "the program was stopped: " + run.failure());
+        }
+        if (output != null) {
+            saveFiles(client, run, output);
+        } else if (Objects.requireNonNullElse(run.outputFiles(), 0) > 0) {
+            System.err.println("the program left files in /out; run it with --output DIR to save them");
         }
         if (receipt) {
             Answer<ReceiptJson> attested = client.exchange(RunApi.attest(run.runId()));
@@ -84,23 +131,15 @@ final class RunCommand implements Callable<Integer> {
         return Objects.requireNonNullElse(run.exitCode(), 0);
     }
 
-    /** A receipt publishes the input. */
-    private InputStream open(Path file) throws IOException {
-        if (receipt) {
-            return ScannedStream.open(file, node.secrets());
-        }
-        return file.equals(Source.STANDARD_INPUT) ? System.in : Files.newInputStream(file);
-    }
-
-    private byte[] read(Path file) {
-        try (InputStream in = open(file)) {
-            byte[] bytes = in.readNBytes(MOST_INPUT_BYTES + 1);
-            if (bytes.length > MOST_INPUT_BYTES) {
-                throw new CtlFailure(ExitCode.FAILED, file + " is too long: a run's input has at most 16 MiB");
-            }
-            return bytes;
+    private static void saveFiles(NodeClient client, RunJson run, Path folder) {
+        try (ScratchFolder scratch = ScratchFolder.in(
+                        folder.toAbsolutePath().resolveSibling(".").normalize());
+                InputStream in = client.send(RunApi.files(run.runId())).stream()) {
+            Path zip = scratch.path().resolve("out.zip");
+            Files.copy(in, zip);
+            Archive.unpack(zip, folder, false, _ -> {});
         } catch (IOException e) {
-            throw FileTrouble.reading(file, e);
+            throw FileTrouble.writing(folder, e);
         }
     }
 }

@@ -24,11 +24,25 @@ public final class RunApi {
         Call<RunJson> call = Call.post(RunJson.class, "capsules/{id}/runs", capsuleId)
                 .query("allow", options.allow())
                 .query("seconds", options.seconds())
-                .query("steps", options.steps());
+                .query("steps", options.steps())
+                .query("argv0", options.programName());
+        for (String variable : options.environment()) {
+            call = call.query("env", variable);
+        }
         for (String argument : options.arguments()) {
             call = call.query("arg", argument);
         }
         return call.bytes(input).repeatable();
+    }
+
+    /** Runs a program with a tar archive of at most 16 MiB: its file {@code stdin} is the input, its folder {@code in} becomes /in. */
+    public static Call<RunJson> startWithFiles(String capsuleId, byte[] archive, RunOptions options) {
+        return start(capsuleId, archive, options).query("archive", true);
+    }
+
+    /** How far the node is with preparing a capsule. */
+    public static Call<PreparationJson> preparation(String capsuleId) {
+        return Call.get(PreparationJson.class, "capsules/{id}/preparation", capsuleId);
     }
 
     /** The last runs, the newest first. */
@@ -59,6 +73,11 @@ public final class RunApi {
     /** Standard error of a run that is over. */
     public static Call<Content> errors(String runId) {
         return output(runId).query("errors", true);
+    }
+
+    /** What a run that is over left in /out, as a ZIP. */
+    public static Call<Content> files(String runId) {
+        return Call.get(Content.class, "runs/{id}/files", runId);
     }
 
     /** Publishes a run's record, with arguments and input, and attests it. */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param state running, ended: by itself, or failed
  * @param exitCode null unless it ended
  * @param failure a clause, or null
+ * @param outputFiles the number of files and empty folders that it left in /out; null from an older node
  */
 public record RunJson(
         String runId,
@@ -17,4 +18,18 @@ public record RunJson(
         long steps,
         long mostSteps,
         @Nullable String failure,
-        long startedAtMillis) {}
+        long startedAtMillis,
+        @Nullable Integer outputFiles) {
+    /** As an older node answers. */
+    public RunJson(
+            String runId,
+            String capsuleId,
+            String state,
+            @Nullable Integer exitCode,
+            long steps,
+            long mostSteps,
+            @Nullable String failure,
+            long startedAtMillis) {
+        this(runId, capsuleId, state, exitCode, steps, mostSteps, failure, startedAtMillis, null);
+    }
+}

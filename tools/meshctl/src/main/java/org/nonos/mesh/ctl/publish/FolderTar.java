@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.util.Iterator;
 import java.util.function.LongConsumer;
@@ -60,10 +61,7 @@ final class FolderTar extends BlockInputStream {
         ByteArrayOutputStream next = new ByteArrayOutputStream();
         next.writeBytes(new byte[paddingBytes]);
         // The library writes headers only: it would copy content in pieces of 512 bytes.
-        TarArchiveOutputStream tar = new TarArchiveOutputStream(next, RECORD_BYTES, UTF_8.name());
-        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-        tar.setAddPaxHeadersForNonAsciiNames(true);
+        TarArchiveOutputStream tar = writer(next);
         finished = !names.hasNext();
         if (finished) {
             tar.close();
@@ -72,6 +70,14 @@ final class FolderTar extends BlockInputStream {
         }
         header = new ByteArrayInputStream(next.toByteArray());
         return true;
+    }
+
+    static TarArchiveOutputStream writer(OutputStream out) {
+        TarArchiveOutputStream tar = new TarArchiveOutputStream(out, RECORD_BYTES, UTF_8.name());
+        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+        tar.setAddPaxHeadersForNonAsciiNames(true);
+        return tar;
     }
 
     private TarArchiveEntry begin(String name) throws IOException {

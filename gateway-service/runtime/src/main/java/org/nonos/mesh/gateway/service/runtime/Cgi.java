@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.capsule.RunProfile;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
@@ -44,7 +45,7 @@ final class Cgi {
                 .forEach(name ->
                         environment.add("HTTP_" + name.toUpperCase(Locale.ROOT).replace('-', '_') + "="
                                 + request.requestHeaders().get(name)));
-        return new Invocation(List.of(), environment, 0, Bytes32.ZERO, STEPS, MOST_BYTES);
+        return new Invocation(List.of(), environment, 0, Bytes32.ZERO, STEPS, MOST_BYTES).in(RunProfile.V2);
     }
 
     /** Sets status and headers, and answers the body; empty where the output has no head. */

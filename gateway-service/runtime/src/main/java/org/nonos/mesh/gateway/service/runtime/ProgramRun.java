@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.runtime;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.nonos.mesh.capsule.RunFiles;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -26,8 +27,15 @@ public record ProgramRun(
                 : Optional.empty();
     }
 
+    /** Empty unless it ended by itself. */
+    public RunFiles outputFiles() {
+        return ended().map(SandboxMessage.Ended::files).orElse(RunFiles.NONE);
+    }
+
     long keptBytes() {
-        return asked.input().length
+        return asked.files().encodedBytes()
+                + outputFiles().encodedBytes()
+                + asked.input().length
                 + ended().map(it -> (long) it.output().length + it.errors().length)
                         .orElse(0L);
     }

@@ -5,11 +5,14 @@ import io.grpc.StatusRuntimeException;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.run.RerunJson;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunDigest;
+import org.nonos.mesh.capsule.RunFiles;
+import org.nonos.mesh.capsule.RunProfile;
 import org.nonos.mesh.capsule.RunRecord;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -32,32 +35,24 @@ public final class RecordService implements ReceiptCheck {
     private final CapsuleClient capsules;
     private final RunTable runs;
     private final SecretGuard secrets;
+    private final ProfileFallback fallback;
     private final Set<Bytes32> ranHere =
             Collections.synchronizedSet(Collections.newSetFromMap(new NewestMap<>(MOST_REMEMBERED)));
 
-    RecordService(CapsuleClient capsules, RunTable runs, SecretGuard secrets) {
+    RecordService(CapsuleClient capsules, RunTable runs, SecretGuard secrets, ProfileFallback fallback) {
         this.capsules = capsules;
         this.runs = runs;
         this.secrets = secrets;
+        this.fallback = fallback;
     }
 
-    /** Publishes arguments and input, and attests. */
+    /** Publishes arguments, environment, input and input files, and attests. */
     public MadeReceipt attest(ProgramRun run) {
         unfit(run).ifPresent(why -> {
             throw CallFailure.conflict(ErrorCodes.NOT_RUN, "This run gets no receipt: " + why + ".");
         });
-        byte[] input = run.asked().input();
-        secrets.check("The run's input", input);
-        run.asked().invocation().arguments().forEach(argument -> secrets.check("An argument of the run", argument));
-        boolean inline = input.length <= RunRecord.MOST_INLINE_BYTES;
-        RunRecord record = new RunRecord(
-                run.program(),
-                run.asked().invocation(),
-                inline
-                        ? Bytes32.ZERO
-                        : capsules.publish("input/" + run.program().hex(), input),
-                inline ? input : new byte[0],
-                run.ended().orElseThrow().digest());
+        refuseSecrets(run.asked());
+        RunRecord record = publishInputs(run);
         Bytes32 id = capsules.publish(RunRecord.NAME_PREFIX + run.program().hex(), record.encode());
         ranHere.add(id);
         return capsules.state()
@@ -65,6 +60,39 @@ public final class RecordService implements ReceiptCheck {
                         .setCapsuleId(CapsuleClient.bytes(id))
                         .setKind(EXECUTED)
                         .build());
+    }
+
+    private void refuseSecrets(SandboxMessage.Run asked) {
+        secrets.check("The run's input", asked.input());
+        secrets.check("The program's name", asked.invocation().programName());
+        asked.invocation().arguments().forEach(argument -> secrets.check("An argument of the run", argument));
+        // Also the value alone, since some secrets are recognised only as a whole.
+        asked.invocation().environment().stream()
+                .flatMap(variable -> Stream.of(variable.substring(variable.indexOf('=') + 1), variable))
+                .forEach(text -> secrets.check("An environment variable of the run", text));
+        asked.files().entries().forEach((path, content) -> {
+            secrets.check("The name of an input file", path);
+            secrets.check("The input file " + path, content);
+        });
+    }
+
+    /** Publishes what does not fit into the record, and returns the record. */
+    private RunRecord publishInputs(ProgramRun run) {
+        SandboxMessage.Run asked = run.asked();
+        Optional<RunDigest> inProfile1 = fallback.inProfile1(run);
+        boolean inline = asked.input().length <= RunRecord.MOST_INLINE_BYTES;
+        return new RunRecord(
+                run.program(),
+                inProfile1.isPresent() ? asked.invocation().in(RunProfile.V1) : asked.invocation(),
+                inline
+                        ? Bytes32.ZERO
+                        : capsules.publish("input/" + run.program().hex(), asked.input()),
+                inline ? asked.input() : new byte[0],
+                inProfile1.orElseGet(run.ended().orElseThrow()::digest),
+                asked.files().isEmpty()
+                        ? Bytes32.ZERO
+                        : capsules.publish(
+                                "files/" + run.program().hex(), asked.files().encode()));
     }
 
     private static Optional<String> unfit(ProgramRun run) {
@@ -123,8 +151,9 @@ public final class RecordService implements ReceiptCheck {
         byte[] input = record.inputCapsule().equals(Bytes32.ZERO)
                 ? record.input()
                 : capsules.read(record.inputCapsule(), Invocation.MOST_INPUT_BYTES);
-        ProgramRun run =
-                runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, Engine.QUICKEST));
+        RunFiles files = inputFiles(record, Invocation.MOST_INPUT_BYTES - input.length);
+        ProgramRun run = runs.repeat(
+                record.program(), new SandboxMessage.Run(record.invocation(), input, Engine.QUICKEST, files));
         if (unfit(run).isPresent()) {
             return cannotTell(id, "The run here does not count: " + unfit(run).get() + ".");
         }
@@ -138,7 +167,8 @@ public final class RecordService implements ReceiptCheck {
                     id.hex());
         }
         Engine other = run.ended().orElseThrow().engine() == Engine.INTERPRETER ? Engine.BYTECODE : Engine.INTERPRETER;
-        ProgramRun second = runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, other));
+        ProgramRun second =
+                runs.repeat(record.program(), new SandboxMessage.Run(record.invocation(), input, other, files));
         String opinion = unfit(second)
                 .map(why -> "There is no second opinion: " + why + ".")
                 .orElseGet(() -> second.ended().orElseThrow().digest().equals(own)
@@ -148,6 +178,15 @@ public final class RecordService implements ReceiptCheck {
                 "differs",
                 "Not as recorded: " + String.join(", ", own.differences(record.digest())) + ". " + opinion,
                 id.hex());
+    }
+
+    private RunFiles inputFiles(RunRecord record, int maxBytes) {
+        if (record.filesCapsule().equals(Bytes32.ZERO)) {
+            return RunFiles.NONE;
+        }
+        return RunFiles.decode(capsules.read(record.filesCapsule(), maxBytes))
+                .asOptional()
+                .orElseThrow(() -> SandboxPool.notRunnable("what the record names as input files is no list of files"));
     }
 
     private static RerunJson cannotTell(Bytes32 id, String why) {

@@ -13,6 +13,7 @@ import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.capsule.RunFiles;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -50,14 +51,14 @@ public final class RunTable {
 
     /** Answers once the program is here and has begun. */
     public Mono<ProgramRun> start(
-            Bytes32 program, Invocation invocation, byte[] input, String allowed, Duration patience) {
+            Bytes32 program, Invocation invocation, byte[] input, RunFiles files, String allowed, Duration patience) {
         return sandboxes.describe(program).map(opened -> {
             Permissions.require(opened, allowed);
             return begin(
                     program,
                     opened,
                     new SandboxMessage.Run(
-                            Permissions.grant(opened, invocation, clock.getAsLong()), input, Engine.QUICKEST),
+                            Permissions.grant(opened, invocation, clock.getAsLong()), input, Engine.QUICKEST, files),
                     patience);
         });
     }
@@ -116,6 +117,15 @@ public final class RunTable {
                 .findFirst()
                 .orElseThrow(
                         () -> CallFailure.notFound(ErrorCodes.NO_SUCH_RUN, "This node remembers no run of that id."));
+    }
+
+    /** @throws CallFailure where there is none, or it is still running */
+    public ProgramRun findFinished(String id) {
+        ProgramRun run = find(id);
+        if (!run.result().isDone()) {
+            throw CallFailure.conflict(ErrorCodes.CONFLICT, "The run has not ended.");
+        }
+        return run;
     }
 
     /** Ends all runs of a program, which share a process; false where there is none. */

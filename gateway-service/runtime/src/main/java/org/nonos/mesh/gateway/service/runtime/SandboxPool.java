@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.run.PreparationJson;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.sandbox.RunnerPipe;
 import org.nonos.mesh.capsule.sandbox.Sandbox;
@@ -39,12 +40,13 @@ public final class SandboxPool implements AutoCloseable {
     private record Ready(Sandbox sandbox, SandboxMessage.Opened opened) {}
 
     private static final class Slot {
+        final PreparationProgress progress = new PreparationProgress();
         final CompletableFuture<Ready> ready;
         int users;
         long usedAtNanos;
 
-        Slot(CompletableFuture<Ready> ready) {
-            this.ready = ready;
+        Slot(Function<PreparationProgress, Ready> prepare) {
+            this.ready = CompletableFuture.supplyAsync(() -> prepare.apply(progress), Thread::startVirtualThread);
         }
 
         boolean isOver() {
@@ -76,6 +78,12 @@ public final class SandboxPool implements AutoCloseable {
         return capsules.denial(id).flatMap(Mono::error).then(describeAllowed(id));
     }
 
+    /** Begins nothing. */
+    public synchronized PreparationJson preparation(Bytes32 id) {
+        Slot slot = slots.get(id);
+        return slot == null || slot.isOver() ? PreparationProgress.NONE : slot.progress.view(slot.ready.isDone());
+    }
+
     /** For a caller that has just asked the deny list. */
     Mono<SandboxMessage.Opened> describeAllowed(Bytes32 id) {
         return with(id, ready -> CompletableFuture.completedFuture(ready.opened()));
@@ -102,10 +110,7 @@ public final class SandboxPool implements AutoCloseable {
                     .orElseThrow(() -> CallFailure.busy(MOST + " capsules are at work already; try again."))
                     .getKey());
         }
-        Slot slot = slots.computeIfAbsent(
-                id,
-                _ -> new Slot(CompletableFuture.supplyAsync(
-                        () -> capsules.leased(id, () -> open(id)), Thread::startVirtualThread)));
+        Slot slot = slots.computeIfAbsent(id, _ -> new Slot(progress -> capsules.leased(id, () -> open(id, progress))));
         slot.users++;
         return slot;
     }
@@ -119,10 +124,11 @@ public final class SandboxPool implements AutoCloseable {
         return slots.entrySet().stream().filter(it -> it.getValue().users == 0);
     }
 
-    private Ready open(Bytes32 id) {
+    private Ready open(Bytes32 id, PreparationProgress progress) {
         int length = (int) capsules.hold(id, SandboxMessage.MOST_CAPSULE_BYTES).getLength();
         Sandbox sandbox = new Sandbox(start());
-        SandboxMessage answer = sandbox.open(length, runner -> capsules.copy(id, runner), PREPARING)
+        SandboxMessage answer = sandbox.open(
+                        length, runner -> capsules.copy(id, progress.loading(runner, length)), PREPARING)
                 .join();
         if (answer instanceof SandboxMessage.Opened opened) {
             findings.when(!opened.confined(), UNCONFINED);

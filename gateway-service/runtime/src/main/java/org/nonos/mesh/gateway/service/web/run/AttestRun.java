@@ -14,7 +14,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "publishes the run's record, with arguments and input, and attests it; the receipt's capsuleId is the record")
+                "publishes the run's record, with arguments, environment, input and input files, and attests it; the receipt's capsuleId is the record")
 final class AttestRun {
 
     private final RunTable runs;

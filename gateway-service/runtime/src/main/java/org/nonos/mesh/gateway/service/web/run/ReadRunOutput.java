@@ -1,7 +1,5 @@
 package org.nonos.mesh.gateway.service.web.run;
 
-import org.nonos.mesh.admin.ErrorCodes;
-import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.runtime.ProgramRun;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -22,10 +20,7 @@ final class ReadRunOutput {
 
     @GetMapping("/runs/{id}/output")
     ResponseEntity<byte[]> output(@PathVariable String id, @RequestParam(defaultValue = "false") boolean errors) {
-        ProgramRun run = runs.find(id);
-        if (!run.result().isDone()) {
-            throw CallFailure.conflict(ErrorCodes.CONFLICT, "The run has not ended.");
-        }
+        ProgramRun run = runs.findFinished(id);
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_OCTET_STREAM)
                 .body(run.ended().map(it -> errors ? it.errors() : it.output()).orElse(new byte[0]));

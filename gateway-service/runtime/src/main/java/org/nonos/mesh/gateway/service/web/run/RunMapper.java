@@ -22,6 +22,7 @@ final class RunMapper {
                 run.ended().map(SandboxMessage.Ended::steps).orElse(0L),
                 run.asked().invocation().mostSteps(),
                 run.failure().orElse(null),
-                run.startedAtMillis());
+                run.startedAtMillis(),
+                run.outputFiles().entries().size());
     }
 }

@@ -1,16 +1,20 @@
 package org.nonos.mesh.gateway.service.web.run;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.run.RunJson;
 import org.nonos.mesh.capsule.Invocation;
+import org.nonos.mesh.capsule.RunFiles;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.JsonBodies;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.http.HttpStatus;
@@ -23,7 +27,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "runs a program with the bytes as its input, at most 16 MiB; fetches it first if need be. arg: once for each argument; allow: what it may have of clock,random; seconds: 1 to 60; steps: fewer than the usual 10^11")
+                "runs a program with the bytes as its input, at most 16 MiB; fetches it first if need be. arg: once for each argument; allow: what it may have of clock,random; seconds: 1 to 60; steps: fewer than the usual 10^11; env: NAME=value, once for each variable; argv0: the name by which it is called; archive: the bytes are a tar archive with the file `stdin` and the folder `in`")
 final class StartRun {
 
     private final RunTable runs;
@@ -40,12 +44,12 @@ final class StartRun {
             @RequestParam(defaultValue = "") String allow,
             @RequestParam(defaultValue = "60") int seconds,
             @RequestParam(defaultValue = "100000000000") long steps,
+            @RequestParam(required = false) @Nullable List<String> env,
+            @RequestParam(defaultValue = Invocation.DEFAULT_PROGRAM_NAME) String argv0,
+            @RequestParam(defaultValue = "false") boolean archive,
             ServerHttpRequest request) {
         Bytes32 program = Params.capsule(id);
-        // From the query itself: the framework splits a single argument at its commas.
-        List<String> arguments = request.getQueryParams().getOrDefault("arg", List.of()).stream()
-                .map(it -> Objects.toString(it, ""))
-                .toList();
+        List<String> arguments = repeated(request, "arg");
         if (arguments.size() > Invocation.MOST_TEXTS
                 || seconds < 1
                 || seconds > RunTable.LONGEST.toSeconds()
@@ -53,11 +57,42 @@ final class StartRun {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_REQUEST, "A run has at most 255 arguments, 1 to 60 seconds, and a step at least.");
         }
+        if (argv0.chars().anyMatch(Character::isISOControl)) {
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "argv0 must have no control characters.");
+        }
+        Invocation invocation =
+                Invocation.of(argv0, arguments, environment(request)).within(steps);
         return JsonBodies.bytes(request, Invocation.MOST_INPUT_BYTES, "A run's input has at most 16 MiB.")
                 .defaultIfEmpty(new byte[0])
+                .flatMap(body -> archive
+                        ? Blocking.call(() -> InputArchive.read(body))
+                        : Mono.just(new InputArchive(body, RunFiles.NONE)))
                 .flatMap(input -> runs.start(
-                        program, Invocation.of(arguments).within(steps), input, allow, Duration.ofSeconds(seconds)))
+                        program, invocation, input.stdin(), input.files(), allow, Duration.ofSeconds(seconds)))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(RunMapper::of);
+    }
+
+    /** The last value of a name counts. */
+    private static List<String> environment(ServerHttpRequest request) {
+        Map<String, String> byName = new LinkedHashMap<>();
+        for (String variable : repeated(request, "env")) {
+            int equals = variable.indexOf('=');
+            if (equals < 1 || variable.indexOf('\0') >= 0) {
+                throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "Write each environment variable as NAME=value.");
+            }
+            byName.put(variable.substring(0, equals), variable);
+        }
+        if (byName.size() > Invocation.MOST_TEXTS) {
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "A run has at most 255 environment variables.");
+        }
+        return List.copyOf(byName.values());
+    }
+
+    /** From the query itself: the framework splits a single value at its commas. */
+    private static List<String> repeated(ServerHttpRequest request, String name) {
+        return request.getQueryParams().getOrDefault(name, List.of()).stream()
+                .map(it -> Objects.toString(it, ""))
+                .toList();
     }
 }
