@@ -3,6 +3,7 @@ package org.nonos.mesh.benchmarks;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.benchmarks.air.Fountains;
+import org.nonos.mesh.benchmarks.capsule.BesideNode;
 import org.nonos.mesh.benchmarks.capsule.CapsuleRuns;
 import org.nonos.mesh.benchmarks.flood.Flood;
 import org.nonos.mesh.benchmarks.groth16.BesideSnarkjs;
@@ -47,6 +48,7 @@ public final class Benchmarks implements Callable<Integer> {
             "reconcile",
             "records",
             "runs",
+            "programs",
             "fountain",
             "fares");
 
@@ -59,7 +61,7 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "transfer, legs, circuits, held, startup, onion, flood, groth16, micro, or all of these; rotation,"
-                            + " reconcile, records, runs, fountain, fares, share, large-shares")
+                            + " reconcile, records, runs, programs, fountain, fares, share, large-shares")
     Set<String> names = Set.of();
 
     @Option(
@@ -163,6 +165,9 @@ public final class Benchmarks implements Callable<Integer> {
         }
         if (names.contains("runs")) {
             tables.append(CapsuleRuns.run());
+        }
+        if (names.contains("programs")) {
+            tables.append(BesideNode.run());
         }
         if (names.contains("records")) {
             tables.append(OpenRecords.run(records).markdown());

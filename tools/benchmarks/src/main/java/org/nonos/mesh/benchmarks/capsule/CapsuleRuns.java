@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.nonos.mesh.admin.run.RunApi;
+import org.nonos.mesh.admin.run.RunOptions;
 import org.nonos.mesh.benchmarks.Jars;
 import org.nonos.mesh.benchmarks.Report;
 import org.nonos.mesh.benchmarks.Samples;
@@ -28,14 +30,14 @@ public final class CapsuleRuns {
     private static final int RUNS = 12;
 
     /** Until both nodes have verified a publication. */
-    private static final long PAUSE_MILLIS = 2_000;
+    static final long PAUSE_MILLIS = 2_000;
 
     private static final String MEBIBYTES = "64";
 
     private final Path folder;
     private final NodeClient node;
 
-    private CapsuleRuns(Path folder, NodeClient node) {
+    CapsuleRuns(Path folder, NodeClient node) {
         this.folder = folder;
         this.node = node;
     }
@@ -201,12 +203,12 @@ public final class CapsuleRuns {
                 String.valueOf(Collections.frequency(node.get("peers").findValuesAsString("linked"), "true")));
     }
 
-    private Path compiled(Path source, String name) throws Exception {
+    Path compiled(Path source, String name) throws Exception {
         command("clang", "--target=wasm32-wasi", "-O2", source, "-lm", "-o", folder.resolve(name));
         return folder.resolve(name);
     }
 
-    private String publish(Path file) throws IOException {
+    String publish(Path file) throws IOException {
         return node.publish(file, file.getFileName().toString(), "1")
                 .path("capsule")
                 .path("capsuleId")
@@ -214,20 +216,23 @@ public final class CapsuleRuns {
     }
 
     private String begin(String program) {
-        return "runs/"
-                + node.postBytes("capsules/" + program + "/runs?arg=" + MEBIBYTES, new byte[0])
-                        .path("runId")
-                        .asString("");
+        return begin(program, List.of(MEBIBYTES));
     }
 
-    private String output(String run) throws IOException {
+    String begin(String program, List<String> arguments) {
+        return "runs/"
+                + node.send(RunApi.start(program, new byte[0], new RunOptions(arguments, "", null, null)))
+                        .runId();
+    }
+
+    String output(String run) throws IOException {
         node.get(run + "?wait=true");
         try (InputStream output = node.bytes(run + "/output")) {
             return new String(output.readAllBytes(), UTF_8);
         }
     }
 
-    private static double seconds(Callable<String> work, String expected) throws Exception {
+    static double seconds(Callable<String> work, String expected) throws Exception {
         long begun = System.nanoTime();
         String output = work.call();
         if (!output.equals(expected)) {
@@ -236,7 +241,7 @@ public final class CapsuleRuns {
         return (System.nanoTime() - begun) / 1e9;
     }
 
-    private static double median(List<Double> values) {
+    static double median(List<Double> values) {
         Samples samples = new Samples();
         values.forEach(samples::add);
         return samples.median();
@@ -246,7 +251,7 @@ public final class CapsuleRuns {
         return String.format(Locale.ROOT, "%.3f s (%.3f)", median(seconds), seconds.getFirst());
     }
 
-    private static String command(Object... words) throws IOException, InterruptedException {
+    static String command(Object... words) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Stream.of(words).map(Object::toString).toList())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
