@@ -1,0 +1,103 @@
+"""A node on each host, and the mesh's workloads."""
+
+import json
+import os
+import re
+import time
+from functools import partial
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import web
+from lines import CLIENT, HOSTS, SERVER, Lines, address, until
+
+ADMIN_PORT, LINK_PORT, SOCKS_PORT = 8640, 40511, 40513
+# For the nodes to link, measure each other and publish that.
+SETTLE_SECONDS = 60
+
+
+class MeshNetwork:
+    def __init__(self, lines: Lines, launcher: Path) -> None:
+        self.lines, self.launcher = lines, launcher
+        self.up(1)
+        invitation = re.search(r"(?m)^[a-z-]*:1:\S+", self.cli(1, "invite"))[0]
+        for host in HOSTS[1:]:
+            self.up(host, "--join", invitation)
+        self.site = lines.folder / "site"
+        self.site.mkdir()
+        for name, content in web.FILES.items():
+            (self.site / name).write_bytes(content)
+        time.sleep(SETTLE_SECONDS)
+
+    def up(self, host: int, *options: str) -> None:
+        settings = [f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"]
+        if host == CLIENT:
+            # Otherwise a fetch would reuse the circuits of the one before.
+            settings.append("--set=mesh.routing.limits.idle-per-destination=0")
+        words = ["up", "--data", self.home(host), "--realm=wanlab", *settings, *options]
+        self.lines.start(host, f"node{host}", self.launcher, *words)
+        until(f"node {host}", lambda: self.api(host, "capsules"))
+
+    def home(self, host: int) -> Path:
+        return self.lines.folder / f"node{host}"
+
+    def cli(self, host: int, *words: object) -> str:
+        return self.lines.run(host, self.launcher, *words, "--data", self.home(host))
+
+    def api(self, host: int, path: str) -> dict:
+        token = (self.home(host) / "gateway/admin-token").read_text().strip()
+        admin = web.Visitor("127.0.0.1", partial(self.lines.connect, host, ADMIN_PORT))
+        with admin.connect() as connection:
+            headers = {"Authorization": f"Bearer {token}"}
+            connection.request("GET", f"/api/v1/{path}", headers=headers)
+            answer = connection.getresponse()
+            return json.load(answer) if answer.status == 200 else {}
+
+    def workloads(self) -> dict:
+        public = self.service("expose", web.PORT, "--public")
+        hidden = self.service("expose", web.PORT)
+        (self.site / "index.html").write_text("<title>Lab</title>")
+        site = self.service("capsule", "start", self.publish(self.site))
+        return {
+            "three hops": lambda: public().browse_and_download(),
+            "hidden service": lambda: hidden().browse_and_download(),
+            "hosted site": lambda: site().browse(),
+            "zone": self.zone,
+            "fetch of 10 kB": partial(self.fetch, 10_000),
+            "fetch of 40 MB": partial(self.fetch, 40_000_000),
+        }
+
+    def service(self, *words: object) -> partial:
+        name = re.search(r"[a-z2-7]{56}\.mesh", self.cli(SERVER, *words))[0]
+        visitor = partial(web.over_socks, self.lines, SOCKS_PORT, name)
+        until("a service", lambda: visitor().visit())
+        return visitor
+
+    def publish(self, path: Path) -> str:
+        printed = self.cli(SERVER, "capsule", "publish", path)
+        return re.search(r"(?m)^capsule\s+(\w+)", printed)[1]
+
+    def zone(self) -> web.Figures:
+        """A new zone, served by its owner's hidden service."""
+        name = f"site{os.urandom(4).hex()}"
+        link = self.cli(SERVER, "share", self.site, "--as", name).strip()
+        began = time.monotonic()
+        origin = urlsplit(self.cli(CLIENT, "open", "--print", link).strip()).netloc
+        visitor = web.Visitor(origin, partial(self.lines.connect, CLIENT, SOCKS_PORT))
+        visitor.visit()
+        yield "first visit, s", time.monotonic() - began
+        yield "page, s", web.seconds(visitor.page)
+        yield "page again, s", web.seconds(visitor.page)
+
+    def fetch(self, size: int) -> web.Figures:
+        file = self.lines.folder / "capsule"
+        file.write_bytes(content := os.urandom(size))
+        capsule = self.publish(file)
+        file.unlink()
+        until("the manifest", lambda: self.api(CLIENT, f"capsules/{capsule}"))
+        took = web.seconds(self.cli, CLIENT, "capsule", "fetch", capsule, "-o", file)
+        if file.read_bytes() != content:
+            raise OSError("the capsule came back wrong")
+        yield "whole command, s", took
+        transfer = self.api(CLIENT, "transfers")["items"][0]
+        yield "in the node, s", (transfer["endedAtMillis"] - transfer["startedAtMillis"]) / 1e3

@@ -1,0 +1,98 @@
+#!/usr/bin/env python3
+"""Measures the mesh, Tor and plain TCP at the same time, each on its own copy of emulated wide-area lines.
+
+Prints a Markdown table of medians, with the worst path in parentheses, and each sample to stderr.
+Needs Linux, root, Python 3.11, cc, iproute2 and tor.
+"""
+
+import argparse
+import multiprocessing
+import os
+import re
+import signal
+import statistics
+import sys
+import time
+from collections import defaultdict
+from functools import partial
+from http.client import HTTPException
+from pathlib import Path
+
+import web
+from lines import CLIENT, PROFILES, SERVER, Lines, address
+from mesh_network import MeshNetwork
+from tor_network import TorNetwork
+
+# The congestion control of each network's routes. A program cannot change a locked one.
+NETWORKS = {
+    "mesh": "cubic",
+    "mesh-cubic": "lock cubic",
+    "tor": "cubic",
+    "tor-bbr": "bbr",
+    "tcp": "cubic",
+    "tcp-bbr": "bbr",
+}
+# For the queues of a download that was broken off to empty.
+PAUSE_SECONDS = 1
+
+
+def start(network: str, lines: Lines, launcher: Path) -> dict:
+    web.serve(lines)
+    if network.startswith("mesh"):
+        return MeshNetwork(lines, launcher).workloads()
+    if network.startswith("tor"):
+        return TorNetwork(lines).workloads()
+    dial = partial(lines.connect, CLIENT, web.PORT, address(SERVER))
+    return {"direct": web.Visitor("server", dial).browse_and_download}
+
+
+def measure(options: argparse.Namespace, network: str) -> dict:
+    samples = defaultdict(list)
+    with Lines() as lines:
+        lines.build(options.profile, NETWORKS[network])
+        for name, workload in start(network, lines, options.mesh.resolve()).items():
+            for _ in range(options.paths if re.search(options.only, name) else 0):
+                time.sleep(PAUSE_SECONDS)
+                try:
+                    for figure, value in workload():
+                        samples[f"{name}: {figure}"].append(value)
+                        sys.stderr.write(f"{network}\t{name}: {figure}\t{value:.3f}\n")
+                except (OSError, HTTPException) as failure:
+                    samples[f"{name}: failed"].append(1)
+                    sys.stderr.write(f"{network}\t{name}: failed\t{failure!r}\n")
+    return samples
+
+
+def cell(figure: str, values: list[float]) -> str:
+    if figure.endswith("failed"):
+        return str(len(values))
+    if not values:
+        return "–"
+    worst = min(values) if figure.endswith("MB/s") else max(values)
+    return f"{statistics.median(values):.2f} ({worst:.2f})"
+
+
+def main() -> None:
+    launcher = Path(__file__).resolve().parents[3] / "mesh"
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("profile", choices=PROFILES)
+    parser.add_argument("networks", nargs="+", choices=NETWORKS)
+    parser.add_argument("--mesh", type=Path, default=launcher, help="a built launcher")
+    parser.add_argument("--paths", type=int, default=10, help="for each workload")
+    parser.add_argument("--only", default="", help="workloads, as a regular expression")
+    options = parser.parse_args()
+    # An exit unwinds, so the lines are removed.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    ignore_interrupt = partial(signal.signal, signal.SIGINT, signal.SIG_IGN)
+    fork = multiprocessing.get_context("fork")
+    with fork.Pool(len(options.networks), ignore_interrupt) as processes:
+        columns = processes.map(partial(measure, options), options.networks)
+    print(f"| {options.profile} | {' | '.join(options.networks)} |")
+    print("|---" * (1 + len(columns)) + "|")
+    for figure in dict.fromkeys(figure for column in columns for figure in column):
+        print(f"| {figure} | {' | '.join(cell(figure, it[figure]) for it in columns)} |")
+    print(f"\n{options.paths} paths each; load average {os.getloadavg()[1]:.1f}")
+
+
+if __name__ == "__main__":
+    main()
