@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
@@ -32,8 +33,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.expose.OnionServices;
+import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.MeshStream;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
+import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
 import org.nonos.mesh.kit.local.LocalService;
@@ -247,6 +250,33 @@ class OnionServicesTest {
                     .as("its introduction points have gone")
                     .isIn(4, 6);
         }
+    }
+
+    @Test
+    void connectionsOfOneUserShareARendezvousUntilTheServiceShutsThemOut() throws IOException {
+        ExposeHandler.View service = expose(4, List.of());
+        OnionServices visitor = node[2].context.getBean(OnionServices.class);
+        ServiceAddress address =
+                ServiceAddress.parse(service.address()).asOptional().orElseThrow();
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+        List<ByteStream> streams = new ArrayList<>();
+        // More than the streams of one circuit.
+        for (int i = 0; i < 12; i++) {
+            streams.add(visitor.connect(address, 80, i == 0 ? "bob" : "alice", Set.of(), deadline));
+        }
+
+        assertThat(streams.subList(1, 12))
+                .allSatisfy(stream -> assertThat(stream.carrier())
+                        .isSameAs(streams.getLast().carrier())
+                        .isNotSameAs(streams.getFirst().carrier()));
+        assertThat(services(4)
+                        .clients(service.service().id(), List.of(Bytes32.of(stranger())))
+                        .isOk())
+                .isTrue();
+        assertThatThrownBy(() -> visitor.connect(address, 80, "alice", Set.of(), deadline))
+                .isInstanceOf(StreamFailure.class);
+        streams.forEach(stream -> stream.fail(EndReason.FAILED));
+        services(4).remove(service.service().id());
     }
 
     @Test

@@ -23,6 +23,7 @@ public sealed interface ClientInput
      * @param isolation attempts with different ones share no circuit and nothing that they have found
      * @param avoid relays that the circuit to the rendezvous point shares only where there is no other way
      * @param patienceMillis the answer comes at the latest with the first tick after it
+     * @param multiplexing whether the caller can carry many connections over the rendezvous
      */
     record Connect(
             ServiceAddress address,
@@ -31,8 +32,29 @@ public sealed interface ClientInput
             String isolation,
             Set<NodeId> avoid,
             long patienceMillis,
+            boolean multiplexing,
             Ask<ConnectResult> ask)
             implements ClientInput {
+
+        /** For a single connection. */
+        public Connect(
+                ServiceAddress address,
+                ClientKey key,
+                int port,
+                String isolation,
+                Set<NodeId> avoid,
+                long patienceMillis,
+                Ask<ConnectResult> ask) {
+            this(address, key, port, isolation, avoid, patienceMillis, false, ask);
+        }
+
+        StreamRoute toRendezvousPoint(NodeId node) {
+            return new StreamRoute(node, isolationFor("rendezvous"), avoid);
+        }
+
+        StreamRoute toIntroductionPoint(NodeId node) {
+            return new StreamRoute(node, isolationFor("introduce"));
+        }
 
         /** Each stage has circuits of its own, and so has each service. */
         String isolationFor(String stage) {

@@ -4,5 +4,10 @@ package org.nonos.mesh.rendezvous;
 public sealed interface ConnectResult permits ConnectResult.Connected, RequestFailure {
 
     /** The service has authenticated itself. The core has forgotten the stream: whoever asked uses it or breaks it off. */
-    record Connected(long stream, RecordKeys keys) implements ConnectResult {}
+    record Connected(long stream, RecordKeys keys, boolean multiplexed) implements ConnectResult {
+
+        public Connected(long stream, RecordKeys keys) {
+            this(stream, keys, false);
+        }
+    }
 }

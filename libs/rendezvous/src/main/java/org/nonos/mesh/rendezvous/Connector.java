@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.onion.handshake.Envelope;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
@@ -38,6 +39,9 @@ final class Connector implements RendezvousAttempt.Listener {
     private final List<RendezvousAttempt> attempts = new ArrayList<>();
     private final List<NodeId> tried = new ArrayList<>();
     private @Nullable Approach latest;
+    /** Drawn before the introduction points are known, so that its circuit is built during the search. */
+    private @Nullable NodeId earlyPoint;
+
     private boolean hasSearched;
 
     interface Listener {
@@ -70,7 +74,11 @@ final class Connector implements RendezvousAttempt.Listener {
     }
 
     void begin(Optional<Approach> known, Clocks now, Effects<ClientEffect> out) {
-        known.ifPresentOrElse(approach -> attempt(approach, now, out), () -> beginSearch(now, out));
+        known.ifPresentOrElse(approach -> attempt(approach, now, out), () -> {
+            earlyPoint = draw(List.of());
+            out.add(new ClientEffect.Prepare(wanted.toRendezvousPoint(earlyPoint), CircuitPurpose.CLIENT_RENDEZVOUS));
+            beginSearch(now, out);
+        });
     }
 
     void tick(Clocks now, Effects<ClientEffect> out) {
@@ -115,11 +123,15 @@ final class Connector implements RendezvousAttempt.Listener {
     private NodeId draw(List<IntroductionPoint> points) {
         List<NodeId> from = nodes.rendezvousCandidates(
                 random, tried, points.stream().map(IntroductionPoint::node).toList());
-        return from.get(random.nextInt(from.size()));
+        return earlyPoint != null && tried.isEmpty() && from.contains(earlyPoint)
+                ? earlyPoint
+                : from.get(random.nextInt(from.size()));
     }
 
     private void attempt(Approach approach, Clocks now, Effects<ClientEffect> out) {
         latest = approach;
+        out.add(new ClientEffect.Prepare(
+                wanted.toIntroductionPoint(approach.points().getFirst().node()), CircuitPurpose.CLIENT_INTRODUCTION));
         tried.add(approach.rendezvousPoint());
         attempts.add(new RendezvousAttempt(wanted, untilMicros, approach, requests, random, this, now, out));
     }

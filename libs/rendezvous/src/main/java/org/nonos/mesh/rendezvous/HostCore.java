@@ -32,12 +32,19 @@ public final class HostCore implements LayerCore<HostInput, HostEffect> {
     public void step(HostInput input, Clocks now, Effects<HostEffect> out) {
         switch (input) {
             case StreamEvent event -> requests.take(event, now, out);
-            case HostInput.Expose(ExposedService service, IdentityKey key) -> {
+            case HostInput.Expose(ExposedService service, IdentityKey key, boolean multiplexing) -> {
                 withdraw(service.id(), out);
                 services.put(
                         service.id(),
                         new HostedService(
-                                service, key, requests, nodes, node -> newCircuitTo(node, service), random, now));
+                                service,
+                                key,
+                                multiplexing,
+                                requests,
+                                nodes,
+                                node -> newCircuitTo(node, service),
+                                random,
+                                now));
             }
             case HostInput.Withdraw(String id) -> withdraw(id, out);
             case VerifiedRelays verified -> nodes.knowVerified(verified.nodes());

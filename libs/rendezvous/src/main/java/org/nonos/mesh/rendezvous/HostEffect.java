@@ -10,11 +10,24 @@ public sealed interface HostEffect
         CONNECTION,
         FURTHER_LEG,
         /** A port that the service does not have: the client is to be told. */
-        UNKNOWN_PORT
+        UNKNOWN_PORT;
+
+        public static Purpose of(int port, ExposedService service) {
+            if (port == service.port()) {
+                return CONNECTION;
+            }
+            return port == ServiceGreeting.JOIN_PORT ? FURTHER_LEG : UNKNOWN_PORT;
+        }
     }
 
     /** After what was sent on it, the stream carries a client's sealed records. The core has forgotten it. */
-    record Serve(long stream, RecordKeys keys, ExposedService service, Purpose purpose) implements HostEffect {}
+    record Serve(long stream, RecordKeys keys, ExposedService service, Purpose purpose, boolean multiplexed)
+            implements HostEffect {
+
+        public Serve(long stream, RecordKeys keys, ExposedService service, Purpose purpose) {
+            this(stream, keys, service, purpose, false);
+        }
+    }
 
     /**
      * Of a service that is new, and whenever it has changed.

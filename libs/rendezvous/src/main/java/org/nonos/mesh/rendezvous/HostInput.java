@@ -10,8 +10,14 @@ public sealed interface HostInput
      * Host this service. One of the same id ends first, with its introduction points.
      *
      * @param key from {@link ServiceKeys#ofService}
+     * @param multiplexing whether a rendezvous may carry many connections
      */
-    record Expose(ExposedService service, IdentityKey key) implements HostInput {}
+    record Expose(ExposedService service, IdentityKey key, boolean multiplexing) implements HostInput {
+
+        public Expose(ExposedService service, IdentityKey key) {
+            this(service, key, false);
+        }
+    }
 
     /** Host it no longer. Connections that stand go on. */
     record Withdraw(String id) implements HostInput {}

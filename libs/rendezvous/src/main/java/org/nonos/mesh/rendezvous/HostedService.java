@@ -41,6 +41,7 @@ final class HostedService {
     HostedService(
             ExposedService service,
             IdentityKey key,
+            boolean multiplexing,
             RequestTable<HostEffect> requests,
             DirectoryView nodes,
             Function<NodeId, StreamRoute> newCircuit,
@@ -52,7 +53,8 @@ final class HostedService {
         this.newCircuit = newCircuit;
         this.random = random;
         this.publisher = new DescriptorPublisher(service, key, requests, nodes, random);
-        this.introductions = new IntroductionHandler(service, ServiceKeys.address(key), requests, random, now);
+        this.introductions =
+                new IntroductionHandler(service, ServiceKeys.address(key), multiplexing, requests, random, now);
         // What a node without services knows of others may be old: news of them gets a moment to arrive.
         this.nextRoundMicros = now.steadyMicros() + ROUND_MICROS;
     }

@@ -1,13 +1,16 @@
 package org.nonos.mesh.rendezvous;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.onion.handshake.ReplayFilter;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
@@ -27,8 +30,10 @@ final class IntroductionHandler {
 
     private static final long JOIN_MICROS = 25_000_000;
     private static final int MAC_BYTES = 32;
+    private static final int MAX_JOINED = 1_024;
 
     private final ExposedService service;
+    private final boolean multiplexing;
     private final List<byte[]> verification;
     private final RequestTable<HostEffect> requests;
     private final RandomGenerator random;
@@ -38,13 +43,17 @@ final class IntroductionHandler {
     /** By cookie. */
     private final Map<Bytes32, RequestTable<HostEffect>.Request> joining = new LinkedHashMap<>();
 
+    private final Set<Bytes32> joinedCookies = Collections.newSetFromMap(new BoundedMap<>(MAX_JOINED));
+
     IntroductionHandler(
             ExposedService service,
             ServiceAddress address,
+            boolean multiplexing,
             RequestTable<HostEffect> requests,
             RandomGenerator random,
             Clocks now) {
         this.service = service;
+        this.multiplexing = multiplexing;
         this.verification = List.of(Introduction.verification(address.key()));
         this.requests = requests;
         this.random = random;
@@ -73,7 +82,8 @@ final class IntroductionHandler {
                 RecordKeys.SECRET_BYTES);
         if (answered instanceof Decoded.Ok<CircuitHandshake.Answer>(CircuitHandshake.Answer answer)
                 && TicketedIntroduction.decode(answer.message())
-                        instanceof Decoded.Ok<TicketedIntroduction>(var message)) {
+                        instanceof Decoded.Ok<TicketedIntroduction>(var message)
+                && !joinedCookies.contains(message.introduction().cookie())) {
             join(message.introduction(), message.ticket().orElse(newTicket), answer, now, out);
         }
     }
@@ -84,7 +94,8 @@ final class IntroductionHandler {
         return TicketedIntroduction.decode(message)
                 .then(it -> replays.check(mac, it.introduction().madeAtMillis(), now.wallMillis())
                                 == ReplayFilter.Verdict.FRESH
-                        ? Decoded.ok(it.ticket().orElse(newTicket).toArray())
+                        ? Decoded.ok(
+                                MultiplexOffer.reply(it.ticket().orElse(newTicket), multiplexes(it.introduction())))
                         : Decoded.refused("introduction-not-fresh", "replayed, old, or one too many"));
     }
 
@@ -105,21 +116,23 @@ final class IntroductionHandler {
                         new ServiceRequest.Join(introduction.cookie()),
                         now.steadyMicros() + JOIN_MICROS,
                         (joined, then, effects) -> {
+                            joinedCookies.add(introduction.cookie());
                             joined.sendFrame(answer.reply(), effects);
                             RecordKeys keys = RecordKeys.ofService(answer.keyMaterial());
                             effects.add(new HostEffect.Serve(
-                                    joined.release(), keys, service, purpose(introduction.port())));
+                                    joined.release(),
+                                    keys,
+                                    service,
+                                    Purpose.of(introduction.port(), service),
+                                    multiplexes(introduction)));
                         },
                         (failure, then, effects) -> effects.add(new HostEffect.Setback("a rendezvous failed", failure)),
                         now,
                         out));
     }
 
-    private Purpose purpose(int port) {
-        if (port == service.port()) {
-            return Purpose.CONNECTION;
-        }
-        return port == ServiceGreeting.JOIN_PORT ? Purpose.FURTHER_LEG : Purpose.UNKNOWN_PORT;
+    private boolean multiplexes(Introduction introduction) {
+        return multiplexing && MultiplexOffer.isIn(introduction.cookie());
     }
 
     void close(Effects<HostEffect> out) {

@@ -85,12 +85,10 @@ final class RendezvousAttempt {
         this.listener = listener;
         this.untried = new ArrayDeque<>(approach.points());
         this.overdueAtMicros = now.steadyMicros() + POINT_MICROS;
-        byte[] cookie = new byte[Bytes32.LENGTH];
-        random.nextBytes(cookie);
-        this.introduction =
-                Introduction.at(approach.rendezvousPoint(), Bytes32.of(cookie), wanted.port(), now.wallMillis());
+        Bytes32 cookie = MultiplexOffer.newCookie(wanted.multiplexing(), random);
+        this.introduction = Introduction.at(approach.rendezvousPoint(), cookie, wanted.port(), now.wallMillis());
         this.awaiting = requests.send(
-                new StreamRoute(approach.rendezvousPoint(), wanted.isolationFor("rendezvous"), wanted.avoid()),
+                wanted.toRendezvousPoint(approach.rendezvousPoint()),
                 new ServiceRequest.Await(introduction.cookie()),
                 untilMicros,
                 this::accepted,
@@ -160,7 +158,7 @@ final class RendezvousAttempt {
                             Introduction.verification(wanted.address().key()));
             if (begun instanceof Decoded.Ok<Pending>(Pending pending)) {
                 RequestTable<ClientEffect>.Request request = requests.send(
-                        new StreamRoute(point.node(), wanted.isolationFor("introduce")),
+                        wanted.toIntroductionPoint(point.node()),
                         new ServiceRequest.Introduce(point.key(), pending.request()),
                         untilMicros,
                         this::passedOn,
@@ -188,7 +186,10 @@ final class RendezvousAttempt {
             if (one.handshake().finish(reply, RecordKeys.SECRET_BYTES)
                     instanceof Decoded.Ok<Finished>(Finished agreed)) {
                 listener.connected(
-                        new ConnectResult.Connected(awaiting.release(), RecordKeys.ofClient(agreed.keyMaterial())),
+                        new ConnectResult.Connected(
+                                awaiting.release(),
+                                RecordKeys.ofClient(agreed.keyMaterial()),
+                                wanted.multiplexing() && MultiplexOffer.isAccepted(agreed.message())),
                         approach.confirmed(one.point(), TicketedIntroduction.ticketIn(agreed.message())),
                         now,
                         out);

@@ -116,7 +116,13 @@ final class RequestTable<E> {
         long patienceMillis = Math.max(0, Math.ceilDiv(untilMicros - now.steadyMicros(), 1_000));
         out.add(asEffect.apply(new RequestEffect.Open(request.stream, route, patienceMillis, purpose(message))));
         request.sendFrame(message.encode(), out);
-        request.expectOk(accepted, out);
+        if (message instanceof ServiceRequest.Join) {
+            // The reply and the first data follow at once. A point that refuses also ends the stream.
+            request.expected = (_, then, effects) -> accepted.resume(request, then, effects);
+            out.add(asEffect.apply(new StreamEffect.AssumeOk(request.stream)));
+        } else {
+            request.expectOk(accepted, out);
+        }
         return request;
     }
 

@@ -19,6 +19,9 @@ public sealed interface StreamEffect extends RelayEffect, RequestEffect {
     /** One byte, which answers a request. */
     record ReceiveAnswer(long stream) implements StreamEffect {}
 
+    /** As {@link ReceiveAnswer}, but OK is reported as soon as the request is on its way. The real answer is skipped. */
+    record AssumeOk(long stream) implements StreamEffect {}
+
     /** @param maxBytes a longer frame breaks the stream before it is read */
     record ReceiveFrame(long stream, int maxBytes) implements StreamEffect {}
 

@@ -2,10 +2,12 @@ package org.nonos.mesh.rendezvous;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -78,6 +80,7 @@ final class RendezvousMesh {
         private final Function<StreamEvent, I> asInput;
         private final Map<Long, WiredStream> streams = new HashMap<>();
         private final Map<Long, RequestEffect.Open> opening = new HashMap<>();
+        private final Set<Long> reached = new HashSet<>();
 
         Role(
                 LayerCore<I, E> core,
@@ -90,6 +93,11 @@ final class RendezvousMesh {
                 switch (effect) {
                     case RequestEffect.Open it -> opening.put(it.stream(), it);
                     case StreamEffect.SendFrame it when opening.containsKey(it.stream()) -> dial(it);
+                    case StreamEffect.AssumeOk it -> {
+                        if (reached.contains(it.stream())) {
+                            process.after(0, stream(it.stream())::assumeOk);
+                        }
+                    }
                     case StreamEffect it -> stream(it.stream()).carryOut(it);
                     default -> others.accept(effect);
                 }
@@ -112,6 +120,9 @@ final class RendezvousMesh {
             } else {
                 node(request.route().node()).accept(request.stream());
                 request.stream().carryOut(first);
+                if (node(request.route().node()).machine.isAlive()) {
+                    reached.add(first.stream());
+                }
             }
         }
 
@@ -133,6 +144,7 @@ final class RendezvousMesh {
         final SimulatedHost machine = new SimulatedHost(time, NOON);
         final List<HostEffect.Serve> served = new ArrayList<>();
         final List<HostEffect.Reachability> reachability = new ArrayList<>();
+        final Map<StreamRoute, Long> preparedAtMillis = new HashMap<>();
         final IdentityKey identity;
         final NodeId id;
         final Role<RelayInput, RelayEffect> relay;
@@ -201,7 +213,9 @@ final class RendezvousMesh {
         }
 
         private void concluded(ClientEffect effect) {
-            if (effect instanceof ClientEffect.Concluded it
+            if (effect instanceof ClientEffect.Prepare it) {
+                preparedAtMillis.put(it.route(), time.nowMillis());
+            } else if (effect instanceof ClientEffect.Concluded it
                     && it.deliver()
                     && it.answer() instanceof ConnectResult.Connected connected) {
                 client.stream(connected.stream()).divert(message -> {});

@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.IdentityKey;
@@ -163,6 +165,31 @@ class RendezvousMeshTest {
                                 }));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void aRendezvousIsMultiplexedOnlyIfBothEndsCan(boolean client, boolean service) {
+        server.host.loop.tell(new HostInput.Expose(service(), key, service));
+        mesh.time.passMillis(4_000);
+        caller.client.loop.tell(new ClientInput.Connect(
+                address, callerKey, 80, "program", Set.of(), PATIENCE_MILLIS, client, results::add));
+        mesh.time.passMillis(4_000);
+
+        assertThat(results).singleElement().hasFieldOrPropertyWithValue("multiplexed", client && service);
+        assertThat(server.served.getLast().multiplexed()).isEqualTo(client && service);
+    }
+
+    @Test
+    void eachCircuitIsBuiltDuringTheStepBeforeItsUse() {
+        mesh.grow(90);
+        expose();
+        assertConnects();
+
+        Sent await = mesh.sent(Await.class).getFirst();
+        assertThat(caller.preparedAtMillis)
+                .containsEntry(await.route(), mesh.sent(Fetch.class).getFirst().atMillis())
+                .containsEntry(mesh.sent(Introduce.class).getFirst().route(), await.atMillis());
+    }
+
     @Test
     void thePortSaysWhatTheClientComesFor() {
         expose();
@@ -180,8 +207,8 @@ class RendezvousMeshTest {
         assertConnects();
         assertThat(mesh.sent(Fetch.class)).isEmpty();
         assertThat(tookMillis)
-                .as("await, introduce, join and reply: two ways each")
-                .isEqualTo(8 * RendezvousMesh.TRAVEL_MILLIS);
+                .as("await, introduce, and join with the reply: two ways each")
+                .isEqualTo(6 * RendezvousMesh.TRAVEL_MILLIS);
         connect(80, "another", Set.of());
         assertThat(mesh.sent(Fetch.class)).isNotEmpty();
         mesh.time.passMillis(4 * MINUTE);

@@ -18,6 +18,7 @@ final class WiredStream {
     private WiredStream far = this;
     private @Nullable Consumer<StreamEffect> diverted;
     private boolean held = true;
+    private boolean skipsAnswer;
 
     WiredStream(long number, SimulatedWire wire, Consumer<StreamEvent> core) {
         this.number = number;
@@ -40,6 +41,12 @@ final class WiredStream {
         }
     }
 
+    /** The request is on its way. */
+    void assumeOk() {
+        skipsAnswer = true;
+        core.accept(new StreamEvent.Received(number, new byte[] {ServiceRequest.Answer.OK.wireByte()}));
+    }
+
     /** Its circuit has gone. */
     void cut() {
         StreamEffect end = new StreamEffect.Break(number, EndReason.FAILED);
@@ -60,7 +67,9 @@ final class WiredStream {
     }
 
     private void arrive(StreamEffect message) {
-        if (diverted == null) {
+        if (skipsAnswer) {
+            skipsAnswer = false;
+        } else if (diverted == null) {
             arrived.add(message);
             deliver();
         } else {

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.gateway.identity.SealedSeed;
+import org.nonos.mesh.gateway.multiplex.MultiplexRecord;
 import org.nonos.mesh.gateway.portmap.Mapping;
 import org.nonos.mesh.gateway.portmap.PortControl;
 import org.nonos.mesh.gateway.service.link.FrameDecoder;
@@ -40,7 +41,8 @@ final class GatewayTargets {
     private GatewayTargets() {}
 
     static List<Target<?>> all() {
-        return List.of(introduction(), request(), seed(), record(), frames(), socks(), stream(), router());
+        return List.of(
+                introduction(), multiplexRecord(), request(), seed(), record(), frames(), socks(), stream(), router());
     }
 
     /** As an answer of PCP, and as the two of NAT-PMP. */
@@ -59,6 +61,17 @@ final class GatewayTargets {
                                 .parseHex("0281000000001c20" + "00".repeat(28) + "060000009e3f9e3f" + "00".repeat(10)
                                         + "ffffcb007101"),
                         HexFormat.of().parseHex("0080000000000001cb007101" + "00820000000000019e3f9e3f00001c20"));
+    }
+
+    private static Target<MultiplexRecord> multiplexRecord() {
+        return Target.of("multiplex-record", 512, MultiplexRecord::decode, "MultiplexRecord.decode")
+                .holding(Oracle.canonical(MultiplexRecord::encode))
+                .seededWith(new MultiplexRecord(
+                                3,
+                                List.of(
+                                        new MultiplexRecord.Frame(MultiplexRecord.Kind.OPEN, 2, new byte[2]),
+                                        new MultiplexRecord.Frame(MultiplexRecord.Kind.DATA, 2, new byte[9])))
+                        .encode());
     }
 
     private static Target<TicketedIntroduction> introduction() {

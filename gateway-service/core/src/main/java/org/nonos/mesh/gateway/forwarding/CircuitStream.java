@@ -20,6 +20,9 @@ final class CircuitStream {
     final MemoryAccount reading;
 
     boolean connected;
+    /** May send before CONNECTED. */
+    boolean optimistic;
+
     boolean sentEnd;
     boolean heardEnd;
     /** Whether it waits among the circuit's streams that may send. */
@@ -48,6 +51,6 @@ final class CircuitStream {
     }
 
     boolean maySend() {
-        return connected && !stopped && !toSend.isEmpty();
+        return (connected || optimistic) && !stopped && !toSend.isEmpty();
     }
 }

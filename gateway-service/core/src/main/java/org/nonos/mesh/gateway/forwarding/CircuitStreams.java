@@ -71,6 +71,11 @@ final class CircuitStreams {
         CircuitStream stream = add(origin, open.stream(), origin.lastStream + 1);
         circuits.circuitAlarm.after(stream.openedAtMillis + circuits.limits.streamConnectTimeoutMillis());
         circuits.sendTo(origin, new RelayMessage.Begin(stream.number, open.service()));
+        // A further stream may exceed the last hop's limit, and DATA for it would then close the circuit.
+        stream.optimistic = origin.streams.size() == 1;
+        if (stream.optimistic) {
+            circuits.emit(new ForwardingEffect.StreamWritable(stream.ref, SEND_PIECES));
+        }
     }
 
     /** Someone at the other end of a circuit opens one to a service of this node. */
@@ -102,7 +107,9 @@ final class CircuitStreams {
         } else {
             stream.connected = true;
             circuits.emit(new ForwardingEffect.StreamConnected(stream.ref));
-            circuits.emit(new ForwardingEffect.StreamWritable(stream.ref, SEND_PIECES));
+            if (!stream.optimistic) {
+                circuits.emit(new ForwardingEffect.StreamWritable(stream.ref, SEND_PIECES));
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.beacon.BeaconSockets;
 import org.nonos.mesh.gateway.service.forwarding.ForwardingLoop;
 import org.nonos.mesh.gateway.service.forwarding.RoutingHandler;
 import org.nonos.mesh.gateway.service.health.FindingSource;
+import org.nonos.mesh.gateway.service.link.Link;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
@@ -93,6 +94,13 @@ final class GatewayStatus {
                         "GATEWAY-NO-ENDPOINT",
                         "This node knows no address at which others could reach it.",
                         "Set mesh.gateway.advertised-endpoints to the address and port that others can reach."));
+        findings.when(
+                links.all().stream().anyMatch(Link::lacksBbr),
+                Finding.info(
+                        "GATEWAY-NO-BBR",
+                        "The kernel does not let this node use BBR, so its links slow down sharply when packets are lost.",
+                        "As root, run modprobe tcp_bbr and add bbr to the sysctl net.ipv4.tcp_allowed_congestion_control;"
+                                + " then restart the node."));
         findings.when(
                 links.all().isEmpty(),
                 Finding.info(

@@ -17,6 +17,9 @@ public sealed interface BondEffect {
     /** Bring another leg. Answer with LegUp or LegRefused. */
     record OpenLeg() implements BondEffect {}
 
+    /** Likewise, through the usual guard but on another path for each {@code trial}, from 1. */
+    record TryPath(int trial) implements BondEffect {}
+
     /** Send what it was given, and then end this end's direction. */
     record CloseLeg(int leg) implements BondEffect {}
 

@@ -128,7 +128,10 @@ public final class BondedStream {
 
     private void heard(StreamLeg leg, BondMessage message, long nowMicros) {
         switch (message) {
-            case BondMessage.Segment(long position, Slice bytes) -> segment(position, bytes);
+            case BondMessage.Segment(long position, Slice bytes) -> {
+                leg.carriedBytes += bytes.length();
+                segment(position, bytes);
+            }
             case BondMessage.Received(long received, long limit) -> {
                 if (!sending.received(received, limit)) {
                     protocol("the far node acknowledged what was never sent");
@@ -200,6 +203,7 @@ public final class BondedStream {
             if (sending.sent(next, leg.get().number)) {
                 tally.resent(next.messageBytes);
             }
+            leg.get().carriedBytes += next.messageBytes;
             legs.give(leg.get(), next.message, next.messageBytes, true);
         }
     }

@@ -24,6 +24,7 @@ final class LegSuccession {
     private final SendBuffer sending;
     private final ReceiveBuffer receiving;
     private final List<BondEffect> effects;
+    private final PathTrials trials;
     private int opening;
     private long pauseMicros = FIRST_PAUSE_MICROS;
     private long openAtMicros;
@@ -45,6 +46,7 @@ final class LegSuccession {
         this.limits = limits;
         this.tally = tally;
         this.legs = legs;
+        this.trials = new PathTrials(legs);
         this.sending = sending;
         this.receiving = receiving;
         this.effects = effects;
@@ -148,6 +150,12 @@ final class LegSuccession {
     }
 
     void tick(long nowMicros) {
+        if (opener && limits.legs() == 1 && opening == 0) {
+            trials.tick(nowMicros).ifPresent(trial -> {
+                opening++;
+                effects.add(trial);
+            });
+        }
         for (StreamLeg leg : List.copyOf(legs.all())) {
             if (leg.isSilent(silences, limits.legSilenceMillis() * 1_000L, nowMicros)) {
                 silences = Math.min(silences + 1, MOST_DOUBLINGS);

@@ -8,9 +8,13 @@ final class RoundTrip {
 
     private long smoothed = Long.MAX_VALUE;
     private long variation;
+    private long shortest = Long.MAX_VALUE;
+    private long latest;
 
     void took(long micros) {
         long sample = Math.max(1, micros);
+        latest = sample;
+        shortest = Math.min(shortest, sample);
         if (smoothed == Long.MAX_VALUE) {
             smoothed = sample;
             variation = sample / 2;
@@ -23,6 +27,11 @@ final class RoundTrip {
     /** {@link Long#MAX_VALUE} before the first. */
     long smoothedMicros() {
         return smoothed;
+    }
+
+    /** How much longer than the shortest the latest was. */
+    long queueMicros() {
+        return Math.max(0, latest - shortest);
     }
 
     long timeoutMicros() {

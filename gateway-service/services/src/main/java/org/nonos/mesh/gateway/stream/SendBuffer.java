@@ -11,7 +11,9 @@ final class SendBuffer {
     private final TreeMap<Long, Outgoing> waiting = new TreeMap<>();
     private long length;
     private long acknowledged;
-    private long limit;
+    /** Every end grants at least this before it reads a leg, so the first bytes need not wait to hear so. */
+    private long limit = StreamLimits.LEAST_WINDOW_BYTES;
+
     private boolean finished;
 
     /** A segment, or the end. */

@@ -22,6 +22,8 @@ final class StreamLeg {
     boolean retiring;
     /** The other end sends no more on it. */
     boolean ended;
+    /** Of segments in both directions, since {@link PathTrials} last looked. */
+    long carriedBytes;
 
     private int queuedBytes;
     private final RoundTrip roundTrip = new RoundTrip();
@@ -60,6 +62,10 @@ final class StreamLeg {
     /** Small messages pass a little longer than segments; then they wait too. */
     boolean hasRoomForWord() {
         return queuedBytes < 2 * ROOM_BYTES;
+    }
+
+    long queueMicros() {
+        return roundTrip.queueMicros();
     }
 
     long rttMicros() {

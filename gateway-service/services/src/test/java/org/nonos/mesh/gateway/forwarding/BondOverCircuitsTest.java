@@ -79,7 +79,7 @@ class BondOverCircuitsTest {
                         put(new BondInput.Taken(bytes.length()));
                     }
                     case BondEffect.DeliverEnd() -> heardEnd = true;
-                    case BondEffect.OpenLeg() -> wantsLeg = true;
+                    case BondEffect.OpenLeg(), BondEffect.TryPath _ -> wantsLeg = true;
                     case BondEffect.CloseLeg(int leg) -> closing.add(leg);
                     case BondEffect.DropLeg(int leg) -> throw new AssertionError("leg " + leg + " was dropped");
                     case BondEffect.Over end -> over = end;

@@ -185,7 +185,7 @@ final class TestBond {
                 }
             }
             case BondEffect.DeliverEnd() -> end.heardEnd = true;
-            case BondEffect.OpenLeg() -> {
+            case BondEffect.OpenLeg(), BondEffect.TryPath _ -> {
                 int delay = legDelayMicros;
                 later(Math.max(1_000, 4L * delay), () -> {
                     boolean unknown = refuses || ends[SERVER].over != null;

@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.rendezvous.ServiceRequest;
 import org.nonos.mesh.rendezvous.StreamEffect;
 import org.nonos.mesh.rendezvous.StreamEvent;
 
@@ -22,6 +23,7 @@ final class ServiceStream implements SimulatedStream.Listener {
     private @Nullable Consumer<byte[]> diverted;
     private @Nullable String end;
     private boolean expecting;
+    private boolean skipsAnswer;
 
     ServiceStream(long number, Consumer<StreamEvent> core) {
         this.number = number;
@@ -32,6 +34,14 @@ final class ServiceStream implements SimulatedStream.Listener {
         stream = open;
         unsent.forEach(open::send);
         unsent.clear();
+        assumeOk();
+    }
+
+    private void assumeOk() {
+        if (skipsAnswer && stream != null) {
+            arrived.add(new byte[] {ServiceRequest.Answer.OK.wireByte()});
+        }
+        deliver();
     }
 
     void carryOut(StreamEffect effect) {
@@ -41,6 +51,11 @@ final class ServiceStream implements SimulatedStream.Listener {
             case StreamEffect.ReceiveAnswer _, StreamEffect.ReceiveFrame _ -> {
                 expecting = true;
                 deliver();
+            }
+            case StreamEffect.AssumeOk _ -> {
+                expecting = true;
+                skipsAnswer = true;
+                assumeOk();
             }
             case StreamEffect.Finish _ -> finish();
             case StreamEffect.Break it -> {
@@ -84,7 +99,10 @@ final class ServiceStream implements SimulatedStream.Listener {
 
     @Override
     public void message(byte[] message) {
-        arrived.add(message);
+        if (!skipsAnswer) {
+            arrived.add(message);
+        }
+        skipsAnswer = false;
         deliver();
     }
 

@@ -18,7 +18,7 @@ public record Carrier(long drainAtNanos, List<NodeId> relays) {
         relays = List.copyOf(relays);
     }
 
-    boolean drains() {
+    public boolean drains() {
         return drainAtNanos != Long.MAX_VALUE && drainAtNanos - System.nanoTime() <= 0;
     }
 }

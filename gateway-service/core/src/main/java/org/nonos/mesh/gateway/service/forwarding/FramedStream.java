@@ -9,6 +9,7 @@ public final class FramedStream implements ByteStream {
     private final ByteStream stream;
     private byte[] ahead = new byte[0];
     private int consumed;
+    private int skipped;
 
     public FramedStream(ByteStream stream) {
         this.stream = stream;
@@ -48,10 +49,16 @@ public final class FramedStream implements ByteStream {
         }
     }
 
+    /** The next {@link #frame} begins one byte later. Does not wait for that byte. */
+    public void skipByteBeforeFrame() {
+        skipped = 1;
+    }
+
     /** @param maxBytes a longer frame is a failure, told before it is read */
     public byte[] frame(int maxBytes, long deadlineNanos) throws StreamFailure {
-        byte[] length = exactly(2, deadlineNanos);
-        int count = (length[0] & 0xff) << 8 | (length[1] & 0xff);
+        byte[] length = exactly(skipped + 2, deadlineNanos);
+        int count = (length[skipped] & 0xff) << 8 | (length[skipped + 1] & 0xff);
+        skipped = 0;
         if (count > maxBytes) {
             throw new StreamFailure(EndReason.PROTOCOL, "the far end sent a message that is too long");
         }

@@ -56,6 +56,7 @@ public final class SharedCircuits {
         final CompletableFuture<Circuit> circuit = new CompletableFuture<>();
         int streams;
         boolean asked;
+        boolean used;
         boolean broken;
         /** A stream on it waited in vain. */
         boolean silent;
@@ -100,7 +101,8 @@ public final class SharedCircuits {
     }
 
     /**
-     * Opens a stream to a service of the destination; a circuit that has died is replaced once.
+     * Opens a stream to a service of the destination; a circuit that has died is replaced once. On a circuit
+     * that was built for it, the stream is returned before the far node has answered.
      *
      * @param avoid relays that a new circuit shares only where there is no other way
      */
@@ -125,7 +127,9 @@ public final class SharedCircuits {
                 MeshStream stream = MeshStream.open(
                         loop, circuit.handle(), service, circuit.carrier(), reason -> giveBack(share, reason));
                 try {
-                    stream.awaitConnected(deadlineNanos);
+                    if (!isFirstUse(share)) {
+                        stream.awaitConnected(deadlineNanos);
+                    }
                     return stream;
                 } catch (StreamFailure e) {
                     // Whatever the reason: a circuit on which a stream could not be opened serves nobody else.
@@ -143,6 +147,30 @@ public final class SharedCircuits {
                 }
             }
         }
+    }
+
+    /** Builds the circuit for a stream that will be opened soon. */
+    public void prepare(Key key, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
+        Share share = take(key, 0);
+        try {
+            circuit(share, key, avoid, deadlineNanos);
+        } catch (NoCircuit e) {
+            breakOff(share);
+            throw e.failure;
+        } finally {
+            giveBack(share, EndReason.DONE);
+        }
+    }
+
+    /** A general circuit may come from routing's pool, and have died there. */
+    private synchronized boolean isFirstUse(Share share) {
+        boolean first = !share.used && share.key.purpose() != CircuitPurpose.GENERAL;
+        share.used = true;
+        return first;
+    }
+
+    public SharedCircuitLimits limits() {
+        return limits;
     }
 
     private synchronized long lastShare() {

@@ -58,7 +58,7 @@ final class StreamPipe implements StreamSide {
 
     @Override
     public void connected() {
-        // Leave to write follows it.
+        // Only leave to write matters.
     }
 
     @Override

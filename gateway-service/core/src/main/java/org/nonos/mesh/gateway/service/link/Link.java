@@ -49,6 +49,11 @@ public interface Link {
     /** From now on few cells wait between the forwarding plane and the wire, where the plane cannot order them. */
     default void keepQueueShort() {}
 
+    /** Whether the kernel has refused BBR for it. */
+    default boolean lacksBbr() {
+        return false;
+    }
+
     /** Bytes accepted and not yet handed to the socket. */
     long queuedBytes();
 

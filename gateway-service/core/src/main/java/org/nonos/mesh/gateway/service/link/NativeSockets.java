@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.link;
 
 import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
@@ -13,6 +14,9 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.IntegerUnixChannelOption;
+import io.netty.channel.unix.RawUnixChannelOption;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * What sockets on the plane's threads are made of: Linux's epoll without the JDK's selector in between, or that selector
@@ -23,7 +27,23 @@ public final class NativeSockets {
     private static final boolean EPOLL = Epoll.isAvailable();
     private static final ChannelOption<Integer> REUSE_PORT = new IntegerUnixChannelOption("SO_REUSEPORT", 1, 15);
 
+    private static final String BBR = "bbr";
+    private static final ChannelOption<ByteBuffer> CONGESTION_CONTROL =
+            new RawUnixChannelOption("TCP_CONGESTION", 6, 13, BBR.length());
+
     private NativeSockets() {}
+
+    /** False where Linux refuses: it lacks BBR, or does not let this process choose it. Other systems are not asked. */
+    static boolean requestBbr(Channel channel) {
+        try {
+            if (channel instanceof EpollSocketChannel) {
+                channel.config().setOption(CONGESTION_CONTROL, StandardCharsets.US_ASCII.encode(BBR));
+            }
+            return true;
+        } catch (ChannelException e) {
+            return !channel.isActive();
+        }
+    }
 
     public static IoHandlerFactory handlers() {
         return EPOLL ? EpollRegistrations::new : NioIoHandler.newFactory();

@@ -40,7 +40,7 @@ final class NettyLink implements Link {
 
     private static final long CELL_BYTES_LOW = 256 * 1024;
 
-    /** Both of them on a link that carries fares, and what may lie unsent in its socket. */
+    /** Both of them on a link that leaves this machine or carries fares, and what may lie unsent in its socket. */
     private static final int SHORT_QUEUE_BYTES = 32 * 1024;
 
     /** A link that is so far behind the bandwidth cap drops what can be asked for again. */
@@ -75,6 +75,7 @@ final class NettyLink implements Link {
     private volatile boolean used;
     private volatile boolean capped;
     private volatile boolean shortQueue;
+    private volatile boolean lacksBbr;
     private volatile long bestBytesPerSecond;
     private boolean pausedForCells;
     private boolean pausedForRate;
@@ -325,7 +326,23 @@ final class NettyLink implements Link {
         channel.config().setAutoRead(!pausedForCells && !pausedForRate);
     }
 
+    private boolean leavesMachine() {
+        return channel.remoteAddress() instanceof InetSocketAddress remote
+                && carrier.isEmpty()
+                && !remote.getAddress().isLoopbackAddress();
+    }
+
+    @Override
+    public boolean lacksBbr() {
+        return lacksBbr;
+    }
+
     void startPinging(LongSupplier heardAtMillis) {
+        if (leavesMachine()) {
+            // Only now: a route's own congestion control replaces one that is set before the connection stands.
+            lacksBbr = !NativeSockets.requestBbr(channel);
+            keepQueueShort();
+        }
         send(new Frame(Layer.GATEWAY, LinkMessage.RESTS.wireNumber(), new byte[0]));
         askTime();
         ping();

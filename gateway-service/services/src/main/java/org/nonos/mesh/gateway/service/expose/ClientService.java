@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
@@ -42,18 +41,19 @@ final class ClientService implements EffectHandler<ClientEffect>, AutoCloseable 
     }
 
     /** Blocks; the parameters are those of {@link ClientInput.Connect}. */
-    ByteStream connect(
+    RendezvousPool.Made connect(
             ServiceAddress address, ClientKey key, int port, String isolation, Set<NodeId> avoid, long deadlineNanos)
             throws StreamFailure {
         long patienceMillis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime()));
         CompletableFuture<ConnectResult> result = loop.ask(
-                ask -> new ClientInput.Connect(address, key, port, isolation, Set.copyOf(avoid), patienceMillis, ask),
+                ask -> new ClientInput.Connect(
+                        address, key, port, isolation, Set.copyOf(avoid), patienceMillis, true, ask),
                 patienceMillis + GRACE_MILLIS);
-        CompletableFuture<ByteStream> stream = result.thenCompose(this::take);
+        CompletableFuture<RendezvousPool.Made> stream = result.thenCompose(this::take);
         try {
             return stream.get();
         } catch (InterruptedException e) {
-            stream.thenAccept(late -> late.fail(EndReason.FAILED));
+            stream.thenAccept(late -> late.records().fail(EndReason.FAILED));
             Thread.currentThread().interrupt();
             throw new StreamFailure(EndReason.FAILED, "this node is stopping");
         } catch (ExecutionException e) {
@@ -67,10 +67,12 @@ final class ClientService implements EffectHandler<ClientEffect>, AutoCloseable 
         }
     }
 
-    private CompletableFuture<ByteStream> take(ConnectResult result) {
+    private CompletableFuture<RendezvousPool.Made> take(ConnectResult result) {
         return switch (result) {
             case ConnectResult.Connected it ->
-                streams.release(it.stream()).thenApply(stream -> new SealedStream(stream, it.keys()));
+                streams.release(it.stream())
+                        .thenApply(stream ->
+                                new RendezvousPool.Made(new SealedStream(stream, it.keys()), it.multiplexed()));
             case RequestFailure it -> CompletableFuture.failedFuture(new StreamFailure(it.reason(), it.sentence()));
         };
     }
@@ -79,6 +81,7 @@ final class ClientService implements EffectHandler<ClientEffect>, AutoCloseable 
     public void carryOut(ClientEffect effect) {
         switch (effect) {
             case RequestEffect.Open it -> streams.open(it.stream(), () -> dialer.open(it));
+            case ClientEffect.Prepare it -> CoreStream.THREADS.execute(() -> dialer.prepare(it));
             case StreamEffect it -> streams.carryOut(it);
             case ClientEffect.Concluded it -> {
                 if (!it.deliver() && it.answer() instanceof ConnectResult.Connected unwanted) {

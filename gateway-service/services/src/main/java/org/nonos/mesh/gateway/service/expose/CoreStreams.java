@@ -9,6 +9,7 @@ import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.FramedStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.rendezvous.ServiceRequest;
 import org.nonos.mesh.rendezvous.StreamEffect;
 import org.nonos.mesh.rendezvous.StreamEvent;
 
@@ -53,6 +54,11 @@ final class CoreStreams {
                 stream.receive(from -> received(number, from.exactly(1, Long.MAX_VALUE)));
             case StreamEffect.ReceiveFrame(long ignored, int maxBytes) ->
                 stream.receive(from -> received(number, from.frame(maxBytes, Long.MAX_VALUE)));
+            case StreamEffect.AssumeOk _ ->
+                stream.send(to -> {
+                    to.skipByteBeforeFrame();
+                    received(number, new byte[] {ServiceRequest.Answer.OK.wireByte()});
+                });
             case StreamEffect.Finish(long ignored) -> {
                 streams.remove(number);
                 stream.send(FramedStream::finish);

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.expose;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.FramedStream;
@@ -27,14 +28,30 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
 
     private final StreamDialer dialer;
     private final LocalTarget targets;
+    private final IdleRendezvous idle;
+    /** A thread serves each channel, and opening one costs a client next to nothing. */
+    private final Semaphore channels;
+
     private final CoreStreams streams;
     private final LayerLoop<HostInput, HostEffect> loop;
     private final Map<String, Hosted> hosted = new ConcurrentHashMap<>();
 
     /** @param handler takes the streams of a feature's service, which has no target port */
-    private record Hosted(String address, Reachability reachability, Optional<Consumer<ByteStream>> handler) {}
+    private record Hosted(
+            ExposedService service,
+            String address,
+            Reachability reachability,
+            Optional<Consumer<ByteStream>> handler) {}
 
-    HostService(HostCore core, CoreRunner runner, StreamDialer dialer, LocalTarget targets) {
+    HostService(
+            HostCore core,
+            CoreRunner runner,
+            StreamDialer dialer,
+            LocalTarget targets,
+            IdleRendezvous idle,
+            int maxChannels) {
+        this.idle = idle;
+        this.channels = new Semaphore(maxChannels);
         this.dialer = dialer;
         this.targets = targets;
         this.streams = new CoreStreams(this::tell);
@@ -48,8 +65,9 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
     void expose(ExposedService service, IdentityKey key, Optional<Consumer<ByteStream>> handler) {
         hosted.put(
                 service.id(),
-                new Hosted(ServiceKeys.address(key).text(), new Reachability(service.id(), 0, 0), handler));
-        tell(new HostInput.Expose(service, key));
+                new Hosted(service, ServiceKeys.address(key).text(), new Reachability(service.id(), 0, 0), handler));
+        // A feature's streams have no flow control of their own, which channels need.
+        tell(new HostInput.Expose(service, key, handler.isEmpty()));
     }
 
     void withdraw(String id) {
@@ -88,25 +106,49 @@ final class HostService implements EffectHandler<HostEffect>, AutoCloseable {
             case HostEffect.Serve it ->
                 streams.release(it.stream()).thenAccept(stream -> CoreStream.THREADS.execute(() -> serve(stream, it)));
             case Reachability it ->
-                hosted.computeIfPresent(it.id(), (id, old) -> new Hosted(old.address(), it, old.handler()));
+                hosted.computeIfPresent(
+                        it.id(), (id, old) -> new Hosted(old.service(), old.address(), it, old.handler()));
             case HostEffect.Setback it ->
                 LOG.debug("{}: {}", it.what(), it.why().sentence());
         }
     }
 
     private void serve(FramedStream stream, HostEffect.Serve client) {
-        SealedStream sealed = new SealedStream(stream, client.keys());
+        ByteStream records = new SealedStream(stream, client.keys());
+        ByteStream sealed = client.multiplexed()
+                ? new SharedRendezvous(
+                                records, Optional.of((port, channel) -> accept(client.service(), port, channel)), idle)
+                        .start()
+                : records;
         Hosted entry = hosted.get(client.service().id());
         if (entry == null) {
             LocalTarget.refuse(sealed);
         } else {
-            entry.handler().ifPresentOrElse(handler -> handler.accept(sealed), () -> forward(sealed, client));
+            entry.handler()
+                    .ifPresentOrElse(
+                            handler -> handler.accept(sealed),
+                            () -> forward(sealed, client.service(), client.purpose()));
         }
     }
 
-    private void forward(SealedStream sealed, HostEffect.Serve client) {
-        ExposedService service = client.service();
-        switch (client.purpose()) {
+    /** Not once the service is withdrawn, or has other clients. */
+    private boolean accept(ExposedService service, int port, ByteStream channel) {
+        Hosted entry = hosted.get(service.id());
+        if (entry == null || !entry.service().equals(service) || !channels.tryAcquire()) {
+            return false;
+        }
+        CoreStream.THREADS.execute(() -> {
+            try {
+                forward(channel, service, HostEffect.Purpose.of(port, service));
+            } finally {
+                channels.release();
+            }
+        });
+        return true;
+    }
+
+    private void forward(ByteStream sealed, ExposedService service, HostEffect.Purpose purpose) {
+        switch (purpose) {
             case CONNECTION -> targets.open(sealed, service.id(), service.targetPort());
             case FURTHER_LEG -> targets.join(sealed, service.id());
             case UNKNOWN_PORT -> LocalTarget.refuse(sealed);

@@ -42,6 +42,9 @@ public final class OnionServices implements AutoCloseable {
     private final HostService host;
     private final ClientService client;
     private final LocalTarget targets;
+    private final IdleRendezvous idleHosted;
+    private final IdleRendezvous idleVisited;
+    private final RendezvousPool pool;
 
     /**
      * @param realmTag what all nodes of the realm share
@@ -58,6 +61,9 @@ public final class OnionServices implements AutoCloseable {
             CoreRunner runner,
             SecureRandom random) {
         this.identity = identity;
+        this.idleHosted = new IdleRendezvous(circuits.limits());
+        this.idleVisited = new IdleRendezvous(circuits.limits());
+        this.pool = new RendezvousPool(idleVisited);
         this.relay = new RelayService(
                 new RelayCore(
                         identity.nodeId(),
@@ -68,7 +74,13 @@ public final class OnionServices implements AutoCloseable {
                 runner);
         StreamDialer dialer = new StreamDialer(circuits, relay::accept);
         this.targets = new LocalTarget(limits.maxServiceConnections(), streams, loop);
-        this.host = new HostService(new HostCore(identity.nodeId(), realmTag, random), runner, dialer, targets);
+        this.host = new HostService(
+                new HostCore(identity.nodeId(), realmTag, random),
+                runner,
+                dialer,
+                targets,
+                idleHosted,
+                2 * limits.maxServiceConnections());
         this.client = new ClientService(new ClientCore(identity.nodeId(), realmTag, random), runner, dialer);
         this.nodes = new MeshNodes(
                 identity.nodeId(),
@@ -126,6 +138,8 @@ public final class OnionServices implements AutoCloseable {
 
     /** Every few seconds, so that hosted services hear of nodes that come and go. Returns at once. */
     public void maintain() {
+        idleHosted.sweep();
+        idleVisited.sweep();
         if (host.hostsAny()) {
             nodes.refresh();
         }
@@ -145,11 +159,13 @@ public final class OnionServices implements AutoCloseable {
 
     // Others'
 
-    /** Blocks until a rendezvous stands. */
+    /** Blocks until the service has answered, over a standing rendezvous or a new one. */
     public ByteStream connect(ServiceAddress address, int port, String isolation, Set<NodeId> avoid, long deadlineNanos)
             throws StreamFailure {
-        nodes.update();
-        return client.connect(address, clientKey(address), port, isolation, avoid, deadlineNanos);
+        return pool.connect(new RendezvousPool.Key(address.key(), isolation), port, deadlineNanos, () -> {
+            nodes.update();
+            return client.connect(address, clientKey(address), port, isolation, avoid, deadlineNanos);
+        });
     }
 
     /** By which this node shows itself to that service alone. */

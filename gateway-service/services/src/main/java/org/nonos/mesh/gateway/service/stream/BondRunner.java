@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.stream;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -11,6 +12,7 @@ import org.nonos.mesh.gateway.stream.BondInput;
 import org.nonos.mesh.gateway.stream.BondMessage;
 import org.nonos.mesh.gateway.stream.BondedStream;
 import org.nonos.mesh.gateway.stream.Slice;
+import org.nonos.mesh.gateway.stream.StreamLimits;
 import org.nonos.mesh.onion.cell.EndReason;
 
 /** Runs one {@link BondedStream} under its lock, on whichever thread brings an input, and carries out what it wants of its legs. */
@@ -151,6 +153,8 @@ final class BondRunner {
             case BondEffect.Deliver(Slice bytes) -> delivery.add(bytes);
             case BondEffect.DeliverEnd() -> delivery.heardEnd();
             case BondEffect.OpenLeg() -> opener.accept(pumps.vacancy());
+            case BondEffect.TryPath(int trial) ->
+                opener.accept(new LegPumps.Vacancy(StreamLimits.MAX_LEGS + trial, Set.of()));
             case BondEffect.CloseLeg(int leg) -> pumps.close(leg);
             case BondEffect.DropLeg(int leg) -> pumps.drop(leg, EndReason.TIMEOUT);
             case BondEffect.Over _ -> {

@@ -112,8 +112,10 @@ public final class ReadTable {
         ChunkFetcher fetcher = fetcherOf(zone);
         return zone.content()
                 .files()
-                .map(files ->
-                        new BrowsedZone(files, work -> withSource(zone, new ReadAhead(fetcher, chunksAhead), work)));
+                .map(files -> new BrowsedZone(
+                        files,
+                        work -> withSource(zone, new ReadAhead(fetcher, chunksAhead), work),
+                        context.executor()));
     }
 
     private ChunkFetcher fetcherOf(FoundZone zone) {

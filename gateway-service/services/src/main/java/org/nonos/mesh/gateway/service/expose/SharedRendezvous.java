@@ -1,0 +1,265 @@
+package org.nonos.mesh.gateway.service.expose;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.nonos.mesh.gateway.multiplex.MultiplexChannel;
+import org.nonos.mesh.gateway.multiplex.Multiplexer;
+import org.nonos.mesh.gateway.service.forwarding.ByteStream;
+import org.nonos.mesh.gateway.service.forwarding.Carrier;
+import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
+import org.nonos.mesh.onion.cell.EndReason;
+
+/** Runs a {@link Multiplexer} over a rendezvous on two virtual threads, and gives its channels out as streams. */
+final class SharedRendezvous implements Multiplexer.Listener {
+
+    /** A channel that times out ends all others too if nothing has arrived for this long. */
+    private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The service's side. Called under the lock: it must not block. */
+    interface Acceptor {
+        /** False sends the client to a new rendezvous. */
+        boolean accept(int port, ByteStream stream);
+    }
+
+    private final ByteStream records;
+    private final Optional<Acceptor> acceptor;
+    private final IdleRendezvous idle;
+    private final Multiplexer multiplexer;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition sendable = lock.newCondition();
+    private final Map<MultiplexChannel, ChannelStream> streams = new HashMap<>();
+    private final Queue<ChannelStream> full = new ArrayDeque<>();
+    private volatile long heardAtNanos = System.nanoTime();
+    private boolean closed;
+
+    /**
+     * @param records each read and each write is one record
+     * @param acceptor empty for the client
+     */
+    SharedRendezvous(ByteStream records, Optional<Acceptor> acceptor, IdleRendezvous idle) {
+        this.records = records;
+        this.acceptor = acceptor;
+        this.idle = idle;
+        this.multiplexer = new Multiplexer(acceptor.isEmpty(), this);
+    }
+
+    /** Returns the connection for which the rendezvous was made. */
+    ByteStream start() {
+        ByteStream first = add(multiplexer.first());
+        run(this::send);
+        run(this::receive);
+        return first;
+    }
+
+    /** Blocks until the service has accepted. Empty if a new rendezvous is needed. */
+    Optional<ByteStream> open(int port, long deadlineNanos) {
+        ChannelStream stream = locked(() -> closed || records.carrier().drains()
+                        ? Optional.<ChannelStream>empty()
+                        : multiplexer.open(port).map(this::add))
+                .orElse(null);
+        if (stream == null) {
+            return Optional.empty();
+        }
+        try {
+            return stream.when(stream.channel::isAnswered, deadlineNanos, () -> Optional.of(stream));
+        } catch (StreamFailure e) {
+            stream.fail(e.reason());
+            return Optional.empty();
+        }
+    }
+
+    private ChannelStream add(MultiplexChannel channel) {
+        idle.remove(this);
+        return streams.computeIfAbsent(channel, ChannelStream::new);
+    }
+
+    @Override
+    public void opened(MultiplexChannel channel) {
+        ByteStream stream = add(channel);
+        if (!records.carrier().drains() && acceptor.orElseThrow().accept(channel.port(), stream)) {
+            channel.accept();
+        } else {
+            stream.fail(EndReason.FAILED);
+        }
+    }
+
+    @Override
+    public void changed(MultiplexChannel channel) {
+        ChannelStream stream = streams.get(channel);
+        if (stream == null) {
+            return;
+        }
+        stream.changed.signalAll();
+        if (channel.isFull() && !full.contains(stream)) {
+            full.add(stream);
+        }
+        if (channel.isOver()) {
+            forget(channel);
+        }
+    }
+
+    private void forget(MultiplexChannel channel) {
+        if (streams.remove(channel) != null && streams.isEmpty() && !closed) {
+            idle.add(this);
+        }
+    }
+
+    private interface Step {
+        /** False after the last. */
+        boolean next() throws StreamFailure;
+    }
+
+    private void run(Step step) {
+        CoreStream.THREADS.execute(() -> {
+            try {
+                while (step.next()) {}
+            } catch (StreamFailure e) {
+                // The channels' users learn of it.
+            } finally {
+                close(EndReason.FAILED);
+            }
+        });
+    }
+
+    private boolean send() throws StreamFailure {
+        byte[] text = locked(() -> {
+            while (!closed && !multiplexer.hasRecord()) {
+                sendable.awaitUninterruptibly();
+            }
+            return closed ? new byte[0] : multiplexer.nextRecord(System.nanoTime() / 1_000);
+        });
+        records.write(text, 0, text.length);
+        return text.length > 0;
+    }
+
+    private boolean receive() throws StreamFailure {
+        byte[] text = records.read(Long.MAX_VALUE);
+        heardAtNanos = System.nanoTime();
+        return locked(() -> {
+            for (ChannelStream slow = full.poll(); slow != null; slow = full.poll()) {
+                while (slow.channel.isFull() && !slow.channel.isOver()) {
+                    slow.changed.awaitUninterruptibly();
+                }
+            }
+            return !closed && multiplexer.receive(text, heardAtNanos / 1_000);
+        });
+    }
+
+    private <T> T locked(Supplier<T> work) {
+        lock.lock();
+        try {
+            return work.get();
+        } finally {
+            unlock();
+        }
+    }
+
+    private void change(Runnable work) {
+        locked(() -> {
+            work.run();
+            return true;
+        });
+    }
+
+    private void unlock() {
+        if (closed || multiplexer.hasRecord()) {
+            sendable.signal();
+        }
+        lock.unlock();
+    }
+
+    void closeIfIdle() {
+        if (locked(() -> closed |= streams.isEmpty())) {
+            close(EndReason.FAILED);
+        }
+    }
+
+    private void close(EndReason reason) {
+        records.fail(reason);
+        change(() -> {
+            closed = true;
+            multiplexer.breakOff();
+            idle.remove(this);
+        });
+    }
+
+    private final class ChannelStream implements ByteStream {
+        private final MultiplexChannel channel;
+        private final Condition changed = lock.newCondition();
+
+        ChannelStream(MultiplexChannel channel) {
+            this.channel = channel;
+        }
+
+        <T> T when(BooleanSupplier ready, long deadlineNanos, Supplier<T> work) throws StreamFailure {
+            lock.lock();
+            try {
+                while (!ready.getAsBoolean()) {
+                    if (channel.isBroken()) {
+                        throw new StreamFailure(EndReason.FAILED, "the stream was broken off");
+                    }
+                    if (deadlineNanos == Long.MAX_VALUE) {
+                        changed.await();
+                    } else if (changed.awaitNanos(deadlineNanos - System.nanoTime()) <= 0 && !ready.getAsBoolean()) {
+                        throw new StreamFailure(EndReason.TIMEOUT, "the service did not answer in time");
+                    }
+                }
+                return work.get();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new StreamFailure(EndReason.FAILED, "this node is stopping");
+            } finally {
+                unlock();
+            }
+        }
+
+        @Override
+        public Carrier carrier() {
+            return records.carrier();
+        }
+
+        @Override
+        public byte[] read(long deadlineNanos) throws StreamFailure {
+            return when(channel::isReadable, deadlineNanos, () -> {
+                changed.signalAll();
+                return channel.read();
+            });
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws StreamFailure {
+            byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
+            when(() -> channel.hasRoom() && !channel.isBroken(), Long.MAX_VALUE, () -> {
+                channel.write(copy);
+                return true;
+            });
+        }
+
+        @Override
+        public void finish() {
+            change(channel::finish);
+        }
+
+        @Override
+        public void fail(EndReason reason) {
+            if (reason == EndReason.TIMEOUT && System.nanoTime() - heardAtNanos >= SILENT_NANOS) {
+                close(reason);
+            }
+            change(() -> {
+                channel.reset();
+                // Not only once RESET is sent: the other end may keep the window shut.
+                forget(channel);
+                changed.signalAll();
+            });
+        }
+    }
+}

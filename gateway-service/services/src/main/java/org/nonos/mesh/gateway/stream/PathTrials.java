@@ -1,0 +1,56 @@
+package org.nonos.mesh.gateway.stream;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Moves a stream of one leg away from a slow path: a second leg runs beside the first for a while, and the one that
+ * carries less is retired. The thresholds are the same on every node, so they tell a server nothing about its visitor.
+ */
+final class PathTrials {
+
+    /** The slow line may be an end's own, and a server can feign one to make its visitor build circuits. */
+    private static final int MAX_TRIALS = 2;
+
+    private static final long PERIOD_MICROS = 3_000_000;
+    private static final long MIN_BULK_BYTES = 300_000;
+    private static final long MAX_SLOW_BYTES = 3_000_000;
+    /** Without a queue it is the program that sends slowly. */
+    private static final long MIN_QUEUE_MICROS = 200_000;
+
+    private final LegTable legs;
+    private List<StreamLeg> watched = List.of();
+    private long sinceMicros;
+    private int trials;
+
+    PathTrials(LegTable legs) {
+        this.legs = legs;
+    }
+
+    /** The trial that is to begin now. Not to be called while a leg is being opened. */
+    Optional<BondEffect.TryPath> tick(long nowMicros) {
+        List<StreamLeg> fresh = legs.all().stream()
+                .filter(leg -> !leg.retiring && !leg.draining)
+                .toList();
+        boolean same = fresh.equals(watched);
+        if (same && nowMicros - sinceMicros < PERIOD_MICROS) {
+            return Optional.empty();
+        }
+        boolean begins = same && fresh.size() == 1 && trials < MAX_TRIALS && isSlow(fresh.getFirst());
+        if (same && fresh.size() > 1) {
+            legs.retire(Collections.min(fresh, Comparator.comparingLong(leg -> leg.carriedBytes)));
+        }
+        fresh.forEach(leg -> leg.carriedBytes = 0);
+        watched = fresh;
+        sinceMicros = nowMicros;
+        return begins ? Optional.of(new BondEffect.TryPath(++trials)) : Optional.empty();
+    }
+
+    private static boolean isSlow(StreamLeg leg) {
+        return leg.carriedBytes >= MIN_BULK_BYTES
+                && leg.carriedBytes < MAX_SLOW_BYTES
+                && leg.queueMicros() >= MIN_QUEUE_MICROS;
+    }
+}
