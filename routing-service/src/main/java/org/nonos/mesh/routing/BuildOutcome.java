@@ -12,6 +12,13 @@ sealed interface BuildOutcome {
 
     record Built(OriginCircuit circuit, Optional<CircuitRequest> request) implements BuildOutcome {}
 
+    record Stem(CircuitBuild stem) implements BuildOutcome {
+        @Override
+        public Optional<CircuitRequest> request() {
+            return Optional.empty();
+        }
+    }
+
     /**
      * @param at the hop that did not answer as it should
      * @param reason short and countable

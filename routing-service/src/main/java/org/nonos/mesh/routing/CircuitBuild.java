@@ -16,6 +16,9 @@ final class CircuitBuild {
     final Optional<CircuitRequest> request;
 
     final long startedAtMillis;
+    /** Whether it is to wait for one more hop; see {@link CircuitStems}. */
+    boolean isStem;
+
     int hopsDone;
     private int hopsProven;
     /** When the last request went out. */
@@ -34,6 +37,14 @@ final class CircuitBuild {
         this.path = path;
         this.request = request;
         this.startedAtMillis = steadyMillis;
+    }
+
+    /** Goes on from this stem. */
+    CircuitBuild extendedTo(Path whole, CircuitFare paying, CircuitRequest asker, long steadyMillis) {
+        CircuitBuild longer = new CircuitBuild(handle, whole, paying, Optional.of(asker), steadyMillis);
+        longer.hopsDone = hopsDone;
+        longer.hopsProven = hopsProven;
+        return longer;
     }
 
     NodeId nextHop() {

@@ -61,7 +61,17 @@ final class CircuitBuilder {
     /** @param request who waits for the circuit; empty for one that is built ahead */
     Optional<BuildOutcome> start(
             Path path, CircuitFare fare, Optional<CircuitRequest> request, Clocks clocks, Effects<RoutingEffect> out) {
-        CircuitBuild circuit = new CircuitBuild(nextHandle++, path, fare, request, clocks.steadyMillis());
+        return proceed(new CircuitBuild(nextHandle++, path, fare, request, clocks.steadyMillis()), clocks, out);
+    }
+
+    Optional<BuildOutcome> startStem(Path path, Clocks clocks, Effects<RoutingEffect> out) {
+        CircuitBuild stem =
+                new CircuitBuild(nextHandle++, path, CircuitFare.FREE, Optional.empty(), clocks.steadyMillis());
+        stem.isStem = true;
+        return proceed(stem, clocks, out);
+    }
+
+    Optional<BuildOutcome> proceed(CircuitBuild circuit, Clocks clocks, Effects<RoutingEffect> out) {
         byHandle.put(circuit.handle, circuit);
         return askNext(circuit, clocks, out);
     }
@@ -160,6 +170,9 @@ final class CircuitBuilder {
         history.add(true);
         Path path = circuit.path;
         evidence.built(path, clocks);
+        if (circuit.isStem) {
+            return Optional.of(new BuildOutcome.Stem(circuit));
+        }
         out.add(new RoutingEffect.OriginReady(circuit.handle, path, circuit.fare.order()));
         out.add(new RoutingEffect.Built(clocks.steadyMillis() - circuit.startedAtMillis));
         out.add(new RoutingEffect.Event(
@@ -190,7 +203,7 @@ final class CircuitBuilder {
         if (byHandle.isEmpty()) {
             return Optional.empty();
         }
-        return circuits()
+        return byHandle.values().stream()
                 .filter(circuit -> clocks.steadyMillis() - circuit.askedAtMillis >= hopMillis)
                 .findFirst()
                 .flatMap(circuit -> failed(circuit, BuildFailure.of(CircuitEnd.TIMEOUT), true, clocks, out));
@@ -242,8 +255,13 @@ final class CircuitBuilder {
         return byHandle.size();
     }
 
+    long stems() {
+        return byHandle.values().stream().filter(circuit -> circuit.isStem).count();
+    }
+
+    /** Without stems. */
     Stream<CircuitBuild> circuits() {
-        return List.copyOf(byHandle.values()).stream();
+        return List.copyOf(byHandle.values()).stream().filter(circuit -> !circuit.isStem);
     }
 
     BuildHistory history() {

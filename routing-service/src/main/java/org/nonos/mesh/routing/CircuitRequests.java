@@ -34,6 +34,7 @@ final class CircuitRequests {
     private final CircuitPool pool;
     private final CircuitBuilder builder;
     private final SpareDemand spares;
+    private final CircuitStems stems;
     private final Set<CircuitRequest> waiting = new LinkedHashSet<>();
     private boolean lineUp;
     private long bypassedUntilMillis = Long.MIN_VALUE;
@@ -45,7 +46,9 @@ final class CircuitRequests {
             FareMarket market,
             CircuitPool pool,
             CircuitBuilder builder,
-            SpareDemand spares) {
+            SpareDemand spares,
+            CircuitStems stems) {
+        this.stems = stems;
         this.limits = limits;
         this.refusals = refusals;
         this.paths = paths;
@@ -131,7 +134,20 @@ final class CircuitRequests {
         }
         request.attempts++;
         request.building = true;
-        settle(builder.start(path.get(), fare, Optional.of(request), clocks, out), clocks, out);
+        settle(start(request, path.get(), fare, clocks, out), clocks, out);
+    }
+
+    private Optional<BuildOutcome> start(
+            CircuitRequest request, Path drawn, CircuitFare fare, Clocks clocks, Effects<RoutingEffect> out) {
+        if (CircuitStems.serve(request) && drawn.hops().size() == Path.FULL_HOPS + 1) {
+            Optional<CircuitBuild> stem = stems.take(paths.replacingRelaysOf(drawn, request.path.avoid(), clocks));
+            stems.restock(builder.stems(), clocks.steadyMillis());
+            if (stem.isPresent()) {
+                Path whole = stem.get().path.followedBy(List.of(drawn.destination()));
+                return builder.proceed(stem.get().extendedTo(whole, fare, request, clocks.steadyMillis()), clocks, out);
+            }
+        }
+        return builder.start(drawn, fare, Optional.of(request), clocks, out);
     }
 
     /** The gateway then does without a circuit, except for an introduction point. */
@@ -149,7 +165,7 @@ final class CircuitRequests {
     }
 
     private boolean isFull() {
-        return pool.size() + builder.size() >= limits.maxCircuits();
+        return pool.size() + builder.size() + stems.size() >= limits.maxCircuits();
     }
 
     private List<Path> present() {
@@ -173,6 +189,7 @@ final class CircuitRequests {
 
     void closed(RoutingInput.CircuitClosed closed, Clocks clocks, Effects<RoutingEffect> out) {
         pool.closed(closed, out);
+        stems.closed(closed.handle());
         settle(builder.closed(closed, clocks, out), clocks, out);
     }
 
@@ -198,6 +215,7 @@ final class CircuitRequests {
                     served.borrower.answer(Decoded.ok(pool.lend(built.circuit(), served.path, clocks)), out);
                 });
             }
+            case BuildOutcome.Stem(CircuitBuild stem) -> stems.add(stem);
             case BuildOutcome.Failed failed ->
                 request.ifPresentOrElse(
                         again -> tryAgain(again, failed, clocks, out),
@@ -234,6 +252,7 @@ final class CircuitRequests {
     void lineDown() {
         lineUp = false;
         pool.clear();
+        stems.clear();
         builder.clear();
         waiting.forEach(request -> request.building = false);
     }
@@ -254,6 +273,7 @@ final class CircuitRequests {
         expire(clocks.steadyMillis(), out);
         serveWaiting(clocks, out);
         buildSpares(clocks, out);
+        keepStems(clocks, out);
     }
 
     /** When {@link #tick} may have something to do, on the steady clock. */
@@ -261,12 +281,13 @@ final class CircuitRequests {
         if (!waiting.isEmpty() || builder.size() > 0) {
             return steadyMillis;
         }
+        long dueAtMillis = Math.min(pool.dueAtMillis(), stems.dueAtMillis());
         for (NodeId destination : spares.destinations()) {
             if (!hasSpare(destination)) {
-                return Math.min(pool.dueAtMillis(), steadyMillis + SPARE_RETRY_MILLIS);
+                return Math.min(dueAtMillis, steadyMillis + SPARE_RETRY_MILLIS);
             }
         }
-        return pool.dueAtMillis();
+        return dueAtMillis;
     }
 
     private void expire(long steadyMillis, Effects<RoutingEffect> out) {
@@ -293,13 +314,27 @@ final class CircuitRequests {
         }
     }
 
+    private boolean hasRoomAhead() {
+        return lineUp
+                && builder.size() < limits.maxBuilding() / 2
+                && pool.size() + builder.size() + stems.size() < limits.maxCircuits() / 2;
+    }
+
+    private void keepStems(Clocks clocks, Effects<RoutingEffect> out) {
+        stems.expire(clocks.steadyMillis(), out);
+        while (stems.takeDue(clocks.steadyMillis()) && hasRoomAhead()) {
+            paths.chooseStem(
+                            market.fareFor(FareOrder.USUAL, clocks.wallMillis())
+                                    .order()
+                                    .fare(),
+                            clocks)
+                    .ifPresent(path -> settle(builder.startStem(path, clocks, out), clocks, out));
+        }
+    }
+
     private void buildSpares(Clocks clocks, Effects<RoutingEffect> out) {
         for (NodeId destination : spares.due(clocks.steadyMillis())) {
-            boolean room = lineUp
-                    && limits.idlePerDestination() > 0
-                    && builder.size() < limits.maxBuilding() / 2
-                    && pool.size() + builder.size() < limits.maxCircuits() / 2;
-            if (room && !hasSpare(destination)) {
+            if (limits.idlePerDestination() > 0 && hasRoomAhead() && !hasSpare(destination)) {
                 CircuitFare fare = market.fareFor(FareOrder.USUAL, clocks.wallMillis());
                 paths.choose(
                                 PathRequest.single(destination, Set.of()),

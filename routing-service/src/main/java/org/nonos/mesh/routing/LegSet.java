@@ -5,23 +5,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.LegPaths;
+import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
 
 /** Circuits for one transfer, under construction. */
 final class LegSet {
 
-    /** How long a leg that is ready waits for the others. */
+    /** How long the other legs may take once one is ready. */
     private static final long PATIENCE_MILLIS = 2_000;
 
     final RoutingInput.AcquireSet request;
     final List<Leg> legs = new ArrayList<>();
     private final LegPaths paths;
+    private final List<LentCircuit> givenEarly = new ArrayList<>();
     private long firstReadyAtMillis = Long.MAX_VALUE;
 
     LegSet(RoutingInput.AcquireSet request) {
@@ -82,14 +85,30 @@ final class LegSet {
         return waitedEnough || legs.stream().noneMatch(leg -> leg.isOpen() && !(anyReady && hopeless.test(leg)));
     }
 
+    /** Those that are ready, and that the asker does not have yet. */
+    List<LentCircuit> held() {
+        return legs.stream()
+                .flatMap(leg -> leg.lent().stream())
+                .filter(lent -> !givenEarly.contains(lent))
+                .toList();
+    }
+
+    void giveEarly(Effects<RoutingEffect> out) {
+        request.early()
+                .ifPresent(to -> held().forEach(lent -> {
+                    givenEarly.add(lent);
+                    out.add(new RoutingEffect.Acquired(to, Decoded.ok(lent)));
+                }));
+    }
+
     /** @param stands whether a leg that was lent is there still: it may have died while the others were built */
     Decoded<LentSet> answer(Predicate<LentCircuit> stands) {
-        List<LentCircuit> ready =
-                legs.stream().flatMap(leg -> leg.lent().stream()).filter(stands).toList();
-        if (!ready.isEmpty()) {
-            String disjointness =
-                    LegPaths.disjointness(ready.stream().map(LentCircuit::path).toList(), request.legs());
-            return Decoded.ok(new LentSet(ready, disjointness));
+        List<LentCircuit> ready = held().stream().filter(stands).toList();
+        List<Path> all = Stream.concat(givenEarly.stream(), ready.stream())
+                .map(LentCircuit::path)
+                .toList();
+        if (!all.isEmpty()) {
+            return Decoded.ok(new LentSet(ready, LegPaths.disjointness(all, request.legs())));
         }
         return legs.stream()
                 .flatMap(leg -> leg.refusal().stream())

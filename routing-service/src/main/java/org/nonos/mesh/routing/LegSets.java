@@ -44,8 +44,7 @@ final class LegSets {
         LegSet set = byAsk.remove(ask);
         if (set != null) {
             circuits.cancel(set.legs::contains);
-            set.legs.stream()
-                    .flatMap(leg -> leg.lent().stream())
+            set.held()
                     .forEach(lent ->
                             pool.release(new RoutingInput.Release(lent.handle(), CircuitOutcome.WORKED), clocks, out));
         }
@@ -62,6 +61,8 @@ final class LegSets {
                 circuits.cancel(set.legs::contains);
                 out.add(new RoutingEffect.AcquiredSet(
                         set.request.ask(), set.answer(lent -> pool.isLent(lent.handle()))));
+            } else {
+                set.giveEarly(out);
             }
         }
     }

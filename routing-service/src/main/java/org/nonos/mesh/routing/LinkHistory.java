@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing;
 
 import java.util.Map;
+import java.util.Objects;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
@@ -16,6 +17,7 @@ final class LinkHistory {
 
     private Map<NodeId, Best> today = new BoundedMap<>(MAX_PEERS);
     private Map<NodeId, Best> yesterday = Map.of();
+    private final Map<NodeId, Long> probed = new BoundedMap<>(MAX_PEERS);
     private long day;
 
     /** Either figure is 0 where it was not measured. */
@@ -34,11 +36,18 @@ final class LinkHistory {
         today.put(quality.peer(), today.getOrDefault(quality.peer(), Best.NONE).and(now));
     }
 
+    /** A probe's rate replaces the peak, and at once: it shows no transfer. Returns whether it is news. */
+    boolean probed(NodeId peer, long bytesPerSecond) {
+        return bytesPerSecond > 0 && !Objects.equals(probed.put(peer, bytesPerSecond), bytesPerSecond);
+    }
+
     LinkState.Edge edge(NodeId peer, long wallMillis) {
         turnTo(wallMillis);
         Best before = yesterday.getOrDefault(peer, Best.NONE);
         return new LinkState.Edge(
-                peer, before.and(today.getOrDefault(peer, Best.NONE)).rttMicros(), before.bytesPerSecond());
+                peer,
+                before.and(today.getOrDefault(peer, Best.NONE)).rttMicros(),
+                probed.getOrDefault(peer, before.bytesPerSecond()));
     }
 
     private void turnTo(long wallMillis) {

@@ -58,6 +58,15 @@ final class LinkStatePublisher {
         history.measured(quality, wallMillis);
     }
 
+    /** Returns whether a new list is due. */
+    boolean probed(RoutingInput.LinkProbed probe, long steadyMillis) {
+        boolean news = history.probed(probe.peer(), probe.peerRate());
+        if (news) {
+            again(steadyMillis);
+        }
+        return news;
+    }
+
     void linksChanged(long steadyMillis) {
         if (!linksChanged) {
             linksChanged = true;

@@ -40,6 +40,7 @@ final class RollLinePublisher {
     private RollLine.@Nullable OnionKeysHash onionKeys;
     private boolean relays = true;
     private int lowestFare;
+    private final OwnSpeed speed = new OwnSpeed();
     private ZoneRoles zoneRoles = ZoneRoles.NONE;
     private long beganAtMillis = Long.MIN_VALUE;
     private long signingSinceMillis = Long.MIN_VALUE;
@@ -81,6 +82,10 @@ final class RollLinePublisher {
         onionKeys = RollLine.hashOf(publicKey);
     }
 
+    void probed(RoutingInput.LinkProbed probe) {
+        speed.reported(probe);
+    }
+
     void lowestFare(int fare) {
         lowestFare = fare;
     }
@@ -106,7 +111,7 @@ final class RollLinePublisher {
         }
         long minute = Math.clamp(clocks.wallMillis() / MINUTE_MILLIS, 0, 0xffff_ffffL);
         int holds = Math.clamp(upMillis / MINUTE_MILLIS, RollLine.LEAST_MINUTES, RollLine.MOST_MINUTES);
-        RollLine.Claim claim = new RollLine.Claim(minute, holds, relays, 0, keys, endpoint);
+        RollLine.Claim claim = new RollLine.Claim(minute, holds, relays, speed.speedClass(), keys, endpoint);
         if (isDue(claim)) {
             signingSinceMillis = steadyMillis;
             out.add(new RoutingEffect.SignRollLine(claim, lowestFare, zoneRoles));

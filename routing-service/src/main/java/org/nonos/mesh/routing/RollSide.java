@@ -120,6 +120,10 @@ final class RollSide {
         publisher.onionKeys(publicKey);
     }
 
+    void probed(RoutingInput.LinkProbed probe) {
+        publisher.probed(probe);
+    }
+
     void lowestFare(int fare) {
         publisher.lowestFare(fare);
     }

@@ -69,6 +69,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final OwnDoors doors;
     private final CreateResponder responder;
     private final FirstSeen seen;
+    private final Weights weights;
     private final Guards guards;
     private final Vanguards vanguards;
     private final GuardShortage shortage;
@@ -110,7 +111,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.dialler = new RelayDialler(nodes);
         this.records = new PeerRecords(nodes, dialler, limits);
         this.rollSide = new RollSide(self, roll, nodes, records, dialler, random);
-        Weights weights = new Weights(policy, nodes, topology);
+        this.weights = new Weights(policy, nodes, topology);
         this.guards = new Guards(guardPolicy, policy, nodes, seen, weights, random);
         this.shortage = new GuardShortage(guards, nodes);
         this.linkStateNeed = new LinkStateNeed(nodes);
@@ -131,8 +132,15 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.pool = new CircuitPool(limits, paths, spares, evidence);
         CircuitBuilder builder = new CircuitBuilder(
                 nodes, evidence, vanguards, handshake, anchors, keyBytes, limits.hopMillis(), firstHandle);
-        this.circuits =
-                new CircuitRequests(limits, new CircuitRefusals(self, nodes), paths, market, pool, builder, spares);
+        this.circuits = new CircuitRequests(
+                limits,
+                new CircuitRefusals(self, nodes),
+                paths,
+                market,
+                pool,
+                builder,
+                spares,
+                new CircuitStems(limits.idleMillis(), random));
         this.sets = new LegSets(circuits, pool, limits.maxWaiting());
         this.report = new RoutingReport(nodes, topology, guards, pool, builder, circuits);
     }
@@ -189,6 +197,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.OwnRecord _,
                     RoutingInput.Reached _,
                     RoutingInput.LinkQuality _,
+                    RoutingInput.LinkProbed _,
+                    RoutingInput.AskSlowRelays _,
                     RoutingInput.CircuitUse _,
                     RoutingInput.CreateIn _,
                     RoutingInput.DialFailed _,
@@ -255,6 +265,14 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 rollSide.linkDown(down.peer());
                 publisher.linksChanged(clocks.steadyMillis());
             }
+            case RoutingInput.LinkProbed probe -> {
+                rollSide.probed(probe);
+                if (publisher.probed(probe, clocks.steadyMillis())) {
+                    timer.changed();
+                }
+            }
+            case RoutingInput.AskSlowRelays(var ask) ->
+                out.add(new RoutingEffect.SlowRelaysListed(ask, weights.slowRelays(nowMillis)));
             case RoutingInput.LinkQuality quality -> {
                 nodes.quality(quality.peer(), quality.rttMicros(), quality.bytesPerSecond());
                 publisher.measured(quality, clocks.wallMillis());

@@ -84,6 +84,9 @@ public sealed interface RoutingEffect {
     record ZoneNodesListed(Ask<List<ZoneNode>> to, List<ZoneNode> answer)
             implements RoutingEffect, Answered<List<ZoneNode>> {}
 
+    record SlowRelaysListed(Ask<Map<NodeId, Double>> to, Map<NodeId, Double> answer)
+            implements RoutingEffect, Answered<Map<NodeId, Double>> {}
+
     record Market(Ask<List<FareOffer>> to, List<FareOffer> answer)
             implements RoutingEffect, Answered<List<FareOffer>> {}
 

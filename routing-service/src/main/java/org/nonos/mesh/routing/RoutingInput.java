@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
@@ -70,6 +71,12 @@ public sealed interface RoutingInput {
     record OriginDialled(long handle, byte[] record) implements RoutingInput {}
 
     record LinkQuality(NodeId peer, long rttMicros, long bytesPerSecond) implements RoutingInput {}
+
+    /** What a link's rate probes found, in bytes a second; 0 where there was none. */
+    record LinkProbed(NodeId peer, long peerRate, long ownRate) implements RoutingInput {}
+
+    /** Answered with the factor by which each is drawn less often. */
+    record AskSlowRelays(Ask<Map<NodeId, Double>> ask) implements RoutingInput, Question {}
 
     /**
      * @param onionKey both halves of it, as {@link OnionKeys#publicKey} has them; of another length: the node can be no hop
@@ -190,8 +197,21 @@ public sealed interface RoutingInput {
             Set<NodeId> avoid,
             FareOrder fare,
             CircuitPurpose purpose,
-            String hostedService)
+            String hostedService,
+            Optional<Ask<Decoded<LentCircuit>>> early)
             implements RoutingInput {
+
+        /** Answered all at once. Otherwise {@code early} gets the legs that are ready before the rest, and {@code ask} the others. */
+        public AcquireSet(
+                Ask<Decoded<LentSet>> ask,
+                List<NodeId> destinations,
+                int legs,
+                Set<NodeId> avoid,
+                FareOrder fare,
+                CircuitPurpose purpose,
+                String hostedService) {
+            this(ask, destinations, legs, avoid, fare, purpose, hostedService, Optional.empty());
+        }
 
         /** For no service that this node hosts, and so without vanguards. */
         public AcquireSet(

@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** Circuits for one transfer, from node 0. */
@@ -137,6 +139,29 @@ class LegSetTest {
             assertThat(set.legs()).as("seed " + seed).hasSizeGreaterThanOrEqualTo(2);
             assertThat(relays(set)).doesNotContain(id(1 + seed % 7)).doesNotHaveDuplicates();
         }
+    }
+
+    @Test
+    void aLegThatIsReadyNeedNotWaitForOneWhoseDestinationIsSilent() {
+        MiniMesh mesh = new MiniMesh(9, 4);
+        mesh.kill(7);
+        mesh.give(
+                0,
+                new RoutingInput.AcquireSet(
+                        asker(1),
+                        List.of(id(7), id(8)),
+                        2,
+                        Set.of(),
+                        FareOrder.USUAL,
+                        CircuitPurpose.GENERAL,
+                        "",
+                        Optional.of(asker(2))));
+
+        assertThat(mesh.lentTo(2).orElseThrow().path().destination()).isEqualTo(id(8));
+        assertThat(mesh.lentSets(0)).isEmpty();
+        mesh.pass(3_000);
+        assertThat(mesh.lent(0)).hasSize(1);
+        assertThat(mesh.lentSets(0)).containsExactly(new LentSet(List.of(), "1 of 2 legs"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.nonos.mesh.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nonos.mesh.routing.MiniMesh.id;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -94,6 +95,31 @@ class ServiceCircuitsTest {
     }
 
     @Test
+    void relaysThatPeersMeasureAsSlowAreRareInEveryPositionWhateverTheySayThemselves() {
+        mesh = new MiniMesh(9, SEED);
+        Set<NodeId> slow =
+                Set.of(use(0, CircuitPurpose.CLIENT_RENDEZVOUS).path().hops().getFirst(), id(6), id(7));
+        for (int node = 0; node < 9; node++) {
+            for (int peer = 0; peer < 9; peer++) {
+                mesh.give(
+                        node,
+                        new RoutingInput.LinkProbed(
+                                id(peer), slow.contains(id(peer)) ? 500_000 : 4_000_000, 4_000_000));
+            }
+        }
+        mesh.pass(15_000);
+
+        List<List<NodeId>> paths = Stream.generate(() -> join(0)).limit(100).toList();
+
+        // (3/16) / (5 + 3/16) makes 4 in 100, and an even draw 37.
+        assertThat(IntStream.range(0, 3))
+                .allSatisfy(position -> assertThat(paths)
+                        .filteredOn(hops -> slow.contains(hops.get(position)))
+                        .hasSizeLessThan(15));
+        assertThat(paths).anyMatch(hops -> !Collections.disjoint(hops, slow));
+    }
+
+    @Test
     void aHostThatRelaysForNobodyIsNoRelayOfItsOwn() {
         mesh.give(0, new RoutingInput.Reached(List.of(), false));
 
@@ -164,6 +190,36 @@ class ServiceCircuitsTest {
             assertThat(second.path().relays())
                     .doesNotContainAnyElementsOf(first.path().relays());
         }
+    }
+
+    @Test
+    void aVisitorsLaterCircuitsLackOnlyTheirLastHopAndStillSingleOutNobody() {
+        int point = guard() == 1 ? 2 : 1;
+        List<NodeId> seen = new ArrayList<>();
+        int ahead = 0;
+        for (int visit = 0; visit < 100; visit++) {
+            LentCircuit circuit = use(point, CircuitPurpose.DIRECTORY);
+            seen.add(circuit.path().hops().get(2));
+            ahead += wasBegunAhead(circuit) ? 1 : 0;
+            mesh.pass(20_000);
+        }
+
+        assertThat(ahead).isGreaterThan(50);
+        // 20 each, within three standard deviations.
+        assertThat(IntStream.range(0, NODES).filter(node -> node != point))
+                .allSatisfy(node ->
+                        assertThat(Collections.frequency(seen, id(node))).isBetween(8, 32));
+        assertThat(IntStream.range(0, NODES))
+                .noneMatch(node -> wasBegunAhead(use(node, CircuitPurpose.SERVICE_RENDEZVOUS)));
+        mesh.forgetSeen();
+        mesh.pass(2 * MiniMesh.LIMITS.idleMillis());
+        assertThat(mesh.destroyed()).as("unused stems").isNotEmpty();
+        assertThat(mesh.effects(0, RoutingEffect.CreateOrigin.class)).isEmpty();
+    }
+
+    private boolean wasBegunAhead(LentCircuit circuit) {
+        return mesh.effects(0, RoutingEffect.CreateOrigin.class).stream()
+                .noneMatch(create -> create.handle() == circuit.handle());
     }
 
     @Test

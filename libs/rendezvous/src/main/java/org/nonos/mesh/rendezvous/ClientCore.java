@@ -74,6 +74,7 @@ public final class ClientCore implements LayerCore<ClientInput, ClientEffect> {
             case VerifiedRelays verified -> nodes.knowVerified(verified.nodes());
             case ReachableNodes(List<NodeId> others) -> nodes.know(others);
             case ClientInput.NonRelays(Set<NodeId> ids) -> nodes.knowNonRelays(ids);
+            case ClientInput.SlowRelays(Map<NodeId, Double> factors) -> nodes.knowSlow(factors);
             case ClientInput.Tick() -> {
                 requests.expire(now, out);
                 List.copyOf(queues.values()).forEach(queue -> queue.tick(now, out));

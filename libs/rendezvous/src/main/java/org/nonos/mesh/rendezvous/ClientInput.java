@@ -1,5 +1,6 @@
 package org.nonos.mesh.rendezvous;
 
+import java.util.Map;
 import java.util.Set;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -11,6 +12,7 @@ public sealed interface ClientInput
         permits ClientInput.Connect,
                 ClientInput.NonRelays,
                 ClientInput.Tick,
+                ClientInput.SlowRelays,
                 ReachableNodes,
                 VerifiedRelays,
                 StreamEvent {
@@ -64,6 +66,9 @@ public sealed interface ClientInput
 
     /** @param nodes that do not offer to relay, and so are no rendezvous points; this node may be one */
     record NonRelays(Set<NodeId> nodes) implements ClientInput {}
+
+    /** @param factors from 0 to 1, by which each is drawn less often as a rendezvous point */
+    record SlowRelays(Map<NodeId, Double> factors) implements ClientInput {}
 
     /** A few times a second. */
     record Tick() implements ClientInput {}

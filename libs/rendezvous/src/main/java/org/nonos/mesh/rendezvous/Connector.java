@@ -121,11 +121,14 @@ final class Connector implements RendezvousAttempt.Listener {
 
     /** A relay; while there are others, none that was tried and none that introduces. */
     private NodeId draw(List<IntroductionPoint> points) {
+        if (earlyPoint != null
+                && tried.isEmpty()
+                && points.stream().map(IntroductionPoint::node).noneMatch(earlyPoint::equals)) {
+            return earlyPoint;
+        }
         List<NodeId> from = nodes.rendezvousCandidates(
                 random, tried, points.stream().map(IntroductionPoint::node).toList());
-        return earlyPoint != null && tried.isEmpty() && from.contains(earlyPoint)
-                ? earlyPoint
-                : from.get(random.nextInt(from.size()));
+        return nodes.drawBySpeed(from, random);
     }
 
     private void attempt(Approach approach, Clocks now, Effects<ClientEffect> out) {

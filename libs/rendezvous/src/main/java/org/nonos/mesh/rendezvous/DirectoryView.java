@@ -28,6 +28,7 @@ final class DirectoryView {
     private VerifiedNodes verified = VerifiedNodes.NONE;
     private List<NodeId> others = List.of();
     private Set<NodeId> nonRelays = Set.of();
+    private Map<NodeId, Double> slow = Map.of();
 
     private record Place(NodeId blindedKey, ServicePeriod period) {}
 
@@ -82,6 +83,19 @@ final class DirectoryView {
             }
         }
         return candidates;
+    }
+
+    void knowSlow(Map<NodeId, Double> factors) {
+        slow = Map.copyOf(factors);
+    }
+
+    /** A slow candidate takes part only with the chance of its factor. */
+    NodeId drawBySpeed(List<NodeId> candidates, RandomGenerator random) {
+        List<NodeId> kept = candidates.stream()
+                .filter(node -> !slow.containsKey(node) || random.nextDouble() < slow.get(node))
+                .toList();
+        List<NodeId> from = kept.isEmpty() ? candidates : kept;
+        return from.get(random.nextInt(from.size()));
     }
 
     int size() {

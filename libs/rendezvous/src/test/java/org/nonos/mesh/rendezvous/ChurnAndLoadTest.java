@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -150,6 +151,20 @@ class ChurnAndLoadTest {
         assertThat(host.reachability.getLast())
                 .isEqualTo(new HostEffect.Reachability(SERVICE.id(), 3, DescriptorRing.DIRECTORIES));
         assertThat(host.host.streamsHeld()).isEqualTo(3);
+    }
+
+    @Test
+    void slowRelaysAreRarelyRendezvousPoints() {
+        exposeAmong(20);
+        Map<NodeId, Double> slow =
+                mesh.nodes.stream().limit(10).collect(Collectors.toMap(node -> node.id, _ -> 1.0 / 16));
+        visitor.client.loop.tell(new ClientInput.SlowRelays(slow));
+
+        assertAllConnect(40, 500, i -> "visitor" + i);
+
+        assertThat(circuits(Await.class))
+                .filteredOn(route -> slow.containsKey(route.node()))
+                .hasSizeLessThan(8);
     }
 
     @Test

@@ -78,7 +78,7 @@ final class GuardCandidates {
     }
 
     /** The lower one of two. */
-    private static double median(List<Relay> hops, ToDoubleFunction<Relay> figure) {
+    static double median(List<Relay> hops, ToDoubleFunction<Relay> figure) {
         // One node of each network, or a few networks could set the bar.
         Set<Subnet> counted = new HashSet<>();
         double[] sorted = hops.stream()

@@ -24,7 +24,7 @@ import org.nonos.mesh.routing.topology.Relay;
  * them soon (Tor's guard specification; Elahi et al., "Changing of the Guards", WPES 2012).
  *
  * <p>Drawn by weight among {@link GuardCandidates}, kept for 60 to 120 days, tried in the order in which they first
- * served. A guard through which too few circuits are completed falls behind the other primary ones, yet keeps its place:
+ * served. A guard through which too few circuits are completed, or that is slow, falls behind the other primary ones, yet keeps its place:
  * nobody gets us to draw new guards by failing us.
  */
 public final class Guards implements FirstHops {
@@ -35,6 +35,9 @@ public final class Guards implements FirstHops {
     private static final int SAMPLE_IN_SHORTAGE = 20;
 
     private static final double DEMOTE = 0.5;
+    /** The factor of a relay with a quarter of the median rate. */
+    private static final double TOO_SLOW = 0.25;
+
     private static final double LAST_RESORT = 0.3;
     private static final long DAY_MILLIS = 86_400_000;
     private static final long COUNTS_MILLIS = 60_000;
@@ -97,7 +100,7 @@ public final class Guards implements FirstHops {
         if (completion < LAST_RESORT) {
             return 4;
         }
-        return (primary ? 0 : 2) + (completion <= DEMOTE ? 1 : 0);
+        return (primary ? 0 : 2) + (completion <= DEMOTE || weights.speed(guard.id) <= TOO_SLOW ? 1 : 0);
     }
 
     /** In the order of first service, then in that of drawing: the first few are the primary ones. */
@@ -215,7 +218,10 @@ public final class Guards implements FirstHops {
         weights.refresh(nowMillis);
         List<Relay> open = candidates.beside(byId.keySet(), weights, nowMillis);
         if (!open.isEmpty()) {
-            keep(open.get(draw.pick(open, weights::of, weights.branches())).id(), nowMillis);
+            keep(
+                    open.get(draw.pick(open, node -> weights.speed(node.id()) * weights.of(node), weights.branches()))
+                            .id(),
+                    nowMillis);
         }
         return !open.isEmpty();
     }

@@ -64,7 +64,7 @@ public final class LegPaths {
             PathConstraints distinctFirst = wanted.startingApartFrom(
                     others().map(other -> other.hops().getFirst()).collect(Collectors.toSet()));
             PathConstraints disjoint = distinctFirst.avoidingToo(taken());
-            PathConstraints roomy = disjoint.sparing(new HashSet<>(guards));
+            PathConstraints roomy = most == 1 ? disjoint : disjoint.sparing(new HashSet<>(guards));
             Optional<Path> best = find.apply(NONE)
                     .flatMap(least -> Stream.of(roomy, disjoint, distinctFirst)
                             .flatMap(constraints -> find.apply(constraints).stream())

@@ -3,6 +3,7 @@ package org.nonos.mesh.routing.path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /**
@@ -33,6 +34,12 @@ public record Path(List<NodeId> hops, boolean reduced, String anonymity) {
     private static boolean turnsBack(List<NodeId> hops) {
         return IntStream.range(1, hops.size())
                 .anyMatch(i -> hops.subList(Math.max(0, i - 2), i).contains(hops.get(i)));
+    }
+
+    /** A full path, with more hops. */
+    public Path followedBy(List<NodeId> tail) {
+        List<NodeId> all = Stream.concat(hops.stream(), tail.stream()).toList();
+        return new Path(all, reduced, reduced ? anonymity : all.size() + " hops");
     }
 
     public NodeId destination() {

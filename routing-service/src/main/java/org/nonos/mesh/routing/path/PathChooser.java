@@ -179,7 +179,7 @@ public final class PathChooser {
         return topology;
     }
 
-    /** A quarter of the middle hops are drawn whatever their weight. */
+    /** A quarter of the middle hops are drawn whatever their trust. */
     Relay pickMiddle(List<Relay> candidates, int fare) {
         return pickMiddle(taking(fare, candidates, weights::of), weights::of);
     }
@@ -214,8 +214,8 @@ public final class PathChooser {
     }
 
     private double[] chances(List<Relay> candidates, ToDoubleFunction<Relay> weight) {
-        double[] even = draw.chances(candidates, _ -> 1.0, weights.branches());
-        double[] weighed = draw.chances(candidates, weight, weights.branches());
+        double[] even = draw.chances(candidates, bySpeed(_ -> 1.0), weights.branches());
+        double[] weighed = draw.chances(candidates, bySpeed(weight), weights.branches());
         double share = policy.unbiasedMiddleShare();
         return IntStream.range(0, even.length)
                 .mapToDouble(i -> share * even[i] + (1 - share) * weighed[i])
@@ -234,7 +234,7 @@ public final class PathChooser {
 
     private Relay pickMiddle(List<Relay> candidates, ToDoubleFunction<Relay> weight) {
         boolean unbiased = random.nextDouble() < policy.unbiasedMiddleShare();
-        return candidates.get(draw.pick(candidates, unbiased ? node -> 1.0 : weight, weights.branches()));
+        return candidates.get(draw.pick(candidates, bySpeed(unbiased ? node -> 1.0 : weight), weights.branches()));
     }
 
     /** A new list, in an order that no weight has a part in. */
@@ -245,6 +245,26 @@ public final class PathChooser {
         List<Relay> order = new ArrayList<>(candidates);
         Collections.shuffle(order, random);
         return order;
+    }
+
+    private ToDoubleFunction<Relay> bySpeed(ToDoubleFunction<Relay> weight) {
+        return node -> weights.speed(node.id()) * weight.applyAsDouble(node);
+    }
+
+    /** As {@link #shuffled}, but a slow relay keeps its place only with the chance of its factor, and else comes last. */
+    List<Relay> shuffledBySpeed(List<Relay> candidates, long nowMillis) {
+        weights.refresh(nowMillis);
+        List<Relay> order = new ArrayList<>();
+        List<Relay> last = new ArrayList<>();
+        for (Relay relay : shuffled(candidates)) {
+            (isSlow(relay.id()) && random.nextDouble() >= weights.speed(relay.id()) ? last : order).add(relay);
+        }
+        order.addAll(last);
+        return order;
+    }
+
+    boolean isSlow(NodeId node) {
+        return weights.speed(node) < 1;
     }
 
     Relay pick(List<Relay> candidates) {

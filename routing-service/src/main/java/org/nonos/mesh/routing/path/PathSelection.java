@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing.path;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,9 @@ public final class PathSelection {
             Collection<Path> present,
             Clocks clocks) {
         Set<NodeId> suspected = suspects.at(clocks.steadyMillis());
-        Set<NodeId> busy = busyMiddles(present);
+        // Among few relays, sparing the busy ones would leave just the slow.
+        boolean fewAreFast = isSmallMesh() && nodes.all().stream().anyMatch(node -> chooser.isSlow(node.id()));
+        Set<NodeId> busy = fewAreFast ? Set.of() : busyMiddles(present);
         long nowMillis = clocks.wallMillis();
         List<NodeId> kept = guards.inOrder(nowMillis);
         Set<NodeId> secondHops = vanguards.of(request.hostedService(), kept, clocks);
@@ -84,6 +87,31 @@ public final class PathSelection {
         Optional<Relay> destination = nodes.hop(request.destination())
                 .filter(last -> purpose.acceptsDistrusted() || PathChooser.canServe(last));
         return request.choose(kept, wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted)));
+    }
+
+    /** The first three hops of a circuit to a directory or an introduction point. */
+    public Optional<Path> chooseStem(int fare, Clocks clocks) {
+        return stems(clocks)
+                .chooseStem(PathConstraints.avoiding(suspects.at(clocks.steadyMillis()))
+                        .paying(fare));
+    }
+
+    /** Which stems serve as well as the relays of a path that was just drawn. */
+    public Predicate<Path> replacingRelaysOf(Path drawn, Set<NodeId> avoid, Clocks clocks) {
+        return stems(clocks)
+                .replacingRelaysOf(drawn)
+                .and(stem -> !isDistrusted(stem) && Collections.disjoint(stem.hops(), avoid));
+    }
+
+    private ServicePaths stems(Clocks clocks) {
+        long nowMillis = clocks.wallMillis();
+        return new ServicePaths(
+                chooser,
+                CircuitPurpose.DIRECTORY,
+                guards.inOrder(nowMillis),
+                suspects.at(clocks.steadyMillis())::contains,
+                (last, constraints) -> chooser.pathTo(last, constraints, nowMillis),
+                nowMillis);
     }
 
     /** The first full path, or else the longest of all. */

@@ -16,7 +16,7 @@ import org.nonos.mesh.routing.topology.Relay;
 
 /**
  * One choice of a path to a rendezvous point, an introduction point or a descriptor directory: a full path to a last relay, and
- * one hop more. The last relay is drawn evenly from all that reach the point, this node and its guards among them. So the point
+ * one hop more. The last relay is drawn by speed alone from all that reach the point, this node and its guards among them. So the point
  * learns nothing from the hop that it sees, and whoever names the point, be it this node, has no say in the hops before.
  */
 final class ServicePaths {
@@ -62,6 +62,44 @@ final class ServicePaths {
                 .or(() -> general.apply(point, constraints).map(ServicePaths::reduced));
     }
 
+    /** The hops up to a last relay, for a point that is not known yet. */
+    Optional<Path> chooseStem(PathConstraints constraints) {
+        List<Relay> relays = verified(relay -> chooser.rollUse() == RollUse.FIRST
+                        ? relay.isListedRelay()
+                        : relay.hasOnionKey() && relay.relays())
+                .filter(relay -> PathChooser.canServe(relay) && !hasFailed.test(relay.id()))
+                .toList();
+        Optional<NodeId> guard =
+                hops(guards).filter(Relay::linked).map(Relay::id).findFirst();
+        return chooser.shuffledBySpeed(relays, nowMillis).stream()
+                .limit(MAX_TRIED)
+                .flatMap(relay -> general.apply(relay, constraints).stream())
+                .filter(stem -> stem.hops().size() == Path.FULL_HOPS
+                        && guard.equals(Optional.of(stem.hops().getFirst())))
+                .findFirst();
+    }
+
+    /** The stems that could have been drawn in the place of this path's relays, given its first hop. */
+    Predicate<Path> replacingRelaysOf(Path drawn) {
+        List<NodeId> reaching = nodes.hop(drawn.destination()).stream()
+                .flatMap(point -> waysTo(point).stream())
+                .map(way -> way.map(Relay::id).toList())
+                .filter(way -> way.contains(drawn.relays().getLast()))
+                .findFirst()
+                .orElse(List.of());
+        return stem -> stem.hops().getFirst().equals(drawn.hops().getFirst())
+                && (!stem.reduced() || stem.anonymity().equals(drawn.anonymity()))
+                && reaching.contains(stem.destination())
+                && stem.hops().stream().noneMatch(hasFailed.or(drawn.destination()::equals));
+    }
+
+    /** This node may be one. */
+    private Stream<Relay> verified(Predicate<Relay> suits) {
+        return Stream.concat(
+                nodes.preferringVerified(suits).stream(),
+                nodes.hop(nodes.own().id()).filter(suits).filter(own -> !own.lacksVerification()).stream());
+    }
+
     /** Draws the relay before these hops; where no full path leads to it, also the one before that. */
     private Optional<Path> endingIn(List<Relay> tail, PathConstraints constraints) {
         if (Path.FULL_HOPS + tail.size() > Path.MAX_HOPS) {
@@ -86,7 +124,7 @@ final class ServicePaths {
                 .filter(head ->
                         head.hops().size() >= Path.FULL_HOPS && head.hops().size() + tail.size() <= Path.MAX_HOPS)
                 .findFirst()
-                .map(head -> extended(head, tail));
+                .map(head -> head.followedBy(tail.stream().map(Relay::id).toList()));
     }
 
     /**
@@ -118,7 +156,7 @@ final class ServicePaths {
                     .filter(relay -> purpose.acceptsDistrusted() || PathChooser.canServe(relay))
                     .toList();
             // Distrusted ones come last, but do come: a point could choose one as its only neighbour.
-            chooser.shuffled(candidates).stream()
+            chooser.shuffledBySpeed(candidates, nowMillis).stream()
                     .sorted(Comparator.comparing((Relay relay) -> !PathChooser.canServe(relay))
                             .thenComparing(relay -> hasFailed.test(relay.id())))
                     .limit(MAX_TRIED)
@@ -131,10 +169,7 @@ final class ServicePaths {
     private List<Stream<Relay>> waysTo(Relay next) {
         Stream<Relay> edges = hops(chooser.topology().neighbours(next.id(), nowMillis))
                 .filter(relay -> next.hasOnionKey() && relay.hasOnionKey() && relay.relays());
-        Predicate<Relay> dials = relay -> relay.isListedRelay() && relay.canDial(next);
-        Stream<Relay> dialling = Stream.concat(
-                nodes.preferringVerified(dials).stream(),
-                nodes.hop(nodes.own().id()).filter(dials).filter(own -> !own.lacksVerification()).stream());
+        Stream<Relay> dialling = verified(relay -> relay.isListedRelay() && relay.canDial(next));
         Stream<Relay> doors = nodes.doors().find(next.id()).stream()
                 .flatMap(list -> hops(list.doors()))
                 .filter(Relay::isListedRelay);
@@ -148,12 +183,6 @@ final class ServicePaths {
 
     private Stream<Relay> hops(List<NodeId> ids) {
         return ids.stream().flatMap(id -> nodes.hop(id).stream());
-    }
-
-    private static Path extended(Path head, List<Relay> tail) {
-        List<NodeId> hops = Stream.concat(head.hops().stream(), tail.stream().map(Relay::id))
-                .toList();
-        return new Path(hops, head.reduced(), head.reduced() ? head.anonymity() : hops.size() + " hops");
     }
 
     private static Path reduced(Path path) {

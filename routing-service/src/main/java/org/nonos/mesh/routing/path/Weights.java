@@ -34,6 +34,7 @@ public final class Weights {
     /** Of those above the floor. */
     private final Map<NodeId, Long> observed = new HashMap<>();
 
+    private Map<NodeId, Double> slow = Map.of();
     private int observedHops;
     private double cap = Double.MAX_VALUE;
     private Branches branches;
@@ -62,6 +63,7 @@ public final class Weights {
     }
 
     private void observe(long nowMillis) {
+        slow = SlowRelays.of(nodes, topology, policy, nowMillis);
         observed.clear();
         observedHops = nodes.hops();
         for (Relay node : topology.size() == 0 ? nodes.linked() : nodes.all()) {
@@ -112,6 +114,16 @@ public final class Weights {
     long measuredBytesPerSecond(Relay node) {
         long rate = observed.getOrDefault(node.id(), 0L);
         return rate > policy.floorBytesPerSecond() ? rate : 0;
+    }
+
+    /** 1, or less for one of the {@link SlowRelays}. */
+    double speed(NodeId node) {
+        return slow.getOrDefault(node, 1.0);
+    }
+
+    public Map<NodeId, Double> slowRelays(long nowMillis) {
+        refresh(nowMillis);
+        return slow;
     }
 
     Branches branches() {

@@ -87,6 +87,7 @@ final class RoutingEffects implements EffectHandler<RoutingEffect> {
                 }
             }
             case RoutingEffect.Described described -> described.deliver();
+            case RoutingEffect.SlowRelaysListed listed -> listed.deliver();
             case RoutingEffect.Market market -> market.deliver();
             case RoutingEffect.ZoneNodesListed listed -> listed.deliver();
             case RoutingEffect.SignLinkState sign -> loop.get().sign(sign);

@@ -23,6 +23,7 @@ import org.nonos.mesh.local.routing.MarketView;
 import org.nonos.mesh.local.routing.ReleaseRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.routing.SetAnchorRequest;
+import org.nonos.mesh.local.routing.SlowRelaysView;
 import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.routing.TopologyResponse;
 import org.nonos.mesh.local.routing.ZoneNodeView;
@@ -75,6 +76,15 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
 
     @Override
     public void acquireCircuits(AcquireSetRequest request, StreamObserver<AcquireSetResponse> observer) {
+        acquireSet(request, observer, false);
+    }
+
+    @Override
+    public void streamCircuits(AcquireSetRequest request, StreamObserver<AcquireSetResponse> observer) {
+        acquireSet(request, observer, true);
+    }
+
+    private void acquireSet(AcquireSetRequest request, StreamObserver<AcquireSetResponse> observer, boolean streaming) {
         Optional<List<NodeId>> destinations =
                 nodes(request.getDestinationsList(), MAX_DESTINATIONS).filter(list -> !list.isEmpty());
         Optional<Set<NodeId>> avoid = nodes(request.getAvoidList(), MAX_AVOID).map(HashSet::new);
@@ -90,6 +100,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                     .asRuntimeException());
             return;
         }
+        SetReply reply = new SetReply(observer);
         runtime.acquireSet(
                         destinations.get(),
                         request.getLegs(),
@@ -97,8 +108,46 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                         FeeViews.order(request.getFare()),
                         purpose.get(),
                         request.getHostedService(),
-                        new Caller(observer))
-                .thenAccept(answer -> reply(observer, answer, RoutingRpc::response));
+                        streaming ? Optional.of(reply::early) : Optional.empty(),
+                        reply.caller)
+                .thenAccept(reply::last);
+    }
+
+    /** A timeout ends the call on another thread than the one that brings its legs. */
+    private static final class SetReply {
+        final Caller caller;
+        private final StreamObserver<AcquireSetResponse> observer;
+        private boolean ended;
+
+        SetReply(StreamObserver<AcquireSetResponse> observer) {
+            this.observer = observer;
+            this.caller = new Caller(observer);
+        }
+
+        synchronized boolean early(Decoded<LentCircuit> leg) {
+            if (ended || caller.isGone()) {
+                return false;
+            }
+            observer.onNext(response(new LentSet(leg.asOptional().stream().toList(), "")));
+            return true;
+        }
+
+        synchronized void last(Decoded<LentSet> rest) {
+            ended = true;
+            reply(observer, rest, RoutingRpc::response);
+        }
+    }
+
+    @Override
+    public void slowRelays(Empty request, StreamObserver<SlowRelaysView> observer) {
+        runtime.slowRelays()
+                .thenAccept(answer -> reply(observer, answer, slow -> {
+                    SlowRelaysView.Builder view = SlowRelaysView.newBuilder();
+                    slow.forEach((node, factor) -> view.addRelaysBuilder()
+                            .setNodeId(PlaneClient.bytes(node))
+                            .setFactor(factor));
+                    return view.build();
+                }));
     }
 
     @Override

@@ -3,7 +3,9 @@ package org.nonos.mesh.routing.service;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -141,10 +143,12 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
             FareOrder fare,
             CircuitPurpose purpose,
             String hostedService,
+            Optional<Ask<Decoded<LentCircuit>>> early,
             Caller caller) {
         return lend(
                 caller,
-                ask -> new RoutingInput.AcquireSet(ask, destinations, legs, avoid, fare, purpose, hostedService));
+                ask -> new RoutingInput.AcquireSet(
+                        ask, destinations, legs, avoid, fare, purpose, hostedService, early));
     }
 
     /** What comes for a caller that has gone is not delivered, and so free again. */
@@ -163,6 +167,10 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
         if (running != null && !running.tell(release)) {
             running.tellSurely(release);
         }
+    }
+
+    CompletableFuture<Decoded<Map<NodeId, Double>>> slowRelays() {
+        return ask(ask -> new RoutingInput.AskSlowRelays(slow -> ask.answer(Decoded.ok(slow))), DESCRIBE_WAIT_MILLIS);
     }
 
     CompletableFuture<Decoded<RoutingView>> describe() {
@@ -276,6 +284,10 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
                 peer,
                 Integer.toUnsignedLong(quality.getRttMicros()),
                 Math.max(0, quality.getDeliveredBytesPerSecond())));
+        if (quality.getPeerProbedBytesPerSecond() > 0 || quality.getOwnProbedBytesPerSecond() > 0) {
+            give(new RoutingInput.LinkProbed(
+                    peer, quality.getPeerProbedBytesPerSecond(), quality.getOwnProbedBytesPerSecond()));
+        }
     }
 
     /** On the plane's thread, which must not wait: a CREATE that finds no room is dropped, its origin tries elsewhere. */

@@ -353,6 +353,10 @@ public class GatewayAutoConfiguration {
             ClockService gatewayClock,
             MeterRegistry registry) {
         GatewayMetrics.register(registry, gatewayLinks, gatewayForwarding);
+        // A burst is padding, and would use up seconds of a cap.
+        if (properties.linkPadding() && properties.bandwidthCapBytes() == 0) {
+            gatewayLinks.startProbing();
+        }
 
         return new GatewayLifecycle(
                 PortCheck.of(properties, features, localTransport),

@@ -14,9 +14,12 @@ final class PathTrials {
     /** The slow line may be an end's own, and a server can feign one to make its visitor build circuits. */
     private static final int MAX_TRIALS = 2;
 
-    private static final long PERIOD_MICROS = 3_000_000;
-    private static final long MIN_BULK_BYTES = 300_000;
-    private static final long MAX_SLOW_BYTES = 3_000_000;
+    private static final long MIN_PERIOD_MICROS = 3_000_000;
+    /** So that windows have grown. */
+    private static final int PERIOD_ROUND_TRIPS = 6;
+
+    private static final long MIN_BULK_BYTES_PER_SECOND = 150_000;
+    private static final long MAX_SLOW_BYTES_PER_SECOND = 1_000_000;
     /** Without a queue it is the program that sends slowly. */
     private static final long MIN_QUEUE_MICROS = 200_000;
 
@@ -35,10 +38,13 @@ final class PathTrials {
                 .filter(leg -> !leg.retiring && !leg.draining)
                 .toList();
         boolean same = fresh.equals(watched);
-        if (same && nowMicros - sinceMicros < PERIOD_MICROS) {
+        long micros = nowMicros - sinceMicros;
+        if (same
+                && (micros < MIN_PERIOD_MICROS
+                        || fresh.stream().anyMatch(leg -> micros < PERIOD_ROUND_TRIPS * leg.shortestRttMicros()))) {
             return Optional.empty();
         }
-        boolean begins = same && fresh.size() == 1 && trials < MAX_TRIALS && isSlow(fresh.getFirst());
+        boolean begins = same && fresh.size() == 1 && trials < MAX_TRIALS && isSlow(fresh.getFirst(), micros);
         if (same && fresh.size() > 1) {
             legs.retire(Collections.min(fresh, Comparator.comparingLong(leg -> leg.carriedBytes)));
         }
@@ -48,9 +54,10 @@ final class PathTrials {
         return begins ? Optional.of(new BondEffect.TryPath(++trials)) : Optional.empty();
     }
 
-    private static boolean isSlow(StreamLeg leg) {
-        return leg.carriedBytes >= MIN_BULK_BYTES
-                && leg.carriedBytes < MAX_SLOW_BYTES
+    private static boolean isSlow(StreamLeg leg, long micros) {
+        long rate = 1_000_000 * leg.carriedBytes / micros;
+        return rate >= MIN_BULK_BYTES_PER_SECOND
+                && rate < MAX_SLOW_BYTES_PER_SECOND
                 && leg.queueMicros() >= MIN_QUEUE_MICROS;
     }
 }

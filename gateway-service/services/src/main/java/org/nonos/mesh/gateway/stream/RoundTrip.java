@@ -34,6 +34,11 @@ final class RoundTrip {
         return Math.max(0, latest - shortest);
     }
 
+    /** 0 before the first. */
+    long shortestMicros() {
+        return Math.min(latest, shortest);
+    }
+
     long timeoutMicros() {
         return smoothed == Long.MAX_VALUE ? FIRST_TIMEOUT_MICROS : smoothed + 4 * variation;
     }

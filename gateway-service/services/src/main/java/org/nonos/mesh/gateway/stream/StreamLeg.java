@@ -68,6 +68,10 @@ final class StreamLeg {
         return roundTrip.queueMicros();
     }
 
+    long shortestRttMicros() {
+        return roundTrip.shortestMicros();
+    }
+
     long rttMicros() {
         return roundTrip.smoothedMicros();
     }

@@ -16,7 +16,11 @@ public enum LinkMessage {
     /** An {@link IdentityProof}. */
     IDENTITY(9),
     /** Reconciles operator events. */
-    EVENTS(10);
+    EVENTS(10),
+    /** Asks for a burst of {@link #PROBE}, to measure how fast the receiver can send. */
+    PROBE_ASK(11),
+    PROBE(12),
+    PROBE_RESULT(13);
 
     private final int wireNumber;
 

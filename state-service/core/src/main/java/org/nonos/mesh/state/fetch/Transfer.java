@@ -205,7 +205,7 @@ public final class Transfer implements Leg.User {
     }
 
     private Optional<Want> next(Leg leg, long nowMillis) {
-        int sharing = Math.max(1, legs.open().size());
+        int sharing = legs.sharing(nowMillis);
         Optional<Want> shard = window.substitute(leg.number(), nowMillis - load.lateMillis(leg))
                 .or(() -> window.fresh(leg.number(), sharing))
                 .map(Want.Shard::new);
@@ -418,7 +418,7 @@ public final class Transfer implements Leg.User {
                 content.holders(),
                 parts.time().of(startedAtMillis),
                 state == TransferState.RUNNING ? 0 : parts.time().of(endedAtMillis),
-                legs.anonymity(),
+                legs.anonymity(state == TransferState.DONE),
                 legs.infos(),
                 legs.fare(),
                 state == TransferState.RUNNING ? turn.phase() : TransferPhase.ACTIVE);

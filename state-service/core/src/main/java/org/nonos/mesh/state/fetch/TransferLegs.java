@@ -33,6 +33,9 @@ final class TransferLegs {
     /** A node that dies takes every leg through it in one moment: those that take their place are drawn together. */
     private static final long TOGETHER_MILLIS = 50;
 
+    /** For so long after the first leg has opened, shards are left for those that are still opening. */
+    private static final long STRAGGLER_MILLIS = 300;
+
     private static final int REMEMBERED = 16;
     private static final int MAX_SUSPECTS = 8;
 
@@ -58,6 +61,7 @@ final class TransferLegs {
     private boolean unopened;
     private long cutOffAtMillis = Long.MAX_VALUE;
     private long attemptAtMillis = Long.MIN_VALUE;
+    private long firstOpenedAtMillis = Long.MAX_VALUE;
     private String trouble = "";
 
     TransferLegs(Manifest manifest, int wanted, FareOrder fare, Transfer.Parts parts, Leg.User user) {
@@ -209,6 +213,7 @@ final class TransferLegs {
      */
     boolean opened(Leg leg, long nowMillis, Effects<StateEffect> out) {
         unopened = false;
+        firstOpenedAtMillis = Math.min(firstOpenedAtMillis, nowMillis);
         int hops = leg.way().path().size();
         int most =
                 legs.stream().mapToInt(other -> other.way().path().size()).max().orElse(hops);
@@ -295,6 +300,11 @@ final class TransferLegs {
         return legs.stream().filter(Leg::isOpen).toList();
     }
 
+    /** Among how many legs a generation is divided. */
+    int sharing(long nowMillis) {
+        return Math.max(1, (firstOpenedAtMillis > nowMillis - STRAGGLER_MILLIS ? live() : open()).size());
+    }
+
     List<Leg> endingAt(NodeId holder) {
         return legs.stream()
                 .filter(leg -> leg.isLive() && leg.holder().equals(holder))
@@ -310,7 +320,7 @@ final class TransferLegs {
     }
 
     /** What the circuits hide, and what reduces it: fewer legs than wanted, relays in common, few nodes. */
-    String anonymity() {
+    String anonymity(boolean done) {
         List<Leg> known = legs.stream()
                 .filter(leg -> !leg.way().path().isEmpty() && (leg.isLive() || live().isEmpty()))
                 .toList();
@@ -318,7 +328,13 @@ final class TransferLegs {
             return "";
         }
         List<String> words = new ArrayList<>();
-        int standing = live().isEmpty() ? Math.min(wanted, known.size()) : known.size();
+        // A small capsule may be whole before all of its legs have opened.
+        long unneeded = done
+                ? legs.stream()
+                        .filter(leg -> leg.way().path().isEmpty() && leg.info().state() != LegState.LOST)
+                        .count()
+                : 0;
+        long standing = known.size() + unneeded;
         if (standing < wanted) {
             words.add(standing + " of " + wanted + " legs");
         }

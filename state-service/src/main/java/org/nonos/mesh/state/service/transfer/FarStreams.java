@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -83,9 +84,10 @@ public final class FarStreams {
                 .setFare(FeeViews.view(fare))
                 .addAllAvoid(avoid.stream().map(FarStreams::bytes).toList())
                 .build();
-        RoutingGrpc.newStub(channels.to(Layer.ROUTING))
-                .withDeadlineAfter(acquireMillis, TimeUnit.MILLISECONDS)
-                .acquireCircuits(request, new Acquired(waiting));
+        RoutingGrpc.RoutingStub routing =
+                RoutingGrpc.newStub(channels.to(Layer.ROUTING)).withDeadlineAfter(acquireMillis, TimeUnit.MILLISECONDS);
+        Runnable allAtOnce = () -> routing.acquireCircuits(request, new Acquired(waiting, Optional.empty()));
+        routing.streamCircuits(request, new Acquired(waiting, Optional.of(allAtOnce)));
     }
 
     private static ByteString bytes(NodeId node) {
@@ -97,7 +99,12 @@ public final class FarStreams {
 
         private final List<FarStream> waiting;
 
-        Acquired(List<FarStream> waiting) {
+        private final Optional<Runnable> fallback;
+        private String disjointness = "";
+
+        /** @param fallback for a routing process of an earlier release */
+        Acquired(List<FarStream> waiting, Optional<Runnable> fallback) {
+            this.fallback = fallback;
             this.waiting = waiting;
         }
 
@@ -112,7 +119,7 @@ public final class FarStreams {
                         .filter(FarStream::isWanted)
                         .ifPresentOrElse(leg -> use(leg, circuit, path), () -> release(circuit.getHandle()));
             }
-            giveUp("routing had no circuit for this leg: " + set.getDisjointness());
+            disjointness = set.getDisjointness();
         }
 
         private void use(FarStream leg, AcquireResponse circuit, List<NodeId> path) {
@@ -124,6 +131,10 @@ public final class FarStreams {
         @Override
         public void onError(Throwable error) {
             Status status = Status.fromThrowable(error);
+            if (status.getCode() == Status.Code.UNIMPLEMENTED && fallback.isPresent()) {
+                fallback.get().run();
+                return;
+            }
             String why = status.getDescription();
             giveUp("no circuit to a holder: " + (why == null ? status.getCode().name() : why));
         }
@@ -134,7 +145,9 @@ public final class FarStreams {
         }
 
         @Override
-        public void onCompleted() {}
+        public void onCompleted() {
+            giveUp("routing had no circuit for this leg: " + disjointness);
+        }
     }
 
     private static List<NodeId> path(List<ByteString> hops) {

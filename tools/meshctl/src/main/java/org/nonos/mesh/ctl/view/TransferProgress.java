@@ -16,6 +16,9 @@ import org.nonos.mesh.ctl.client.NodeClient;
 public final class TransferProgress {
 
     private static final long POLL_MILLIS = 100;
+    /** During the first second, in which a small capsule arrives. */
+    private static final long EARLY_POLL_MILLIS = 25;
+
     private static final long PATIENCE_NANOS = 30_000_000_000L;
     private static final Set<String> STANDING = Set.of("open", "draining");
 
@@ -46,7 +49,7 @@ public final class TransferProgress {
                 if (System.nanoTime() - answered > PATIENCE_NANOS) {
                     throw late;
                 }
-                pause();
+                pause(POLL_MILLIS);
                 continue;
             }
             TransferJson transfer = answer.value();
@@ -69,7 +72,7 @@ public final class TransferProgress {
                     watcher.accept(transfer);
                 }
             }
-            pause();
+            pause(millis < 1_000 ? EARLY_POLL_MILLIS : POLL_MILLIS);
         }
     }
 
@@ -107,9 +110,9 @@ public final class TransferProgress {
                 : ", " + legs + (legs == 1 ? " leg" : " legs");
     }
 
-    private static void pause() {
+    private static void pause(long millis) {
         try {
-            Thread.sleep(POLL_MILLIS);
+            Thread.sleep(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CtlFailure(ExitCode.FAILED, "interrupted");

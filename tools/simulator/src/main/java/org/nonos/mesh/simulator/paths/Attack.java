@@ -6,6 +6,8 @@ enum Attack {
     NUMBER("by number"),
     /** They worked for it: full trust, and four times the others' speed. */
     FARMED("by farmed trust"),
+    /** They all claim to be fast, while three honest nodes in seven have an eighth of that speed. */
+    SPEED("by speed"),
     /** Like all others, but one introducer brought them all. */
     FLOOD("by one introducer");
 

@@ -117,8 +117,9 @@ public final class PathsCommand implements Callable<Integer> {
         SimulatedMesh again = new SimulatedMesh(nodes, bad, attack, degree, overLinks, random);
         PathTrial.Result kept = PathTrial.run(again, runs, days, circuits, away, true, random);
         double weight = mesh.hostileWeightShare();
-        boolean weighted = attack == Attack.FARMED;
-        double relays = weighted ? ClosedForm.bothByWeight(weight, share, BLIND_PART) : ClosedForm.both(bad, nodes - 2);
+        boolean weighted = attack == Attack.FARMED || attack == Attack.SPEED;
+        double blindPart = attack == Attack.SPEED ? 0 : BLIND_PART;
+        double relays = weighted ? ClosedForm.bothByWeight(weight, share, blindPart) : ClosedForm.both(bad, nodes - 2);
         double ends = weighted ? weight * share : ClosedForm.both(bad, nodes - 1);
         return String.format(
                 Locale.ROOT,

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
@@ -119,7 +120,14 @@ final class SimulatedMesh {
         }
     }
 
+    private boolean isSlow(int node) {
+        return attack == Attack.SPEED && !isHostile(node) && node % 7 < 3;
+    }
+
     private long rate(int node) {
+        if (isSlow(node)) {
+            return HONEST_RATE / 8;
+        }
         return attack == Attack.FARMED && isHostile(node) ? 4 * HONEST_RATE : HONEST_RATE;
     }
 
@@ -149,7 +157,15 @@ final class SimulatedMesh {
             }
             nodes.dials(id(node), true);
             roll.add(new RollLine(
-                    id(node), START_MILLIS / 60_000, RollLine.MOST_MINUTES, true, false, 0, keys, at, new byte[0]));
+                    id(node),
+                    START_MILLIS / 60_000,
+                    RollLine.MOST_MINUTES,
+                    true,
+                    false,
+                    Math.getExponent(rate(node) / 125.0),
+                    keys,
+                    at,
+                    new byte[0]));
         }
         nodes.rollIsWhole(true);
     }
@@ -181,6 +197,12 @@ final class SimulatedMesh {
 
     /** Of all weight, what the hostile nodes have, before any cap. */
     double hostileWeightShare() {
+        if (attack == Attack.SPEED) {
+            return hostile
+                    / IntStream.range(0, size)
+                            .mapToDouble(node -> isSlow(node) ? 0 : 1)
+                            .sum();
+        }
         if (attack != Attack.FARMED) {
             return (double) hostile / size;
         }

@@ -1,12 +1,14 @@
 package org.nonos.mesh.simulator.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -55,6 +57,25 @@ class PathTrialTest {
                     .as("seed %d, guarded %s", seed, guarded)
                     .isBetween(trials * chance - SIGMAS * deviation, trials * chance + SIGMAS * deviation);
         }
+    }
+
+    /** 30 of 150 nodes are hostile, and 51 honest ones keep a sixteenth of their weight. */
+    @Test
+    void speedOnTheRollGainsWhatTheSlowLoseAndNoMore() {
+        Random random = new Random(39);
+        SimulatedMesh mesh = new SimulatedMesh(150, 30, Attack.SPEED, 20, false, random);
+        SimulatedUser user = new SimulatedUser(mesh, 149, false, random);
+        user.newDay(0, SimulatedMesh.START_MILLIS, random);
+        int trials = 2_000;
+
+        long hostile = IntStream.range(0, trials)
+                .mapToObj(i -> user.draw(i % 149, SimulatedMesh.START_MILLIS).orElseThrow())
+                .filter(path -> mesh.isHostile(path.relays().getLast()))
+                .count();
+
+        double chance = 30 / (99 + 51 / 16.0);
+        assertThat((double) hostile)
+                .isCloseTo(trials * chance, within(SIGMAS * Math.sqrt(trials * chance * (1 - chance))));
     }
 
     /** Redrawing first hops lets a tenth of the mesh see nearly every user within days; guards hold them to few. */

@@ -35,6 +35,8 @@ final class LinkViews {
                 .setRttMicros(figures.rttMicros())
                 .setBytesIn(figures.bytesIn())
                 .setBytesOut(figures.bytesOut())
+                .setPeerProbedBytesPerSecond(figures.peerProbedRate())
+                .setOwnProbedBytesPerSecond(figures.ownProbedRate())
                 .setDeliveredBytesPerSecond(figures.deliveredBytesPerSecond())
                 .build();
     }

@@ -355,6 +355,9 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             }
             case CLOCK_ASK -> standing.tellTime();
             case CLOCK -> standing.clock().answered(frame.payload());
+            case PROBE_ASK -> standing.serveProbe();
+            case PROBE -> standing.probeArrived(frame.payload());
+            case PROBE_RESULT -> standing.probeReported(frame.payload());
             case RESTS -> standing.peerRests();
             case SHORT_CELL -> node.refused("bad-short-cell");
             case EVENTS -> node.listener().events(standing, frame.payload());

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
+import org.nonos.mesh.gateway.link.ProbeBudget;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -23,6 +24,7 @@ record LinkNode(
         AtomicLong clockCorrectionMillis,
         BandwidthCap sending,
         BandwidthCap receiving,
+        ProbeBudget probes,
         Admission admission,
         CellArena arena,
         LongSupplier clock,

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.link.ClockVote;
+import org.nonos.mesh.gateway.link.ProbeBudget;
 import org.nonos.mesh.onion.cell.CellArena;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -74,6 +76,7 @@ public final class Links implements AutoCloseable {
                 new AtomicLong(),
                 new BandwidthCap(settings.capBytesPerSecond()),
                 new BandwidthCap(settings.capBytesPerSecond()),
+                new ProbeBudget(),
                 new Admission(limits, LinkNode::steadyMillis),
                 new CellArena(SPARE_CELLS),
                 clock,
@@ -88,6 +91,20 @@ public final class Links implements AutoCloseable {
     /** Listens. @throws OperatorError when the port is taken */
     public void start() {
         acceptor.start();
+    }
+
+    /** From now on this node measures its peers' rates, one at a time, and lets them measure its own. */
+    public void startProbing() {
+        node.probes().open();
+        executor()
+                .scheduleWithFixedDelay(
+                        () -> table.standing().stream()
+                                .filter(NettyLink::isProbeDue)
+                                .findFirst()
+                                .ifPresent(NettyLink::askForProbe),
+                        ProbeBudget.GAP_MILLIS,
+                        ProbeBudget.GAP_MILLIS,
+                        TimeUnit.MILLISECONDS);
     }
 
     /** The port that the listener has. */

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.nonos.mesh.gateway.admission.CarrierBudget;
 import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.gateway.link.KeepAlive;
 import org.nonos.mesh.gateway.link.LinkClaim;
+import org.nonos.mesh.gateway.link.RateProbe;
 import org.nonos.mesh.gateway.link.ShortCells;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -48,6 +50,7 @@ final class NettyLink implements Link {
 
     private final LinkNode node;
     private final KeepAlive keepAlive;
+    private final RateProbe probe = new RateProbe();
     private final GatewayLimits limits;
     private final Channel channel;
     private final NodeId peer;
@@ -260,8 +263,8 @@ final class NettyLink implements Link {
         NativeSockets.limitUnsent(channel, SHORT_QUEUE_BYTES);
     }
 
-    private void write(ByteBuf buffer, int size, boolean cells) {
-        channel.writeAndFlush(buffer).addListener(done -> {
+    private ChannelFuture write(ByteBuf buffer, int size, boolean cells) {
+        return channel.writeAndFlush(buffer).addListener(done -> {
             queued.addAndGet(-size);
             if (done.isSuccess()) {
                 bytesOut.addAndGet(size);
@@ -324,6 +327,44 @@ final class NettyLink implements Link {
 
     private void readIfFree() {
         channel.config().setAutoRead(!pausedForCells && !pausedForRate);
+    }
+
+    boolean isProbeDue() {
+        return leavesMachine() && probe.isDue(node.now()) && node.probes().mayAsk(node.now());
+    }
+
+    void askForProbe() {
+        channel.eventLoop().execute(() -> send(probe.ask(node.now())));
+    }
+
+    void probeArrived(byte[] payload) {
+        probe.arrived(payload, node.now()).ifPresent(report -> {
+            node.probes().received(node.now());
+            send(report);
+        });
+    }
+
+    /** Anybody can open a link, and could talk this node down. */
+    void probeReported(byte[] payload) {
+        if (!inbound) {
+            probe.reported(payload);
+        }
+    }
+
+    void serveProbe() {
+        if (leavesMachine() && probe.serve(node.probes(), node.now())) {
+            continueBurst();
+        }
+    }
+
+    /** Frame by frame, so that cells pass between them. */
+    private void continueBurst() {
+        probe.nextOfBurst(node.now()).ifPresent(frame -> {
+            ByteBuf bytes = FrameBytes.of(channel.alloc(), frame);
+            queued.addAndGet(bytes.readableBytes());
+            write(bytes, bytes.readableBytes(), false)
+                    .addListener(_ -> channel.eventLoop().execute(this::continueBurst));
+        });
     }
 
     private boolean leavesMachine() {
@@ -470,8 +511,14 @@ final class NettyLink implements Link {
         // The layers sign and publish both figures, and those of several neighbours would place a hidden node on the
         // map.
         return carrier.isPresent()
-                ? new LinkFigures(0, bytesIn.get(), bytesOut.get(), 0)
-                : new LinkFigures(rttMicros, bytesIn.get(), bytesOut.get(), bestBytesPerSecond);
+                ? new LinkFigures(0, bytesIn.get(), bytesOut.get(), 0, 0, 0)
+                : new LinkFigures(
+                        rttMicros,
+                        bytesIn.get(),
+                        bytesOut.get(),
+                        bestBytesPerSecond,
+                        probe.peerRate(),
+                        probe.ownRate());
     }
 
     @Override

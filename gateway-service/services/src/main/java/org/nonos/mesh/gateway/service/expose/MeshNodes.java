@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -15,12 +16,15 @@ import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.local.discovery.RecordsRequest;
+import org.nonos.mesh.local.routing.RoutingGrpc;
+import org.nonos.mesh.local.routing.SlowRelayView;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.rendezvous.ClientInput;
 
 /** The nodes of which discovery holds a whole onion key: those that a circuit can reach. */
 final class MeshNodes {
@@ -31,15 +35,15 @@ final class MeshNodes {
     private final NodeId self;
     private final LocalChannels channels;
     private final Consumer<List<NodeId>> told;
-    private final Consumer<Set<NodeId>> nonRelays;
+    private final Consumer<ClientInput> client;
     private volatile long freshUntilNanos = System.nanoTime();
 
     /**
      * @param told gets them whenever discovery was asked, without this node
-     * @param nonRelays gets those that do not offer to relay; this node may be one
+     * @param client gets those that do not offer to relay, and the slow ones; this node may be one
      */
-    MeshNodes(NodeId self, LocalChannels channels, Consumer<List<NodeId>> told, Consumer<Set<NodeId>> nonRelays) {
-        this.nonRelays = nonRelays;
+    MeshNodes(NodeId self, LocalChannels channels, Consumer<List<NodeId>> told, Consumer<ClientInput> client) {
+        this.client = client;
         this.self = self;
         this.channels = channels;
         this.told = told;
@@ -61,12 +65,23 @@ final class MeshNodes {
                         .filter(id -> !id.equals(self))
                         .toList();
                 told.accept(others);
-                nonRelays.accept(nonRelaysAmong(Stream.concat(records.stream(), ownRecord(discovery).stream())));
+                client.accept(new ClientInput.NonRelays(
+                        nonRelaysAmong(Stream.concat(records.stream(), ownRecord(discovery).stream()))));
+                client.accept(new ClientInput.SlowRelays(slowRelays()));
             } catch (StatusRuntimeException e) {
-                // Discovery is away: its last word stands.
+                // Discovery or routing is away: its last word stands.
             }
             freshUntilNanos = System.nanoTime() + FRESH_NANOS;
         }
+    }
+
+    private Map<NodeId, Double> slowRelays() {
+        return RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
+                .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS)
+                .slowRelays(Empty.getDefaultInstance())
+                .getRelaysList()
+                .stream()
+                .collect(Collectors.toMap(it -> NodeId.of(it.getNodeId().toByteArray()), SlowRelayView::getFactor));
     }
 
     private static Set<NodeId> nonRelaysAmong(Stream<NodeRecordView> records) {

@@ -19,7 +19,6 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.onionservice.ClientKey;
 import org.nonos.mesh.rendezvous.ClientCore;
-import org.nonos.mesh.rendezvous.ClientInput;
 import org.nonos.mesh.rendezvous.ExposedService;
 import org.nonos.mesh.rendezvous.HostCore;
 import org.nonos.mesh.rendezvous.HostInput;
@@ -82,11 +81,8 @@ public final class OnionServices implements AutoCloseable {
                 idleHosted,
                 2 * limits.maxServiceConnections());
         this.client = new ClientService(new ClientCore(identity.nodeId(), realmTag, random), runner, dialer);
-        this.nodes = new MeshNodes(
-                identity.nodeId(),
-                channels,
-                others -> tellAll(new ReachableNodes(others)),
-                ids -> client.tell(new ClientInput.NonRelays(ids)));
+        this.nodes =
+                new MeshNodes(identity.nodeId(), channels, others -> tellAll(new ReachableNodes(others)), client::tell);
         this.storers = new RoutingClient(channels).storers(now -> tellAll(new VerifiedRelays(now.verified())));
         storers.start();
     }

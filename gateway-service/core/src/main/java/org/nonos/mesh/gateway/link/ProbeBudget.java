@@ -1,0 +1,38 @@
+package org.nonos.mesh.gateway.link;
+
+import org.nonos.mesh.protocol.bound.TokenBucket;
+
+/** How many rate probes a node receives, and how many it sends: eight each at first, then two a day. Thread-safe. */
+public final class ProbeBudget {
+
+    /** Bursts that overlap would share the line. */
+    public static final long GAP_MILLIS = 2_000;
+
+    private static final int AT_FIRST = 8;
+    private static final double PER_SECOND = 2.0 / 86_400;
+
+    private final TokenBucket received = new TokenBucket(PER_SECOND, AT_FIRST, 0);
+    private final TokenBucket sent = new TokenBucket(PER_SECOND, AT_FIRST, 0);
+    private long nextBurstMillis = Long.MAX_VALUE;
+
+    /** Until then no burst is sent. */
+    public synchronized void open() {
+        nextBurstMillis = Long.MIN_VALUE;
+    }
+
+    public synchronized boolean mayAsk(long nowMillis) {
+        return received.has(nowMillis);
+    }
+
+    public synchronized void received(long nowMillis) {
+        received.takeInDebt(1, nowMillis);
+    }
+
+    synchronized boolean takeBurst(long nowMillis) {
+        if (nowMillis < nextBurstMillis || !sent.take(nowMillis)) {
+            return false;
+        }
+        nextBurstMillis = nowMillis + GAP_MILLIS;
+        return true;
+    }
+}

@@ -1,0 +1,43 @@
+package org.nonos.mesh.gateway.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RateProbeTest {
+
+    private final RateProbe asker = new RateProbe();
+    private final RateProbe sender = new RateProbe();
+    private final ProbeBudget budget = new ProbeBudget();
+
+    @ParameterizedTest
+    @CsvSource({"160, 100000, 11", "32, 500000, 32", "0, 4000000, 32"})
+    void bothEndsLearnTheRateAndASlowLineSendsLess(int frameMillis, int rate, int frames) {
+        budget.open();
+        asker.ask(0);
+        assertThat(sender.serve(budget, 0)).isTrue();
+        for (long frame = 0; frame < frames; frame++) {
+            byte[] padding =
+                    sender.nextOfBurst(frame * frameMillis).orElseThrow().payload();
+            asker.arrived(padding, frame * frameMillis).ifPresent(report -> sender.reported(report.payload()));
+            assertThat(sender.arrived(padding, 0)).as("not asked for").isEmpty();
+        }
+
+        assertThat(sender.nextOfBurst(60_000)).isEmpty();
+        assertThat(asker.peerRate()).isEqualTo(sender.ownRate()).isEqualTo(rate);
+        assertThat(asker.isDue(3_600_000)).isFalse();
+        assertThat(sender.serve(budget, 3_600_000)).isFalse();
+    }
+
+    @Test
+    void newLinksCannotMakeANodeSendMoreThanItsBudget() {
+        assertThat(sender.serve(budget, 0)).as("a metered node").isFalse();
+        budget.open();
+
+        assertThat(LongStream.range(0, 3_600).filter(second -> new RateProbe().serve(budget, 1_000 * second)))
+                .containsExactly(0L, 2L, 4L, 6L, 8L, 10L, 12L, 14L);
+    }
+}

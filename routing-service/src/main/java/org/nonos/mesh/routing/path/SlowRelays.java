@@ -1,0 +1,60 @@
+package org.nonos.mesh.routing.path;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.Relay;
+import org.nonos.mesh.routing.topology.TopologyTable;
+
+/**
+ * The relays that peers have measured at less than half the median rate, each with the factor by which it is drawn less
+ * often in every position. At least half of the measured relays keep their weight, so speed at most doubles a share of the
+ * even draws. Only published figures count, this node's own too, so all nodes draw alike.
+ */
+final class SlowRelays {
+
+    /** No relay with this rate is slow: probes cannot tell much more. */
+    private static final double FAST_BYTES_PER_SECOND = 2_000_000;
+
+    private static final double MIN_FACTOR = 1.0 / 16;
+
+    private SlowRelays() {}
+
+    static Map<NodeId, Double> of(Nodes nodes, TopologyTable topology, PathPolicy policy, long nowMillis) {
+        boolean byRoll = RollUse.of(nodes, policy) == RollUse.FIRST;
+        Map<Relay, Double> rates = new LinkedHashMap<>();
+        Stream.concat(nodes.all().stream(), Stream.of(nodes.own()))
+                .filter(Relay::relays)
+                .forEach(node -> {
+                    double rate =
+                            byRoll ? listedRate(node) : (double) topology.observedBytesPerSecond(node.id(), nowMillis);
+                    if (rate > policy.floorBytesPerSecond()) {
+                        rates.put(node, rate);
+                    }
+                });
+        double enough = Math.min(FAST_BYTES_PER_SECOND, median(rates) / 2);
+        Map<NodeId, Double> factors = new HashMap<>();
+        rates.forEach((node, rate) -> {
+            if (rate < enough && policy.bandwidthExponent() > 0) {
+                // Squared, because one slow relay among six slows the whole path.
+                factors.put(node.id(), Math.max(MIN_FACTOR, Math.pow(rate / enough, 2)));
+            }
+        });
+        return Map.copyOf(factors);
+    }
+
+    /** The geometric middle of its speed class. */
+    private static double listedRate(Relay node) {
+        return node.line()
+                .map(line -> Math.scalb(125 * Math.sqrt(2), line.speedClass()))
+                .orElse(0.0);
+    }
+
+    private static double median(Map<Relay, Double> rates) {
+        return GuardCandidates.median(List.copyOf(rates.keySet()), node -> rates.getOrDefault(node, 0.0));
+    }
+}
