@@ -18,10 +18,13 @@ HOSTS = range(1, 10)
 CLIENT, SERVER = 8, 9
 # A host's line: Mbit/s up, Mbit/s down, one-way delay in ms, loss.
 USUAL, FAST, HOME = "50:50:15:0", "100:100:10:0", "4:20:25:0"
+LOSSY = [USUAL] * 7 + ["10:30:40:0.005", USUAL]
 PROFILES = {
-    "even": [USUAL] * 9,
     "mixed": [FAST, HOME] * 3 + [FAST, "20:50:15:0", USUAL],
-    "lossy": [USUAL] * 7 + ["10:30:40:0.005", USUAL],
+    "even": [USUAL] * 9,
+    "lossy": LOSSY,
+    # No program can choose BBR.
+    "lossy-cubic": LOSSY,
 }
 
 
@@ -29,7 +32,7 @@ def address(host: int) -> str:
     return f"10.{host}.0.2"
 
 
-def until(what: str, probe: Callable[[], T], seconds: int = 300) -> T:
+def until(what: str, probe: Callable[[], T], seconds: int = 600) -> T:
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         with contextlib.suppress(OSError):
@@ -58,17 +61,30 @@ class Lines(contextlib.ExitStack):
         for name in self.names.values():
             subprocess.run(["ip", "netns", "add", name], check=True)
             self.callback(subprocess.run, ["ip", "netns", "del", name])
-        lines = map(":".join, zip(self.names.values(), PROFILES[profile]))
-        self.start(1, "wire", "nice", "-n", -15, wire, *lines)
+        self.wire = self.start(1, "wire", "nice", "-n", -15, wire, self.write(profile), *self.names.values())
         until("the emulator", lambda: "ready" in self.log("wire"), 30)
         for host in HOSTS:
             for words in (
                 "link set lo up",
                 f"addr add {address(host)}/32 dev wan",
                 "link set wan txqueuelen 5000 up",
-                f"route add 10.0.0.0/8 dev wan congctl {congestion_control}",
-            ):
+                ):
                 self.run(host, "ip", *words.split())
+        self.route(congestion_control)
+
+    def route(self, congestion_control: str) -> None:
+        """For connections that are opened from now on."""
+        words = f"ip route replace 10.0.0.0/8 dev wan congctl {congestion_control}"
+        for host in HOSTS:
+            self.run(host, *words.split())
+
+    def write(self, profile: str) -> Path:
+        (self.folder / "lines").write_text("\n".join(PROFILES[profile]))
+        return self.folder / "lines"
+
+    def change(self, profile: str) -> None:
+        self.write(profile)
+        self.wire.send_signal(signal.SIGHUP)
 
     def command(self, host: int, words: tuple) -> list[str]:
         return ["nsenter", f"--net=/run/netns/{self.names[host]}", *map(str, words)]
@@ -82,7 +98,7 @@ class Lines(contextlib.ExitStack):
             raise OSError(f"{words[0]} failed: {done.stderr or done.stdout}")
         return done.stdout
 
-    def start(self, host: int, name: str, *words: object) -> None:
+    def start(self, host: int, name: str, *words: object) -> subprocess.Popen:
         with open(self.folder / f"{name}.log", "w") as log:
             process = subprocess.Popen(
                 self.command(host, words),
@@ -92,6 +108,7 @@ class Lines(contextlib.ExitStack):
                 process_group=0,
             )
         self.callback(stop, process)
+        return process
 
     def log(self, name: str) -> str:
         return (self.folder / f"{name}.log").read_text()

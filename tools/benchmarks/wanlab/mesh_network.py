@@ -13,21 +13,35 @@ from lines import CLIENT, HOSTS, SERVER, Lines, address, until
 
 ADMIN_PORT, LINK_PORT, SOCKS_PORT = 8640, 40511, 40513
 # For the nodes to link, measure each other and publish that.
-SETTLE_SECONDS = 60
+SETTLE_SECONDS = 100
+RELINK_SECONDS = 30
+
+
+WARM_UP_PATHS = 3
 
 
 class MeshNetwork:
     def __init__(self, lines: Lines, launcher: Path) -> None:
         self.lines, self.launcher = lines, launcher
         self.up(1)
+        until("the first node", partial(self.api, 1, "capsules"))
         invitation = re.search(r"(?m)^[a-z-]*:1:\S+", self.cli(1, "invite"))[0]
         for host in HOSTS[1:]:
             self.up(host, "--join", invitation)
+        for host in HOSTS:
+            until(f"the links of node {host}", partial(self.linked, host))
         self.site = lines.folder / "site"
         self.site.mkdir()
         for name, content in web.FILES.items():
             (self.site / name).write_bytes(content)
+        (self.site / "index.html").write_text("<title>Lab</title>")
         time.sleep(SETTLE_SECONDS)
+        self.public = self.service("expose", web.PORT, "--public")
+        self.hidden = self.service("expose", web.PORT)
+        self.hosted = self.service("capsule", "start", self.publish(self.site))
+        # The JIT compilers of nine nodes would otherwise take the first paths' CPU.
+        for _ in range(WARM_UP_PATHS):
+            list(self.hidden().browse_and_download())
 
     def up(self, host: int, *options: str) -> None:
         settings = [f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"]
@@ -36,7 +50,19 @@ class MeshNetwork:
             settings.append("--set=mesh.routing.limits.idle-per-destination=0")
         words = ["up", "--data", self.home(host), "--realm=wanlab", *settings, *options]
         self.lines.start(host, f"node{host}", self.launcher, *words)
-        until(f"node {host}", lambda: self.api(host, "capsules"))
+        
+    def linked(self, host: int) -> list[str]:
+        peers = self.api(host, "peers").get("items", [])
+        return [peer["onionAddress"] for peer in peers if peer["linked"]]
+
+    def deny_bbr(self) -> None:
+        """On the client's links, which are the lossy ones."""
+        self.lines.route("lock cubic")
+        peers = self.linked(CLIENT)
+        for peer in peers:
+            self.api(CLIENT, f"peers/{peer}/link", "DELETE")
+        time.sleep(RELINK_SECONDS)
+        until("new links", lambda: len(self.linked(CLIENT)) > len(peers) / 2)
 
     def home(self, host: int) -> Path:
         return self.lines.folder / f"node{host}"
@@ -44,28 +70,27 @@ class MeshNetwork:
     def cli(self, host: int, *words: object) -> str:
         return self.lines.run(host, self.launcher, *words, "--data", self.home(host))
 
-    def api(self, host: int, path: str) -> dict:
+    def api(self, host: int, path: str, method: str = "GET") -> dict:
         token = (self.home(host) / "gateway/admin-token").read_text().strip()
         admin = web.Visitor("127.0.0.1", partial(self.lines.connect, host, ADMIN_PORT))
         with admin.connect() as connection:
             headers = {"Authorization": f"Bearer {token}"}
-            connection.request("GET", f"/api/v1/{path}", headers=headers)
+            connection.request(method, f"/api/v1/{path}", headers=headers)
             answer = connection.getresponse()
             return json.load(answer) if answer.status == 200 else {}
 
-    def workloads(self) -> dict:
-        public = self.service("expose", web.PORT, "--public")
-        hidden = self.service("expose", web.PORT)
-        (self.site / "index.html").write_text("<title>Lab</title>")
-        site = self.service("capsule", "start", self.publish(self.site))
-        return {
-            "three hops": lambda: public().browse_and_download(),
-            "hidden service": lambda: hidden().browse_and_download(),
-            "hosted site": lambda: site().browse(),
-            "zone": self.zone,
-            "fetch of 10 kB": partial(self.fetch, 10_000),
-            "fetch of 40 MB": partial(self.fetch, 40_000_000),
-        }
+    def workloads(self, profile: str) -> dict:
+        chosen = {"three hops": lambda: self.public().browse_and_download()}
+        if profile == "lossy-cubic":
+            self.deny_bbr()
+            return chosen
+        chosen["hidden service"] = lambda: self.hidden().browse_and_download()
+        if profile == "even":
+            chosen["zone"] = self.zone
+            chosen["hosted site"] = lambda: self.hosted().browse()
+            chosen["fetch of 10 kB"] = partial(self.fetch, 10_000)
+            chosen["fetch of 40 MB"] = partial(self.fetch, 40_000_000)
+        return chosen
 
     def service(self, *words: object) -> partial:
         name = re.search(r"[a-z2-7]{56}\.mesh", self.cli(SERVER, *words))[0]

@@ -80,7 +80,7 @@ class TorNetwork:
     def exit_visitor(self) -> web.Visitor:
         return web.over_socks(self.lines, SOCKS_PORT, address(SERVER), web.PORT)
 
-    def workloads(self) -> dict:
+    def workloads(self, _profile: str) -> dict:
         return {
             "three hops": lambda: self.exit_visitor().browse_and_download(),
             "hidden service": lambda: self.onion_visitor().browse_and_download(),

@@ -14,6 +14,7 @@ import statistics
 import sys
 import time
 from collections import defaultdict
+from collections.abc import Callable
 from functools import partial
 from http.client import HTTPException
 from pathlib import Path
@@ -23,43 +24,48 @@ from lines import CLIENT, PROFILES, SERVER, Lines, address
 from mesh_network import MeshNetwork
 from tor_network import TorNetwork
 
-# The congestion control of each network's routes. A program cannot change a locked one.
-NETWORKS = {
-    "mesh": "cubic",
-    "mesh-cubic": "lock cubic",
-    "tor": "cubic",
-    "tor-bbr": "bbr",
-    "tcp": "cubic",
-    "tcp-bbr": "bbr",
-}
+NETWORKS = ["mesh", "tor", "tor-bbr", "tcp", "tcp-bbr"]
 # For the queues of a download that was broken off to empty.
 PAUSE_SECONDS = 1
 
 
-def start(network: str, lines: Lines, launcher: Path) -> dict:
+def start(network: str, lines: Lines, launcher: Path) -> Callable[[str], dict]:
+    """Returns what gives the workloads of a profile."""
     web.serve(lines)
     if network.startswith("mesh"):
-        return MeshNetwork(lines, launcher).workloads()
+        return MeshNetwork(lines, launcher).workloads
     if network.startswith("tor"):
-        return TorNetwork(lines).workloads()
+        return TorNetwork(lines).workloads
     dial = partial(lines.connect, CLIENT, web.PORT, address(SERVER))
-    return {"direct": web.Visitor("server", dial).browse_and_download}
+    return lambda _: {"direct": web.Visitor("server", dial).browse_and_download}
+
+
+def sample(workload: Callable[[], web.Figures]) -> web.Figures:
+    time.sleep(PAUSE_SECONDS)
+    try:
+        yield from workload()
+    except (OSError, HTTPException) as failure:
+        sys.stderr.write(f"{failure!r}\n")
+        yield "failed", 1
 
 
 def measure(options: argparse.Namespace, network: str) -> dict:
+    # In this order, because nodes measure each other only once a day.
+    profiles = [profile for profile in PROFILES if profile in options.profiles]
+    if network != "mesh":
+        profiles = list(dict.fromkeys(it.removesuffix("-cubic") for it in profiles))
     samples = defaultdict(list)
     with Lines() as lines:
-        lines.build(options.profile, NETWORKS[network])
-        for name, workload in start(network, lines, options.mesh.resolve()).items():
-            for _ in range(options.paths if re.search(options.only, name) else 0):
-                time.sleep(PAUSE_SECONDS)
-                try:
-                    for figure, value in workload():
-                        samples[f"{name}: {figure}"].append(value)
-                        sys.stderr.write(f"{network}\t{name}: {figure}\t{value:.3f}\n")
-                except (OSError, HTTPException) as failure:
-                    samples[f"{name}: failed"].append(1)
-                    sys.stderr.write(f"{network}\t{name}: failed\t{failure!r}\n")
+        lines.build(profiles[0], "bbr" if network.endswith("bbr") else "cubic")
+        workloads = start(network, lines, options.mesh.resolve())
+        for profile in profiles:
+            lines.change(profile)
+            for name, workload in workloads(profile).items():
+                for _ in range(options.paths if re.search(options.only, name) else 0):
+                    for figure, value in sample(workload):
+                        row = f"{profile}: {name}: {figure}"
+                        samples[row].append(value)
+                        sys.stderr.write(f"{network}\t{row}\t{value:.3f}\n")
     return samples
 
 
@@ -75,7 +81,7 @@ def cell(figure: str, values: list[float]) -> str:
 def main() -> None:
     launcher = Path(__file__).resolve().parents[3] / "mesh"
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("profile", choices=PROFILES)
+    parser.add_argument("--profiles", nargs="+", choices=PROFILES, default=PROFILES)
     parser.add_argument("networks", nargs="+", choices=NETWORKS)
     parser.add_argument("--mesh", type=Path, default=launcher, help="a built launcher")
     parser.add_argument("--paths", type=int, default=10, help="for each workload")
@@ -87,7 +93,7 @@ def main() -> None:
     fork = multiprocessing.get_context("fork")
     with fork.Pool(len(options.networks), ignore_interrupt) as processes:
         columns = processes.map(partial(measure, options), options.networks)
-    print(f"| {options.profile} | {' | '.join(options.networks)} |")
+    print(f"| figure | {' | '.join(options.networks)} |")
     print("|---" * (1 + len(columns)) + "|")
     for figure in dict.fromkeys(figure for column in columns for figure in column):
         print(f"| {figure} | {' | '.join(cell(figure, it[figure]) for it in columns)} |")

@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
+import org.nonos.mesh.routing.topology.TopologyTable;
 
 /**
  * The figures that link-states give for this node's links. Current ones would rise along the path of a transfer, which its holder
@@ -38,7 +39,8 @@ final class LinkHistory {
 
     /** A probe's rate replaces the peak, and at once: it shows no transfer. Returns whether it is news. */
     boolean probed(NodeId peer, long bytesPerSecond) {
-        return bytesPerSecond > 0 && !Objects.equals(probed.put(peer, bytesPerSecond), bytesPerSecond);
+        long marked = bytesPerSecond | TopologyTable.PROBED_BITS;
+        return bytesPerSecond > 0 && !Objects.equals(probed.put(peer, marked), marked);
     }
 
     LinkState.Edge edge(NodeId peer, long wallMillis) {

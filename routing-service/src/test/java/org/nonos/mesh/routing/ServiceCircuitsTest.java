@@ -97,8 +97,9 @@ class ServiceCircuitsTest {
     @Test
     void relaysThatPeersMeasureAsSlowAreRareInEveryPositionWhateverTheySayThemselves() {
         mesh = new MiniMesh(9, SEED);
-        Set<NodeId> slow =
-                Set.of(use(0, CircuitPurpose.CLIENT_RENDEZVOUS).path().hops().getFirst(), id(6), id(7));
+        NodeId guard = use(0, CircuitPurpose.CLIENT_RENDEZVOUS).path().hops().getFirst();
+        List<NodeId> slow =
+                Stream.of(guard, id(6), id(7), id(8)).distinct().limit(3).toList();
         for (int node = 0; node < 9; node++) {
             for (int peer = 0; peer < 9; peer++) {
                 mesh.give(

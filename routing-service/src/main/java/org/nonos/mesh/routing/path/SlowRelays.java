@@ -2,7 +2,6 @@ package org.nonos.mesh.routing.path;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -31,8 +30,8 @@ final class SlowRelays {
                 .filter(Relay::relays)
                 .forEach(node -> {
                     double rate =
-                            byRoll ? listedRate(node) : (double) topology.observedBytesPerSecond(node.id(), nowMillis);
-                    if (rate > policy.floorBytesPerSecond()) {
+                            byRoll ? listedRate(node) : (double) topology.probedBytesPerSecond(node.id(), nowMillis);
+                    if (rate > 0) {
                         rates.put(node, rate);
                     }
                 });
@@ -50,11 +49,16 @@ final class SlowRelays {
     /** The geometric middle of its speed class. */
     private static double listedRate(Relay node) {
         return node.line()
+                .filter(line -> line.speedClass() > 0)
                 .map(line -> Math.scalb(125 * Math.sqrt(2), line.speedClass()))
                 .orElse(0.0);
     }
 
     private static double median(Map<Relay, Double> rates) {
-        return GuardCandidates.median(List.copyOf(rates.keySet()), node -> rates.getOrDefault(node, 0.0));
+        return GuardCandidates.median(
+                rates.keySet().stream()
+                        .filter(node -> !node.lacksVerification())
+                        .toList(),
+                node -> rates.getOrDefault(node, 0.0));
     }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
 
@@ -15,6 +16,9 @@ import org.nonos.mesh.protocol.topology.LinkState;
  * one's, and others are refused.
  */
 public final class TopologyTable {
+
+    /** All set in an edge's rate that comes from a probe. The format, which earlier releases read, has no flag for it. */
+    public static final long PROBED_BITS = 0x3ff;
 
     private final int limit;
     private final Map<NodeId, Entry> byIssuer = new LinkedHashMap<>();
@@ -134,11 +138,20 @@ public final class TopologyTable {
      * that have measured nothing. Never what the node says itself. 0 where nobody has measured.
      */
     public long observedBytesPerSecond(NodeId node, long nowMillis) {
+        return medianRate(node, rate -> rate > 0, nowMillis);
+    }
+
+    /** Likewise, of probes alone: a low peak may only mean that the link was idle. */
+    public long probedBytesPerSecond(NodeId node, long nowMillis) {
+        return medianRate(node, rate -> (rate & PROBED_BITS) == PROBED_BITS, nowMillis);
+    }
+
+    private long medianRate(NodeId node, LongPredicate counts, long nowMillis) {
         long[] views = neighbours(node, nowMillis).stream()
                 .mapToLong(peer -> signedView(peer, node)
                         .map(LinkState.Edge::bytesPerSecond)
                         .orElse(0L))
-                .filter(rate -> rate > 0)
+                .filter(counts)
                 .sorted()
                 .toArray();
         return views.length == 0 ? 0 : views[views.length / 2];

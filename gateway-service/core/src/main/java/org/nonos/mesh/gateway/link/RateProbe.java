@@ -16,8 +16,8 @@ public final class RateProbe {
     /** About what the burst can show beside TCP's slow start. No node is measured as faster. */
     public static final int MAX_BYTES_PER_SECOND = 4_000_000;
 
-    /** Routing takes a much lower rate for an idle link's. */
-    private static final int MIN_BYTES_PER_SECOND = 100_000;
+    /** A younger link may belong to a node that is busy starting, or serve a single circuit. */
+    public static final long MIN_LINK_AGE_MILLIS = 45_000;
 
     private static final int FRAME_BYTES = 16_000;
     private static final int MAX_FRAMES = 32;
@@ -60,7 +60,7 @@ public final class RateProbe {
         }
         int timed = arrived / 2;
         long millis = Math.max(1, nowMillis - arrivedAtMillis[arrived - 1 - timed]);
-        peerRate = Math.clamp(1_000L * timed * FRAME_BYTES / millis, MIN_BYTES_PER_SECOND, MAX_BYTES_PER_SECOND);
+        peerRate = Math.clamp(1_000L * timed * FRAME_BYTES / millis, 1, MAX_BYTES_PER_SECOND);
         asked = false;
         arrived = 0;
         askAtMillis = nowMillis + AGAIN_MILLIS;

@@ -22,6 +22,9 @@ public final class BondedStream {
     /** By then what a retired leg had taken is acknowledged, or it was lost with the leg's circuit. */
     private static final long ORPHAN_MICROS = 5_000_000;
 
+    /** Each RECEIVED takes a cell, so one that is not urgent waits a round trip after the last, up to this. */
+    private static final long MAX_TELL_GAP_MICROS = 800_000;
+
     private final long windowBytes;
     private final StreamTally tally;
     private final SendBuffer sending = new SendBuffer();
@@ -32,6 +35,7 @@ public final class BondedStream {
     private final LegSuccession succession;
     private boolean over;
     private int lastHeardOn;
+    private long tellAtMicros;
     private boolean hasHeard;
 
     /**
@@ -217,7 +221,11 @@ public final class BondedStream {
     private void tick(long nowMicros) {
         succession.tick(nowMicros);
         sending.requeueOrphans(nowMicros - ORPHAN_MICROS);
-        if (receiving.mayTell()) {
+        if (receiving.mayTell() && nowMicros >= tellAtMicros) {
+            tellAtMicros = nowMicros
+                    + Math.min(
+                            MAX_TELL_GAP_MICROS,
+                            legs.best(_ -> true).map(StreamLeg::rttMicros).orElse(0L));
             tell();
             overWhenDone();
         }

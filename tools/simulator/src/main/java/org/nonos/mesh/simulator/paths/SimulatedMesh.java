@@ -112,7 +112,7 @@ final class SimulatedMesh {
         for (int node = 0; node < size; node++) {
             List<LinkState.Edge> edges = new ArrayList<>();
             for (int peer : links.get(node)) {
-                edges.add(new LinkState.Edge(id(peer), 1_000, rate(peer)));
+                edges.add(new LinkState.Edge(id(peer), 1_000, rate(peer) | TopologyTable.PROBED_BITS));
             }
             LinkState state =
                     new LinkState(id(node), nowMillis, 0, nowMillis + LinkState.MAX_LIFE_MILLIS, edges, new byte[0]);

@@ -29,9 +29,13 @@ import org.nonos.mesh.protocol.link.Carrier;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A link over a Netty channel. Counters may be written from all threads; the rest happens on the channel's event loop. */
 final class NettyLink implements Link {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NettyLink.class);
 
     /** Cells of one link that the forwarding plane has not dealt with before reading stops, and where it starts again. */
     static final int CELLS_HIGH = 256;
@@ -330,7 +334,10 @@ final class NettyLink implements Link {
     }
 
     boolean isProbeDue() {
-        return leavesMachine() && probe.isDue(node.now()) && node.probes().mayAsk(node.now());
+        return leavesMachine()
+                && node.now() - sinceMillis >= RateProbe.MIN_LINK_AGE_MILLIS
+                && probe.isDue(node.now())
+                && node.probes().mayAsk(node.now());
     }
 
     void askForProbe() {
@@ -341,6 +348,7 @@ final class NettyLink implements Link {
         probe.arrived(payload, node.now()).ifPresent(report -> {
             node.probes().received(node.now());
             send(report);
+            LOG.debug("{} sends {} bytes a second", remoteAddress, probe.peerRate());
         });
     }
 

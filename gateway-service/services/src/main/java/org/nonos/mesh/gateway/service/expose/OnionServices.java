@@ -19,6 +19,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.onionservice.ClientKey;
 import org.nonos.mesh.rendezvous.ClientCore;
+import org.nonos.mesh.rendezvous.ClientInput;
 import org.nonos.mesh.rendezvous.ExposedService;
 import org.nonos.mesh.rendezvous.HostCore;
 import org.nonos.mesh.rendezvous.HostInput;
