@@ -61,14 +61,23 @@ class Lines(contextlib.ExitStack):
         for name in self.names.values():
             subprocess.run(["ip", "netns", "add", name], check=True)
             self.callback(subprocess.run, ["ip", "netns", "del", name])
-        self.wire = self.start(1, "wire", "nice", "-n", -15, wire, self.write(profile), *self.names.values())
+        self.wire = self.start(
+            1,
+            "wire",
+            "nice",
+            "-n",
+            -15,
+            wire,
+            self.write(profile),
+            *self.names.values(),
+        )
         until("the emulator", lambda: "ready" in self.log("wire"), 30)
         for host in HOSTS:
             for words in (
                 "link set lo up",
                 f"addr add {address(host)}/32 dev wan",
                 "link set wan txqueuelen 5000 up",
-                ):
+            ):
                 self.run(host, "ip", *words.split())
         self.route(congestion_control)
 

@@ -44,13 +44,15 @@ class MeshNetwork:
             list(self.hidden().browse_and_download())
 
     def up(self, host: int, *options: str) -> None:
-        settings = [f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"]
+        settings = [
+            f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"
+        ]
         if host == CLIENT:
             # Otherwise a fetch would reuse the circuits of the one before.
             settings.append("--set=mesh.routing.limits.idle-per-destination=0")
         words = ["up", "--data", self.home(host), "--realm=wanlab", *settings, *options]
         self.lines.start(host, f"node{host}", self.launcher, *words)
-        
+
     def linked(self, host: int) -> list[str]:
         peers = self.api(host, "peers").get("items", [])
         return [peer["onionAddress"] for peer in peers if peer["linked"]]
@@ -125,4 +127,7 @@ class MeshNetwork:
             raise OSError("the capsule came back wrong")
         yield "whole command, s", took
         transfer = self.api(CLIENT, "transfers")["items"][0]
-        yield "in the node, s", (transfer["endedAtMillis"] - transfer["startedAtMillis"]) / 1e3
+        yield (
+            "in the node, s",
+            (transfer["endedAtMillis"] - transfer["startedAtMillis"]) / 1e3,
+        )

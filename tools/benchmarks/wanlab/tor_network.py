@@ -43,9 +43,13 @@ class TorNetwork:
                 relay += EXIT if host == SERVER else "ExitRelay 0\n"
                 self.up(host, f"tor{host}", relay + AUTHORITY * (host in AUTHORITIES))
         time.sleep(CONSENSUS_SECONDS)
-        service = f"HiddenServiceDir {lines.folder}/onion\nHiddenServicePort 80 {web.PORT}\n"
+        service = (
+            f"HiddenServiceDir {lines.folder}/onion\nHiddenServicePort 80 {web.PORT}\n"
+        )
         self.up(SERVER, "service", f"SocksPort 0\n{service}")
-        self.up(CLIENT, "client", f"SocksPort {SOCKS_PORT}\nControlPort {CONTROL_PORT}\n")
+        self.up(
+            CLIENT, "client", f"SocksPort {SOCKS_PORT}\nControlPort {CONTROL_PORT}\n"
+        )
         until("Tor", lambda: "Bootstrapped 100" in lines.log("client"))
         until("the onion service", lambda: self.onion_visitor().visit())
 
@@ -59,7 +63,9 @@ class TorNetwork:
         certificate = (keys / "authority_certificate").read_text()
         identity = re.search(r"fingerprint (\w+)", certificate)[1]
         options = ["--ORPort", 5000, "--DirAuthority", f"x 127.0.0.1:1 {'f' * 40}"]
-        self.lines.run(host, "tor", "--list-fingerprint", "--DataDirectory", home, *options)
+        self.lines.run(
+            host, "tor", "--list-fingerprint", "--DataDirectory", home, *options
+        )
         fingerprint = (home / "fingerprint").read_text().split()[1]
         return f"DirAuthority a{host} orport=5000 no-v2 v3ident={identity} {at} {fingerprint}\n"
 

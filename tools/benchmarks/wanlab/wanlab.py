@@ -96,7 +96,9 @@ def main() -> None:
     print(f"| figure | {' | '.join(options.networks)} |")
     print("|---" * (1 + len(columns)) + "|")
     for figure in dict.fromkeys(figure for column in columns for figure in column):
-        print(f"| {figure} | {' | '.join(cell(figure, it[figure]) for it in columns)} |")
+        print(
+            f"| {figure} | {' | '.join(cell(figure, it[figure]) for it in columns)} |"
+        )
     print(f"\n{options.paths} paths each; load average {os.getloadavg()[1]:.1f}")
 
 
