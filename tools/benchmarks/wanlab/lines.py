@@ -114,7 +114,7 @@ class Lines(contextlib.ExitStack):
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
-                process_group=0,
+                start_new_session=True,
             )
         self.callback(stop, process)
         return process

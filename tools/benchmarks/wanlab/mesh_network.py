@@ -23,13 +23,16 @@ WARM_UP_PATHS = 3
 class MeshNetwork:
     def __init__(self, lines: Lines, launcher: Path) -> None:
         self.lines, self.launcher = lines, launcher
-        self.up(1)
-        until("the first node", partial(self.api, 1, "capsules"))
-        invitation = re.search(r"(?m)^[a-z-]*:1:\S+", self.cli(1, "invite"))[0]
-        for host in HOSTS[1:]:
-            self.up(host, "--join", invitation)
         for host in HOSTS:
-            until(f"the links of node {host}", partial(self.linked, host))
+            self.up(host)
+        for host in HOSTS:
+            until(f"node {host}", partial(self.api, host, "capsules"))
+        invitation = re.search(
+            r"(?m)^[a-z-]*:1:\S+",
+            until("an invitation", partial(self.cli, 1, "invite")),
+        )[0]
+        for host in HOSTS[1:]:
+            until("a link", partial(self.cli, host, "join", invitation))
         self.site = lines.folder / "site"
         self.site.mkdir()
         for name, content in web.FILES.items():
@@ -43,14 +46,14 @@ class MeshNetwork:
         for _ in range(WARM_UP_PATHS):
             list(self.hidden().browse_and_download())
 
-    def up(self, host: int, *options: str) -> None:
+    def up(self, host: int) -> None:
         settings = [
             f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"
         ]
         if host == CLIENT:
             # Otherwise a fetch would reuse the circuits of the one before.
             settings.append("--set=mesh.routing.limits.idle-per-destination=0")
-        words = ["up", "--data", self.home(host), "--realm=wanlab", *settings, *options]
+        words = ["up", "--data", self.home(host), "--realm=wanlab", *settings]
         self.lines.start(host, f"node{host}", self.launcher, *words)
 
     def linked(self, host: int) -> list[str]:

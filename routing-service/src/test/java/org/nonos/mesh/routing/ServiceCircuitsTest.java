@@ -97,9 +97,18 @@ class ServiceCircuitsTest {
     @Test
     void relaysThatPeersMeasureAsSlowAreRareInEveryPositionWhateverTheySayThemselves() {
         mesh = new MiniMesh(9, SEED);
-        NodeId guard = use(0, CircuitPurpose.CLIENT_RENDEZVOUS).path().hops().getFirst();
-        List<NodeId> slow =
-                Stream.of(guard, id(6), id(7), id(8)).distinct().limit(3).toList();
+        List<NodeId> guards = new ArrayList<>();
+        while (guards.size() < 3) {
+            guards.add(use(0, CircuitPurpose.CLIENT_RENDEZVOUS, guards.toArray(NodeId[]::new))
+                    .path()
+                    .hops()
+                    .getFirst());
+        }
+        List<NodeId> slow = Stream.concat(
+                        Stream.of(guards.getFirst()),
+                        IntStream.range(1, 9).mapToObj(MiniMesh::id).filter(node -> !guards.contains(node)))
+                .limit(3)
+                .toList();
         for (int node = 0; node < 9; node++) {
             for (int peer = 0; peer < 9; peer++) {
                 mesh.give(
