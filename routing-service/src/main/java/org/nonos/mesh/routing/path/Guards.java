@@ -35,7 +35,7 @@ public final class Guards implements FirstHops {
     private static final int SAMPLE_IN_SHORTAGE = 20;
 
     private static final double DEMOTE = 0.5;
-    /** The factor of a relay with a quarter of the median rate. */
+    /** The factor of a relay with half the rate that is enough. */
     private static final double TOO_SLOW = 0.25;
 
     private static final double LAST_RESORT = 0.3;

@@ -10,7 +10,7 @@ import org.nonos.mesh.routing.topology.Relay;
 import org.nonos.mesh.routing.topology.TopologyTable;
 
 /**
- * The relays that peers have measured at less than half the median rate, each with the factor by which it is drawn less
+ * The relays that peers have measured at less than the median rate, each with the factor by which it is drawn less
  * often in every position. At least half of the measured relays keep their weight, so speed at most doubles a share of the
  * even draws. Only published figures count, this node's own too, so all nodes draw alike.
  */
@@ -35,7 +35,7 @@ final class SlowRelays {
                         rates.put(node, rate);
                     }
                 });
-        double enough = Math.min(FAST_BYTES_PER_SECOND, median(rates) / 2);
+        double enough = Math.min(FAST_BYTES_PER_SECOND, median(rates));
         Map<NodeId, Double> factors = new HashMap<>();
         rates.forEach((node, rate) -> {
             if (rate < enough && policy.bandwidthExponent() > 0) {
