@@ -51,6 +51,9 @@ class MeshNetwork:
             f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"
         ]
         if host == CLIENT:
+            # Like Tor's client, it relays for nobody.
+            offers = "store,gossip,verify-chaum-pedersen"
+            settings.append(f"--set=mesh.discovery.capabilities={offers}")
             # Otherwise a fetch would reuse the circuits of the one before.
             settings.append("--set=mesh.routing.limits.idle-per-destination=0")
         words = ["up", "--data", self.home(host), "--realm=wanlab", *settings]
