@@ -18,6 +18,9 @@ public final class PathsCommand implements Callable<Integer> {
     private static final double BLIND_PART = 0.25;
     private static final int MAX_DEGREE = 32;
 
+    @Option(names = "--attacks", split = ",", description = "of ${COMPLETION-CANDIDATES} (default: all)")
+    Attack[] attacks = Attack.values();
+
     @Option(names = "--nodes", defaultValue = "1000", description = "nodes of the mesh (default: ${DEFAULT-VALUE})")
     int nodes;
 
@@ -80,7 +83,7 @@ public final class PathsCommand implements Callable<Integer> {
                 circuits,
                 100 * away,
                 seed);
-        for (Attack attack : Attack.values()) {
+        for (Attack attack : attacks) {
             System.out.printf(
                     "%nHostile nodes %s:%n%n| hostile | first and last relay: drawn anew | guards | closed form | first"
                             + " relay and destination: drawn anew | guards | closed form | user ever hit: drawn anew |"
