@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.gateway.identity.SealedSeed;
+import org.nonos.mesh.gateway.link.RateProbe;
 import org.nonos.mesh.gateway.multiplex.MultiplexRecord;
 import org.nonos.mesh.gateway.portmap.Mapping;
 import org.nonos.mesh.gateway.portmap.PortControl;
@@ -42,7 +43,16 @@ final class GatewayTargets {
 
     static List<Target<?>> all() {
         return List.of(
-                introduction(), multiplexRecord(), request(), seed(), record(), frames(), socks(), stream(), router());
+                introduction(),
+                multiplexRecord(),
+                probeReport(),
+                request(),
+                seed(),
+                record(),
+                frames(),
+                socks(),
+                stream(),
+                router());
     }
 
     /** As an answer of PCP, and as the two of NAT-PMP. */
@@ -61,6 +71,12 @@ final class GatewayTargets {
                                 .parseHex("0281000000001c20" + "00".repeat(28) + "060000009e3f9e3f" + "00".repeat(10)
                                         + "ffffcb007101"),
                         HexFormat.of().parseHex("0080000000000001cb007101" + "00820000000000019e3f9e3f00001c20"));
+    }
+
+    private static Target<Integer> probeReport() {
+        return Target.of("probe-report", 8, RateProbe::decodeReport, "RateProbe.decodeReport")
+                .holding(Oracle.settles(rate -> new ByteWriter().u32(rate).toArray()))
+                .seededWith(new byte[] {0, 7, 0, 0});
     }
 
     private static Target<MultiplexRecord> multiplexRecord() {

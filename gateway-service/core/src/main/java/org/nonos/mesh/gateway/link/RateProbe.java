@@ -6,6 +6,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkMessage;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * One link's rate probes: each end may have the other send a burst of padding, times it, and reports the rate. No user's
@@ -91,9 +92,15 @@ public final class RateProbe {
     }
 
     public void reported(byte[] payload) {
-        if (serveAtMillis != Long.MIN_VALUE && payload.length == Integer.BYTES) {
-            ownRate = (int) Math.min(new ByteReader(payload).u32(), MAX_BYTES_PER_SECOND);
+        if (serveAtMillis != Long.MIN_VALUE) {
+            ownRate = decodeReport(payload).asOptional().orElse(ownRate);
         }
+    }
+
+    public static Decoded<Integer> decodeReport(byte[] payload) {
+        ByteReader in = new ByteReader(payload);
+        long rate = in.u32();
+        return in.finish(() -> (int) Math.min(rate, MAX_BYTES_PER_SECOND));
     }
 
     /** In bytes a second; 0 before the first probe. */

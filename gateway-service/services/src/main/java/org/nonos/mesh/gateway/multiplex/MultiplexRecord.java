@@ -38,7 +38,13 @@ public record MultiplexRecord(int acknowledged, List<Frame> frames) {
         }
     }
 
-    public record Frame(Kind kind, long channel, byte[] body) {}
+    public record Frame(Kind kind, long channel, byte[] body) {
+
+        /** Of OPEN. */
+        int port() {
+            return new ByteReader(body).u16();
+        }
+    }
 
     public byte[] encode() {
         ByteWriter out = new ByteWriter(SealedRecords.MAX_TEXT_BYTES).u16(acknowledged);

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import org.nonos.mesh.gateway.multiplex.MultiplexRecord.Frame;
 import org.nonos.mesh.gateway.multiplex.MultiplexRecord.Kind;
-import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rendezvous.SealedRecords;
 
@@ -82,7 +81,7 @@ public final class Multiplexer {
         if (frame.kind() == Kind.OPEN) {
             boolean allowed = !client && frame.channel() == lastId + 1 && channels.size() < MAX_CHANNELS;
             if (allowed) {
-                listener.opened(add(new ByteReader(frame.body()).u16()));
+                listener.opened(add(frame.port()));
             }
             return allowed;
         }
