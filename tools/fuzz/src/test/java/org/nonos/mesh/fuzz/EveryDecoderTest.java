@@ -100,6 +100,7 @@ class EveryDecoderTest {
                         "SaltedIds",
                         "FirstSeen",
                         "Vanguards",
+                        "ProvenAddresses",
                         "FileTables",
                         "KeptVerdicts",
                         "Earnings",
