@@ -42,7 +42,7 @@ final class RendezvousPool {
         while (true) {
             CompletableFuture<Optional<SharedRendezvous>> own = new CompletableFuture<>();
             CompletableFuture<Optional<SharedRendezvous>> entry = entries.computeIfAbsent(key, _ -> own);
-            Optional<SharedRendezvous> standing = entry == own ? Optional.empty() : await(entry, deadlineNanos);
+            Optional<SharedRendezvous> standing = entry.equals(own) ? Optional.empty() : await(entry, deadlineNanos);
             if (standing.isEmpty()) {
                 return make(key, maker, own);
             }
