@@ -195,7 +195,8 @@ class DescriptorSearchTest {
             verified.networks().keySet().forEach(node -> directories.put(node, releasedHost ? silent() : honest));
             directoriesOf(ServicePeriod.at(NOW))
                     .forEach(node -> directories.put(node, releasedHost ? honest : silent()));
-            assertThat(find(1_000)).isEqualTo(7);
+            assertThat(find(30_000)).isEqualTo(7);
+            assertThat(elapsedMillis).isEqualTo(releasedHost ? 2_000 : 0);
         }
     }
 
