@@ -41,8 +41,8 @@ final class RendezvousPool {
     ByteStream connect(Key key, int port, long deadlineNanos, Maker maker) throws StreamFailure {
         while (true) {
             CompletableFuture<Optional<SharedRendezvous>> own = new CompletableFuture<>();
-            CompletableFuture<Optional<SharedRendezvous>> entry = entries.computeIfAbsent(key, _ -> own);
-            Optional<SharedRendezvous> standing = entry.equals(own) ? Optional.empty() : await(entry, deadlineNanos);
+            CompletableFuture<Optional<SharedRendezvous>> entry = entries.putIfAbsent(key, own);
+            Optional<SharedRendezvous> standing = entry == null ? Optional.empty() : await(entry, deadlineNanos);
             if (standing.isEmpty()) {
                 return make(key, maker, own);
             }
