@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -10,6 +11,8 @@ import java.lang.reflect.Modifier;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +136,12 @@ class ClientContractTest {
                         case "List" -> List.of("x");
                         case "Map" -> Map.of();
                         case "BodyPublisher" -> HttpRequest.BodyPublishers.noBody();
-                        default -> type.getConstructors()[0].newInstance(samples(type.getConstructors()[0]));
+                        default -> {
+                            Constructor<?> fullest = Collections.max(
+                                    List.of(type.getConstructors()),
+                                    Comparator.comparingInt(Constructor::getParameterCount));
+                            yield fullest.newInstance(samples(fullest));
+                        }
                     });
         }
         return samples.toArray();

@@ -14,8 +14,8 @@ import org.nonos.mesh.protocol.topology.VerifiedNodes;
  */
 public final class EstablishedNodes {
 
-    /** The least that the evidence of others adds to a score; a peer earns it in about half an hour. */
-    private static final double MIN_SCORE = 0.004;
+    /** The step in which trust reports scores; a peer earns it in about an hour. */
+    private static final double MIN_SCORE = 0.01;
 
     /** More than trust keeps scores of by default. */
     private static final int MAX_SCORED = 8_192;
