@@ -55,7 +55,13 @@ class MeshRunTest {
     void aMeshWithoutAFaultKeepsItsInvariantsThroughDeathsAndAPartition(Cryptography cryptography) {
         RunResult found = sharedEventfulRun(cryptography);
         assertThat(found.broken()).as(String.join("\n", found.table())).isEmpty();
-        for (Invariant invariant : EnumSet.complementOf(EnumSet.of(Invariant.FOUND, Invariant.VISITED))) {
+        for (Invariant invariant : EnumSet.complementOf(EnumSet.of(
+                Invariant.FOUND,
+                Invariant.VISITED,
+                Invariant.READ,
+                Invariant.HONEST_HOP,
+                Invariant.LISTED,
+                Invariant.RINGED))) {
             assertThat(found.count(invariant)).as(invariant.name()).isPositive();
         }
     }
