@@ -1,7 +1,9 @@
 package org.nonos.mesh.routing.path;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -21,6 +23,8 @@ final class RollDraw {
     private final Predicate<Relay> isMiddle;
     private final boolean doorsFirst;
     private final PathConstraints constraints;
+    /** Whether some second hop joins a pair of a first and a third hop. */
+    private final Map<List<NodeId>, Boolean> joined = new HashMap<>();
 
     /** @param doorsFirst whether the destination's line may be out of date */
     RollDraw(
@@ -61,7 +65,36 @@ final class RollDraw {
         List<Relay> dialling = firsts.stream()
                 .filter(first -> first.dials() && chooser.areApart(first, last, apart))
                 .toList();
-        return dialling.size() < 2 ? dialling.stream().findFirst() : Optional.of(chooser.pick(dialling));
+        return (dialling.size() < 2 ? dialling.stream().findFirst() : Optional.of(chooser.pick(dialling)))
+                .filter(first -> hasSecondHop(first, apart));
+    }
+
+    /** Checked first: without one, every neighbour of the destination and each of theirs would be tried in vain. */
+    private boolean hasSecondHop(Relay first, Apart apart) {
+        return secondHops().anyMatch(node -> canFollow(first, node, apart));
+    }
+
+    private Stream<Relay> secondHops() {
+        return constraints.secondHops().isEmpty()
+                ? nodes.all().stream()
+                : constraints.secondHops().stream().flatMap(id -> nodes.find(id).stream());
+    }
+
+    private Predicate<Relay> joining(Relay first, Relay next, Apart apart) {
+        return node -> canFollow(first, node, apart) && node.canDial(next) && areApart(node, next, apart);
+    }
+
+    private boolean isJoined(Relay first, Relay next, Apart apart) {
+        return joined.computeIfAbsent(
+                List.of(first.id(), next.id()), _ -> secondHops().anyMatch(joining(first, next, apart)));
+    }
+
+    private boolean canFollow(Relay first, Relay node, Apart apart) {
+        return constraints.allowsSecondHop(node.id())
+                && serves(node)
+                && first.canDial(node)
+                && areApart(node, first, apart)
+                && areApart(node, last, apart);
     }
 
     private Optional<List<NodeId>> byLine(Relay first, Apart apart) {
@@ -81,7 +114,7 @@ final class RollDraw {
     /** @param beyond hops between the one of the candidates and the destination */
     private Optional<List<NodeId>> through(Relay first, List<Relay> candidates, List<NodeId> beyond, Apart apart) {
         List<Relay> doors = new ArrayList<>(candidates);
-        doors.removeIf(door -> !serves(door) || !areApart(door, first, apart));
+        doors.removeIf(door -> !serves(door) || !areApart(door, first, apart) || !isJoined(first, door, apart));
         while (!doors.isEmpty()) {
             Relay door = chooser.pickListed(doors, 0);
             Optional<NodeId> middle = middle(first, door, apart);
@@ -90,20 +123,14 @@ final class RollDraw {
                         .flatMap(List::stream)
                         .toList());
             }
+
             doors.remove(door);
         }
         return Optional.empty();
     }
 
     private Optional<NodeId> middle(Relay first, Relay next, Apart apart) {
-        boolean nextIsLast = next.equals(last);
-        List<Relay> middles = nodes.preferringVerified(node -> constraints.allowsSecondHop(node.id())
-                && serves(node)
-                && first.canDial(node)
-                && node.canDial(next)
-                && areApart(node, first, apart)
-                && areApart(node, next, apart)
-                && (nextIsLast || areApart(node, last, apart)));
+        List<Relay> middles = nodes.preferringVerified(joining(first, next, apart));
         return middles.isEmpty()
                 ? Optional.empty()
                 : Optional.of(chooser.pickListed(middles, constraints.fare()).id());
