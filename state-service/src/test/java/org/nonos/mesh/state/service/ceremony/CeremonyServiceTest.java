@@ -147,15 +147,13 @@ class CeremonyServiceTest {
         return new CeremonyLabel.Contribution(Bytes32.of(ceremony.toByteArray()), turn % 2, Bytes32.ZERO);
     }
 
-    /** A plan whose id is not among the lowest, where the flood's are. */
+    /**
+     * A plan whose id is not among the lowest, where the flood's are, in 15 runs of 16. A third try could evict the other plan of
+     * the test: a reader keeps four of one starter.
+     */
     private static ByteString startedBehindTheFlood(TwoNodes.Node starter, int cyclesPerTurn) {
-        for (int more = 0; more < 100; more++) {
-            ByteString id = startedBy(starter, List.of(starter), cyclesPerTurn + more);
-            if ((id.byteAt(0) & 0xff) >= FLOOD_BELOW) {
-                return id;
-            }
-        }
-        throw new AssertionError("a hundred low ids");
+        ByteString id = startedBy(starter, List.of(starter), cyclesPerTurn);
+        return (id.byteAt(0) & 0xff) >= FLOOD_BELOW ? id : startedBy(starter, List.of(starter), cyclesPerTurn + 1);
     }
 
     private static void flood(TwoNodes.Node reader, int stranger, CeremonyLabel label) {
