@@ -15,6 +15,7 @@ public final class PortMapper {
     private static final long LONGEST_PAUSE_SECONDS = 300;
 
     private static final long SHORTEST_PAUSE_SECONDS = 15;
+    private static final int EARLY_RETRIES = 4;
 
     private final int port;
     private final byte[] nonce;
@@ -61,8 +62,15 @@ public final class PortMapper {
         undo.run();
     }
 
-    /** Until the router is asked again. */
-    public static long pauseSeconds(Mapping last) {
+    /**
+     * Until the router is asked again. Silence may be a lost packet or a router that still boots, so the first retries come sooner.
+     *
+     * @param earlierAttempts since the node started or its network changed
+     */
+    public static long pauseSeconds(Mapping last, int earlierAttempts) {
+        if (last instanceof Mapping.Silent && earlierAttempts < EARLY_RETRIES) {
+            return SHORTEST_PAUSE_SECONDS << earlierAttempts;
+        }
         return last instanceof Mapping.Mapped mapped
                 ? Math.clamp(mapped.lifetimeSeconds() / 2, SHORTEST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS)
                 : LONGEST_PAUSE_SECONDS;

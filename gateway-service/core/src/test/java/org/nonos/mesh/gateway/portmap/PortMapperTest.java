@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,13 @@ class PortMapperTest {
     private final PortMapper mapper = new PortMapper(40_511, new byte[PortControl.NONCE_BYTES]);
     private String descriptionHead = "";
     private String controlUrl = "http://192.168.1.1/c";
+
+    @Test
+    void aSilentRouterIsAskedAgainSoonAndOneThatRefusesIsNot() {
+        assertThat(IntStream.range(0, 6).mapToLong(earlier -> PortMapper.pauseSeconds(new Mapping.Silent(), earlier)))
+                .containsExactly(15L, 30L, 60L, 120L, 300L, 300L);
+        assertThat(PortMapper.pauseSeconds(new Mapping.Refused("UPnP", 606), 0)).isEqualTo(300);
+    }
 
     /** Echoes datagrams, and answers calls of UPnP as it is told to. */
     private Router router(String outside, UnaryOperator<String> onAdd) {

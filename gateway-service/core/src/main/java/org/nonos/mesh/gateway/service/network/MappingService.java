@@ -42,15 +42,18 @@ public final class MappingService implements AutoCloseable {
     /** Asks now, and then as often as is needed. */
     void ask(int port) {
         long number = round.incrementAndGet();
-        thread.execute(() -> ask(port, number));
+        thread.execute(() -> ask(port, number, 0));
     }
 
-    private void ask(int port, long number) {
+    private void ask(int port, long number, int earlierAttempts) {
         if (number == round.get()) {
             PortMapper asking = Objects.requireNonNullElseGet(mapper, () -> new PortMapper(port, nonce));
             mapper = asking;
             last = router.get().flatMap(RouterSockets::to).map(asking::map).orElseGet(Mapping.NotAsked::new);
-            thread.schedule(() -> ask(port, number), PortMapper.pauseSeconds(last), TimeUnit.SECONDS);
+            thread.schedule(
+                    () -> ask(port, number, earlierAttempts + 1),
+                    PortMapper.pauseSeconds(last, earlierAttempts),
+                    TimeUnit.SECONDS);
         }
     }
 
