@@ -1,9 +1,11 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.trust.EvidenceStatement;
@@ -111,10 +113,21 @@ final class Inspection {
                             () -> node + " distrusts " + other);
                 }
             }
-            node.network()
-                    .nodes()
-                    .forEach(other ->
-                            result.trust().add(other.conduct(), node.program().scoreOf(other.id())));
+        }
+    }
+
+    /** The answers follow a disk's sync, so some time must pass after this call. */
+    void sumTrust(List<SimulatedNode> all) {
+        Map<NodeId, Conduct> hostile = all.stream()
+                .filter(node -> node.conduct() != Conduct.HONEST)
+                .collect(Collectors.toMap(SimulatedNode::id, SimulatedNode::conduct));
+        hostile.forEach((id, conduct) -> result.trust().add(conduct, TrustScore.unknown(id)));
+        if (!hostile.isEmpty()) {
+            population
+                    .honest(0)
+                    .forEach(node -> node.program()
+                            .askExactScores(score ->
+                                    result.trust().add(hostile.getOrDefault(score.node(), Conduct.HONEST), score)));
         }
     }
 

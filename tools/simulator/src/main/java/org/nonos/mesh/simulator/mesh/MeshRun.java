@@ -11,6 +11,7 @@ import org.nonos.mesh.simulation.VirtualTime;
 /** One mesh from its first node on, with what its scenario does to it. Everything follows from the seed. */
 final class MeshRun {
 
+    private static final long ANSWER_MILLIS = 10;
     private static final long HOUR_MILLIS = 3_600_000;
 
     /** What a mesh is given to find itself after it was split or healed. */
@@ -69,6 +70,8 @@ final class MeshRun {
         do {
             time.passMillis(Math.min(HOUR_MILLIS, plan.millis() - time.nowMillis()));
         } while (time.nowMillis() < plan.millis() && goesOn.test(time.nowMillis() / HOUR_MILLIS));
+        inspection.sumTrust(List.copyOf(network.nodes()));
+        time.passMillis(ANSWER_MILLIS);
         result.fetches().abandonOpen();
         result.visits().abandonOpen();
         result.reads().abandonOpen();

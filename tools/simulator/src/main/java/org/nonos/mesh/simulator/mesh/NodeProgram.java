@@ -416,6 +416,17 @@ final class NodeProgram {
         return scores.getOrDefault(other, TrustScore.unknown(other));
     }
 
+    /** {@link #scoreOf} moves in steps of 0.01, which is what a link earns in an hour. */
+    void askExactScores(Consumer<TrustScore> each) {
+        trust.tell(new TrustInput.AskScores(all -> {
+            all.forEach(known -> trust.tell(new TrustInput.AskExplanation(known.node(), explanation -> {
+                each.accept(explanation.score());
+                return true;
+            })));
+            return true;
+        }));
+    }
+
     /** Gossips a named receipt, whether or not there is such a capsule. */
     void attest(Bytes32 capsule) {
         long cycle = settings.cycles().cycleAt(process.clocks().wallMillis());
