@@ -238,7 +238,8 @@ class PageIT {
         await(script)
                 .atMost(TestMesh.LIMIT)
                 .pollInterval(Duration.ofMillis(100))
-                .untilAsserted(() ->
-                        assertThat(browser.evaluate("String(" + script + ")")).isEqualTo(wanted));
+                .untilAsserted(() -> assertThat(browser.evaluate("String(" + script + ")"))
+                        .as(() -> "with " + browser.complaints())
+                        .isEqualTo(wanted));
     }
 }
