@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
@@ -81,6 +82,16 @@ class VanguardsTest {
             assertThat(path).hasSize(4).endsWith(id(door), id(100 + door));
             assertThat(path.get(1)).isIn(kept);
         }
+    }
+
+    @Test
+    void thoseThatStopDiallingAreReplaced() {
+        Set<NodeId> kept = secondHops("blog");
+        IntStream.rangeClosed(1, RollNode.LISTED)
+                .filter(node -> kept.contains(id(node)))
+                .forEach(node -> host.record(node, false));
+
+        assertThat(secondHops("blog")).hasSize(4).doesNotContainAnyElementsOf(kept);
     }
 
     @Test

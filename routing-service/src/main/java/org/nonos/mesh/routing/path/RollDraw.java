@@ -17,6 +17,9 @@ import org.nonos.mesh.routing.topology.Relay;
 /** One choice of a path whose relays dial each other: guard, middle hop, a door if it takes one, destination. */
 final class RollDraw {
 
+    /** Of a destination, for a path of five hops. It chooses them, and each has as many again. */
+    private static final int MAX_NEIGHBOURS_SEARCHED = 8;
+
     private final PathChooser chooser;
     private final Nodes nodes;
     private final Relay last;
@@ -56,6 +59,7 @@ final class RollDraw {
                 .flatMap(first -> through(first, near, List.of(), apart)
                         .or(() -> near.stream()
                                 .filter(next -> areApart(next, first, apart))
+                                .limit(last.isListed() && !doorsFirst ? 0 : MAX_NEIGHBOURS_SEARCHED)
                                 .flatMap(next ->
                                         through(first, neighbours.apply(next), List.of(next.id()), apart).stream())
                                 .findFirst()));
@@ -92,6 +96,7 @@ final class RollDraw {
     private boolean canFollow(Relay first, Relay node, Apart apart) {
         return constraints.allowsSecondHop(node.id())
                 && serves(node)
+                && node.dials()
                 && first.canDial(node)
                 && areApart(node, first, apart)
                 && areApart(node, last, apart);

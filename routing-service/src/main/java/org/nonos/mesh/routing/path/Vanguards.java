@@ -111,10 +111,10 @@ public final class Vanguards {
     }
 
     private boolean isListed(Relay relay) {
-        return relay.isListedRelay() && chooser.canRelay(relay);
+        return relay.isListedRelay() && relay.dials() && chooser.canRelay(relay);
     }
 
-    /** Only relays that have left the roll or are distrusted lose their place early. */
+    /** Only relays that have left the roll, dial nobody or are distrusted lose their place early. */
     private boolean makeRoom(Map<NodeId, Long> sample) {
         return sample.size() < MAX_SAMPLE
                 || sample.keySet()

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.nonos.mesh.discovery.ExchangeMessage;
@@ -133,7 +134,9 @@ final class FalseIdentities {
         NodeFacts facts = new NodeFacts(
                 identity.id(),
                 realm.value(),
-                Capability.bits(Capability.all()) | new ZoneRoles(true, true).capabilityBits(),
+                Capability.bits(Capability.all())
+                        | Capability.bits(Set.of(Capability.DIALS))
+                        | new ZoneRoles(true, true).capabilityBits(),
                 List.of(endpoint),
                 30,
                 30,
