@@ -16,6 +16,9 @@ final class DeliveryWindow {
     private static final int INITIAL_RECORDS = 6 * ACKNOWLEDGE_EVERY;
     private static final double STARTUP_GAIN = 2;
     private static final double STEADY_GAIN = 1.25;
+    /** In shortest round trips. While circuits are in slow start, the rate grows although records queue. */
+    private static final double QUEUED_FROM = 1.3;
+
     private static final int FLAT_ROUNDS_ENDING_STARTUP = 2;
     private static final int RATE_ROUNDS = 6;
     /** On a short path, the delays of threads outweigh the round trip. */
@@ -63,8 +66,8 @@ final class DeliveryWindow {
             beginRound(rttMicros, nowMicros);
         }
         rates[round] = Math.max(rates[round], (double) sent.inFlight() / rttMicros);
-        double micros = Math.max(
-                (isStarting() ? STARTUP_GAIN : STEADY_GAIN) * minRttMicros, (double) minRttMicros + MIN_QUEUE_MICROS);
+        double gain = isStarting() && rttMicros < QUEUED_FROM * minRttMicros ? STARTUP_GAIN : STEADY_GAIN;
+        double micros = Math.max(gain * minRttMicros, (double) minRttMicros + MIN_QUEUE_MICROS);
         records = Math.clamp(
                 Math.round(bestRate() * micros) + ACKNOWLEDGE_EVERY / 2,
                 isStarting() ? INITIAL_RECORDS : MIN_RECORDS,

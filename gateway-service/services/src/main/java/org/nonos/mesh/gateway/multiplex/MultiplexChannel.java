@@ -31,6 +31,7 @@ public final class MultiplexChannel {
 
     private int unsentBytes;
     private boolean answered;
+    private boolean declined;
     private boolean finished;
     private boolean ended;
     private boolean broken;
@@ -100,6 +101,7 @@ public final class MultiplexChannel {
 
     void receive(Frame frame) {
         if (frame.kind() == Kind.RESET) {
+            declined = !answered;
             breakOff();
             return;
         }
@@ -161,6 +163,11 @@ public final class MultiplexChannel {
 
     public boolean isAnswered() {
         return answered;
+    }
+
+    /** Whether the other end has answered with RESET alone. */
+    public boolean isDeclined() {
+        return declined;
     }
 
     public boolean isBroken() {

@@ -98,6 +98,27 @@ class MultiplexerTest {
         assertThat(roundTripsUntil(channel::isAnswered) + echo(channel)).isEqualTo(2);
     }
 
+    @Test
+    void dataThatFollowsOpenAtOnceIsAnsweredAfterOneRoundTrip() {
+        assertThat(echo(open(ECHO_PORT))).isEqualTo(1);
+    }
+
+    @Test
+    void onlyAResetInPlaceOfAcceptDeclinesAChannel() {
+        List<MultiplexChannel> three =
+                Stream.generate(() -> open(ECHO_PORT)).limit(3).toList();
+        byte[] none = {};
+        takes(
+                client,
+                0,
+                new Frame(Kind.RESET, 2, none),
+                new Frame(Kind.ACCEPT, 3, none),
+                new Frame(Kind.RESET, 3, none));
+        client.multiplexer.breakOff();
+
+        assertThat(three).extracting(MultiplexChannel::isDeclined).containsExactly(true, false, false);
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {500_000, 2_000_000, 8_000_000})
     void aDownloadFillsThePathAndLeavesRoomForKeystrokes(long rate) {
@@ -111,6 +132,17 @@ class MultiplexerTest {
 
         assertThat(downloadedBytes / 5.0 / rate).isGreaterThan(0.95);
         assertThat(DoubleStream.generate(() -> echo(typing)).limit(10).sum() / 10 / alone)
+                .isLessThan(1.5);
+    }
+
+    @Test
+    void keystrokesHaveRoomWhileADownloadStarts() {
+        bytesPerSecond = 2_000_000;
+        MultiplexChannel typing = open(ECHO_PORT);
+        double alone = echo(typing);
+        roundTripsUntil(open(ENDLESS_PORT)::isAnswered);
+
+        assertThat(DoubleStream.generate(() -> echo(typing)).limit(8).sum() / 8 / alone)
                 .isLessThan(1.5);
     }
 

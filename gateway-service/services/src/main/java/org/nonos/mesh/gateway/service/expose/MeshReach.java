@@ -1,6 +1,10 @@
 package org.nonos.mesh.gateway.service.expose;
 
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
@@ -10,18 +14,28 @@ import org.nonos.mesh.gateway.service.stream.LegSource;
 import org.nonos.mesh.gateway.service.stream.StreamEnd;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.OnionAddress;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.rendezvous.ServiceGreeting;
 
 /** From a name that ends in ".mesh" to a connected stream. */
 public final class MeshReach implements SocksServer.Reach {
 
+    /** Long enough for a browser to ask for the rest of a page, and short enough that the path and the program rarely die meanwhile. */
+    private static final long OPTIMISTIC_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int MAX_TARGETS = 1_024;
+
     private final SharedCircuits circuits;
     private final OnionServices hidden;
     private final BondedStreams streams;
+    private final Map<Target, Long> connectedAtNanos = Collections.synchronizedMap(new BoundedMap<>(MAX_TARGETS));
+
+    private record Target(Bytes32 service, int port, String isolation) {}
 
     public MeshReach(SharedCircuits circuits, OnionServices hidden, BondedStreams streams) {
         this.circuits = circuits;
@@ -89,6 +103,25 @@ public final class MeshReach implements SocksServer.Reach {
         @Override
         public ByteStream first(long deadlineNanos) throws StreamFailure {
             return hidden.connect(address, port, isolation, Set.of(), deadlineNanos);
+        }
+
+        @Override
+        public Optional<ByteStream> optimisticFirst() {
+            return Optional.ofNullable(connectedAtNanos.get(target()))
+                    .filter(atNanos -> System.nanoTime() - atNanos < OPTIMISTIC_NANOS)
+                    .flatMap(_ -> hidden.connectOptimistically(address, port, isolation));
+        }
+
+        @Override
+        public void greeted(boolean connected) {
+            connectedAtNanos.remove(target());
+            if (connected) {
+                connectedAtNanos.put(target(), System.nanoTime());
+            }
+        }
+
+        private Target target() {
+            return new Target(address.key(), port, isolation);
         }
 
         @Override

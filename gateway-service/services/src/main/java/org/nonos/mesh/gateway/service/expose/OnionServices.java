@@ -165,6 +165,10 @@ public final class OnionServices implements AutoCloseable {
         });
     }
 
+    Optional<ByteStream> connectOptimistically(ServiceAddress address, int port, String isolation) {
+        return pool.connectOptimistically(new RendezvousPool.Key(address.key(), isolation), port);
+    }
+
     /** By which this node shows itself to that service alone. */
     public ClientKey clientKey(ServiceAddress address) {
         return ServiceKeys.ofClient(identity, address);

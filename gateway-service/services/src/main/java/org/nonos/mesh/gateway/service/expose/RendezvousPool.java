@@ -55,6 +55,13 @@ final class RendezvousPool {
         }
     }
 
+    /** Empty unless a rendezvous stands and has room. */
+    Optional<ByteStream> connectOptimistically(Key key, int port) {
+        return Optional.ofNullable(entries.get(key))
+                .flatMap(entry -> entry.getNow(Optional.empty()))
+                .flatMap(standing -> standing.openOptimistically(port));
+    }
+
     /** After a failure, those that waited go on to the client's core, which lets them share one search. */
     private ByteStream make(Key key, Maker maker, CompletableFuture<Optional<SharedRendezvous>> entry)
             throws StreamFailure {

@@ -62,10 +62,7 @@ final class SharedRendezvous implements Multiplexer.Listener {
 
     /** Blocks until the service has accepted. Empty if a new rendezvous is needed. */
     Optional<ByteStream> open(int port, long deadlineNanos) {
-        ChannelStream stream = locked(() -> closed || records.carrier().drains()
-                        ? Optional.<ChannelStream>empty()
-                        : multiplexer.open(port).map(this::add))
-                .orElse(null);
+        ChannelStream stream = request(port).orElse(null);
         if (stream == null) {
             return Optional.empty();
         }
@@ -75,6 +72,17 @@ final class SharedRendezvous implements Multiplexer.Listener {
             stream.fail(e.reason());
             return Optional.empty();
         }
+    }
+
+    /** Does not wait for the service. */
+    Optional<ByteStream> openOptimistically(int port) {
+        return request(port).map(stream -> stream);
+    }
+
+    private Optional<ChannelStream> request(int port) {
+        return locked(() -> closed || records.carrier().drains()
+                ? Optional.empty()
+                : multiplexer.open(port).map(this::add));
     }
 
     private ChannelStream add(MultiplexChannel channel) {
@@ -205,7 +213,9 @@ final class SharedRendezvous implements Multiplexer.Listener {
             try {
                 while (!ready.getAsBoolean()) {
                     if (channel.isBroken()) {
-                        throw new StreamFailure(EndReason.FAILED, "the stream was broken off");
+                        throw new StreamFailure(
+                                channel.isDeclined() ? EndReason.RESOURCE_LIMIT : EndReason.FAILED,
+                                "the stream was broken off");
                     }
                     if (deadlineNanos == Long.MAX_VALUE) {
                         changed.await();

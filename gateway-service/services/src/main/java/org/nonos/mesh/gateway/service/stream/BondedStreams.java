@@ -3,13 +3,16 @@ package org.nonos.mesh.gateway.service.stream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
@@ -63,25 +66,76 @@ public final class BondedStreams implements AutoCloseable {
 
     // This node opens
 
-    /** Connected to the program behind the far service. Blocks. */
+    /** Blocks until the program behind the far service is connected, unless the source is optimistic. */
     public StreamEnd open(LegSource source, long deadlineNanos) throws StreamFailure {
+        ByteStream optimistic = source.optimisticFirst().orElse(null);
+        if (optimistic != null) {
+            return openOptimistically(source, new FramedStream(optimistic), deadlineNanos);
+        }
         FramedStream first = new FramedStream(source.first(deadlineNanos));
+        byte[] secret = readGreeting(source, first, deadlineNanos);
+        StreamEnd end = addOpener(source, () -> Optional.of(secret));
+        end.attach(first, 0);
+        return end;
+    }
+
+    private StreamEnd openOptimistically(LegSource source, FramedStream first, long deadlineNanos) {
+        CompletableFuture<Optional<byte[]>> secret = new CompletableFuture<>();
+        StreamEnd end = addOpener(source, secret::join);
+        end.attach(new OptimisticLeg(first, secret), 0);
+        Thread.ofVirtual().name("mesh-gateway-leg").start(() -> {
+            try {
+                secret.complete(Optional.of(readGreetingOrReopen(source, first, end, deadlineNanos)));
+            } catch (StreamFailure e) {
+                LOG.debug("an optimistic stream was not connected: {}", e.sentence());
+            } finally {
+                if (secret.complete(Optional.empty())) {
+                    end.fail(EndReason.FAILED);
+                }
+            }
+        });
+        return end;
+    }
+
+    /** After any failure but a declined leg, the far program may have acted on the bytes, and must not get them twice. */
+    private static byte[] readGreetingOrReopen(LegSource source, FramedStream first, StreamEnd end, long deadlineNanos)
+            throws StreamFailure {
+        try {
+            return readGreeting(source, first, deadlineNanos);
+        } catch (StreamFailure e) {
+            if (e.reason() != EndReason.RESOURCE_LIMIT) {
+                throw e;
+            }
+            FramedStream second = new FramedStream(source.first(deadlineNanos));
+            byte[] secret = readGreeting(source, second, deadlineNanos);
+            end.attach(second, 0);
+            return secret;
+        }
+    }
+
+    /** Returns the stream's secret. */
+    private static byte[] readGreeting(LegSource source, FramedStream first, long deadlineNanos) throws StreamFailure {
         try {
             if (!ServiceGreeting.isConnected(first.exactly(1, deadlineNanos)[0])) {
                 throw new StreamFailure(EndReason.NO_SERVICE, "the service is exposed, but nothing listens behind it");
             }
             byte[] secret = first.exactly(SECRET_BYTES, deadlineNanos);
-            StreamEnd end = add(
-                    (stream, legIndex, avoid) -> Thread.ofVirtual()
-                            .name("mesh-gateway-leg")
-                            .start(() -> bring(stream, source, legIndex, avoid, secret)),
-                    () -> {});
-            end.attach(first, 0);
-            return end;
+            source.greeted(true);
+            return secret;
         } catch (StreamFailure e) {
+            source.greeted(false);
             first.fail(EndReason.FAILED);
             throw e;
         }
+    }
+
+    /** @param secret may block; empty if the stream has failed */
+    private StreamEnd addOpener(LegSource source, Supplier<Optional<byte[]>> secret) {
+        return add(
+                (stream, legIndex, avoid) -> Thread.ofVirtual()
+                        .name("mesh-gateway-leg")
+                        .start(() -> secret.get().ifPresent(known -> bring(stream, source, legIndex, avoid, known))),
+                () -> {});
     }
 
     /** One more leg of a stream that stands. */

@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.stream;
 
+import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
@@ -10,6 +11,17 @@ public interface LegSource {
 
     /** A leg on which the far node opens a new stream and speaks first. */
     ByteStream first(long deadlineNanos) throws StreamFailure;
+
+    /**
+     * The same without waiting, where the far node has just accepted another. Reading it fails with {@link EndReason#RESOURCE_LIMIT} only
+     * if the far node has declined it, so that no byte has reached its program.
+     */
+    default Optional<ByteStream> optimisticFirst() {
+        return Optional.empty();
+    }
+
+    /** Whether a first leg has reached the far program. */
+    default void greeted(boolean connected) {}
 
     /**
      * A leg on which this node says to which stream it belongs.

@@ -15,6 +15,7 @@ final class PipeLeg implements ByteStream {
 
     private final LinkedBlockingDeque<byte[]> in;
     private final LinkedBlockingDeque<byte[]> out;
+    private volatile EndReason failure = EndReason.FAILED;
 
     private PipeLeg(LinkedBlockingDeque<byte[]> in, LinkedBlockingDeque<byte[]> out) {
         this.in = in;
@@ -33,7 +34,7 @@ final class PipeLeg implements ByteStream {
         try {
             byte[] next = in.takeFirst();
             if (next == BROKEN) {
-                throw new StreamFailure(EndReason.FAILED, "the leg broke");
+                throw new StreamFailure(failure, "the leg broke");
             }
             return next;
         } catch (InterruptedException e) {
@@ -58,6 +59,8 @@ final class PipeLeg implements ByteStream {
 
     @Override
     public void fail(EndReason reason) {
+        failure = reason;
+
         for (LinkedBlockingDeque<byte[]> queue : Arrays.asList(in, out)) {
             queue.clear();
             queue.addFirst(BROKEN);
