@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /**
  * Sends calls to one node. It is thread-safe, blocks, does not retry, and reports failures as {@link AdminException}.
@@ -38,10 +40,13 @@ public final class AdminClient implements AutoCloseable {
         if (!this.token.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             throw new IllegalArgumentException("a token is one line of ASCII; pass the text of gateway/admin-token");
         }
-        this.http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .build();
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+        if ("http".equals(url.getScheme())) {
+            // The default context reads all trusted certificates, which takes a sixth of a short command's time.
+            client.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+        }
+        this.http = client.build();
     }
 
     /**

@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import picocli.AutoComplete;
@@ -91,7 +92,7 @@ public final class MeshCtl {
 
     static int run(String... args) {
         CommandLine line = new CommandLine(new MeshCtl());
-        needed(args).forEach(line::addSubcommand);
+        needed(args).forEach(command -> line.addSubcommand(narrowed(command, args)));
         if (args.length > 0 && args[0].equals("ssh")) {
             SshCommand.passArguments(line);
         }
@@ -128,6 +129,19 @@ public final class MeshCtl {
                         && command.getAnnotation(Command.class).name().equals(args[0]))
                 .toList();
         return named.isEmpty() ? COMMANDS : named;
+    }
+
+    /** Likewise within a command whose subcommands are classes. */
+    private static CommandLine narrowed(Class<?> command, String[] args) {
+        Command group = command.getAnnotation(Command.class);
+        return Stream.of(group.subcommands())
+                .filter(sub -> args.length > 1
+                        && args[0].equals(group.name())
+                        && args[1].equals(sub.getAnnotation(Command.class).name()))
+                .findFirst()
+                .map(sub ->
+                        new CommandLine(CommandLine.Model.CommandSpec.create().name(group.name())).addSubcommand(sub))
+                .orElseGet(() -> new CommandLine(command));
     }
 
     /** Anything but a refusal or a file is a mistake of this program, whose name helps to report it. */

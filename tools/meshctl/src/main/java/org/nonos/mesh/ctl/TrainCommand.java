@@ -54,10 +54,15 @@ final class TrainCommand implements Callable<Integer> {
             for (int look = 0; look < LOOKS; look++) {
                 one.send(CapsuleApi.transfer(transfer));
             }
+            fetch(publish(other, new byte[1], "small"), node);
         }
         share(node, peer);
         share(peer, node);
         ask(node);
+    }
+
+    private static void fetch(String id, Path data) {
+        MeshCtl.run("capsule", "fetch", id, "--output=" + data.resolveSibling("fetched"), "--data=" + data);
     }
 
     /** A failure costs only speed, so it does not fail the build. */
