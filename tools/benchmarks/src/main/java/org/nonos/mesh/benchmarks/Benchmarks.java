@@ -2,6 +2,7 @@ package org.nonos.mesh.benchmarks;
 
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.nonos.mesh.benchmarks.air.Fountains;
 import org.nonos.mesh.benchmarks.capsule.BesideNode;
 import org.nonos.mesh.benchmarks.capsule.CapsuleRuns;
@@ -101,7 +102,10 @@ public final class Benchmarks implements Callable<Integer> {
             description = "in flood: how false receipts claim to be proven, named or triptych (default: named)")
     Flood.FalseProofs system = Flood.FalseProofs.NAMED;
 
-    @Option(names = "--only", defaultValue = "", description = "in micro: a regular expression over names")
+    @Option(
+            names = "--only",
+            defaultValue = "",
+            description = "a regular expression over names in micro, and over Tor's schedulers in onion")
     String only = "";
 
     public static void main(String[] args) {
@@ -140,7 +144,8 @@ public final class Benchmarks implements Callable<Integer> {
             tables.append(HeldCircuits.run().markdown());
         }
         if (all || names.contains("onion")) {
-            tables.append(OnionRouting.run(megabytes, warmSeconds).markdown());
+            tables.append(OnionRouting.run(megabytes, warmSeconds, Pattern.compile(only))
+                    .markdown());
         }
         if (all || names.contains("flood")) {
             tables.append(Flood.run(system).markdown());

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.nonos.mesh.benchmarks.Report;
 import org.nonos.mesh.benchmarks.Samples;
 
@@ -32,7 +33,14 @@ public final class OnionRouting {
     private static final int REQUEST_BYTES = 512;
     private static final int BUILDS = 600;
 
+    private static final List<Scheduler> SCHEDULERS = List.of(
+            new Scheduler("Tor, default (KIST)", List.of()),
+            new Scheduler("Tor, KIST 2 ms", List.of("KISTSchedRunInterval 2 msec")),
+            new Scheduler("Tor, KISTLite", List.of("Schedulers KISTLite")));
+
     private OnionRouting() {}
+
+    private record Scheduler(String name, List<String> options) {}
 
     /** What one network did; rates in MB/s, times in milliseconds, CPU in seconds. */
     private record Figures(
@@ -50,19 +58,22 @@ public final class OnionRouting {
 
     /**
      * @param megabytes of the first download, over a network that has just started
-     * @param warmSeconds for how long circuits are built before any are counted
+     * @param warmSeconds for how long circuits are built before any are counted     * @param schedulers selects among the names of Tor's columns
+     *
      */
-    public static Report run(long megabytes, int warmSeconds) throws IOException, InterruptedException {
+    public static Report run(long megabytes, int warmSeconds, Pattern schedulers)
+            throws IOException, InterruptedException {
         List<Figures> all = new ArrayList<>();
         try (Sink sink = new Sink()) {
             Optional<String> tor = TorNetwork.version();
             if (tor.isEmpty()) {
                 System.err.println("tor is not installed (Debian: tor), so the mesh is measured alone");
             } else {
-                all.add(torWith("Tor, default (KIST)", List.of(), sink, megabytes, warmSeconds));
-                all.add(torWith(
-                        "Tor, KIST 2 ms", List.of("KISTSchedRunInterval 2 msec"), sink, megabytes, warmSeconds));
-                all.add(torWith("Tor, KISTLite", List.of("Schedulers KISTLite"), sink, megabytes, warmSeconds));
+                for (Scheduler scheduler : SCHEDULERS) {
+                    if (schedulers.matcher(scheduler.name()).find()) {
+                        all.add(torWith(scheduler.name(), scheduler.options(), sink, megabytes, warmSeconds));
+                    }
+                }
             }
             try (OnionNetwork mesh = MeshNetwork.start(sink.port())) {
                 all.add(measure(mesh, megabytes, warmSeconds));
