@@ -17,6 +17,9 @@ public final class BesideNode {
     private static final int RUNS = 5;
     private static final String ON_NODE = "libs/capsule/src/test/resources/node-wasi.mjs";
 
+    /** With V8's fast calls into WASI, Node.js 20 crashes on Ruby. */
+    private static final String SAFE_CALLS = "--no-turbo-fast-api-calls";
+
     private final Path folder;
     private final CapsuleRuns runs;
     private final Report report = new Report(
@@ -72,7 +75,13 @@ public final class BesideNode {
     private void measure(String name, Path module, String... arguments) throws Exception {
         String id = runs.publish(module);
         Object[] onNode = Stream.concat(
-                        Stream.of("node", "--no-warnings", ON_NODE, Files.createTempDirectory(folder, "root"), module),
+                        Stream.of(
+                                "node",
+                                "--no-warnings",
+                                SAFE_CALLS,
+                                ON_NODE,
+                                Files.createTempDirectory(folder, "root"),
+                                module),
                         Stream.of(arguments))
                 .toArray();
         String expected = CapsuleRuns.command(onNode);
