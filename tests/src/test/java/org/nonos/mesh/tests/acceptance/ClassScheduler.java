@@ -80,7 +80,12 @@ public final class ClassScheduler implements ExecutionCondition {
         Resource wanted = resource(test);
         boolean resourceFree = wanted == Resource.NOTHING || users(running, wanted) == 0;
         boolean processorFree = running.size() - users(running, Resource.NAMESPACES) < MAX_CLASSES;
-        return resourceFree && (processorFree || wanted == Resource.NAMESPACES);
+        boolean undisturbed = running.stream().noneMatch(other -> disturbs(test, other) || disturbs(other, test));
+        return resourceFree && undisturbed && (processorFree || wanted == Resource.NAMESPACES);
+    }
+
+    private static boolean disturbs(Class<?> test, Class<?> other) {
+        return resource(test) == Resource.IMAGES && other.isAnnotationPresent(UsesBrowser.class);
     }
 
     private static long users(Set<Class<?>> tests, Resource resource) {

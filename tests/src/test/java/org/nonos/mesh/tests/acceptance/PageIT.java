@@ -25,6 +25,7 @@ import org.nonos.mesh.ctl.demo.DemoNode;
 
 /** The web page in a real browser, while a capsule is on its way. */
 @Uses(Uses.Resource.SHARED_MESH)
+@UsesBrowser
 class PageIT {
 
     /** So small that the fetch is likely to be over before the page looks again. */

@@ -28,6 +28,7 @@ import org.nonos.mesh.ctl.file.Backup;
 
 /** The node itself refuses what must not be published, whoever uploads it. */
 @Uses(Uses.Resource.SHARED_MESH)
+@UsesBrowser
 class PublishingIT {
 
     private static final String UPLOAD = "capsules?name=unwanted&version=1";

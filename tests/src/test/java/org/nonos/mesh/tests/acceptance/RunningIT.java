@@ -48,6 +48,7 @@ import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.publish.RunInputs;
 
 /** Capsules that run, on two real nodes and by the commands that people type. */
+@UsesBrowser
 class RunningIT {
     private static TestMesh nodes;
     private static DemoNode first;

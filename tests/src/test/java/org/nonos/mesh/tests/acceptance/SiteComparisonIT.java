@@ -26,6 +26,7 @@ import org.springframework.web.util.UriUtils;
 
 /** Real sites from nginx, from a zone and from a capsule: the answers and the browser's console must agree. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@UsesBrowser
 class SiteComparisonIT {
 
     private static final Path NGINX = Path.of("/usr/sbin/nginx");
