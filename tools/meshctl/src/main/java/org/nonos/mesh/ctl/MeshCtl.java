@@ -87,6 +87,8 @@ public final class MeshCtl {
     public static void main(String[] args) {
         // JGit brings SLF4J, which would warn on standard error that nothing logs.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
+        // With the default of 16 KiB, the HTTP client takes longer over a download than the node does.
+        System.setProperty("jdk.httpclient.bufsize", String.valueOf(256 * 1024));
         System.exit(run(args));
     }
 

@@ -60,7 +60,6 @@ public final class OnionRouting {
      * @param megabytes of the first download, over a network that has just started
      * @param warmSeconds for how long circuits are built before any are counted
      * @param schedulers selects among the names of Tor's columns
-     *
      */
     public static Report run(long megabytes, int warmSeconds, Pattern schedulers)
             throws IOException, InterruptedException {
