@@ -10,6 +10,8 @@ public final class CongestionWindow {
     private static final int JUMP_FACTOR = 5_000;
     private static final int SMOOTHING_MOST = 10;
     private static final int FULL_GAP = 4;
+    /** The limits count cells, and on a slow line that many would delay the circuit's other streams by seconds. */
+    private static final long MAX_QUEUE_MICROS = 250_000;
 
     private final CongestionLimits limits;
     private int cells;
@@ -84,6 +86,8 @@ public final class CongestionWindow {
 
     private void steady(long path, long queued, boolean blocked) {
         int step = limits.acknowledgeCells();
+        // With less than one step to spare, the line would idle while each acknowledgement returns.
+        long maxQueued = Math.max(step, cells * MAX_QUEUE_MICROS / smoothedMicros);
         if (queued > limits.deltaCells()) {
             cells = (int) (path + limits.deltaCells() - step);
         } else if (queued > limits.betaCells() || blocked) {
@@ -91,6 +95,7 @@ public final class CongestionWindow {
         } else if (full && queued < limits.alphaCells()) {
             cells += step;
         }
+        cells = (int) Math.min(cells, path + maxQueued);
     }
 
     private int perWindow() {

@@ -12,13 +12,17 @@ class CircuitFlowTest {
     /** A path that takes one cell each {@code cellMicros} and needs {@code pathMicros} besides. */
     private static CongestionWindow after(int acknowledgements, long pathMicros, long cellMicros) {
         CongestionWindow window = new CongestionWindow(LIMITS);
+        run(window, acknowledgements, pathMicros, cellMicros);
+        return window;
+    }
+
+    private static void run(CongestionWindow window, int acknowledgements, long pathMicros, long cellMicros) {
         for (int i = 0; i < acknowledgements; i++) {
             while (window.maySend()) {
                 window.onSent();
             }
             window.onAcknowledged(pathMicros + Math.max(0, window.inFlight() * cellMicros - pathMicros), false);
         }
-        return window;
     }
 
     @Test
@@ -27,6 +31,21 @@ class CircuitFlowTest {
         CongestionWindow window = after(20_000, 20_000, 50);
         assertThat(window.inSlowStart()).isFalse();
         assertThat(window.cells()).isBetween(400, 400 + LIMITS.deltaCells() + STEP);
+    }
+
+    @Test
+    void aSlowPathQueuesAQuarterOfASecond() {
+        // At 200 cells a second, the path's 400 ms hold 80 cells, and 250 ms are 50.
+        assertThat(after(200, 400_000, 5_000).cells()).isEqualTo(80 + 50);
+    }
+
+    @Test
+    void aPathThatBecomesVerySlowQueuesTheCellsOfOneAcknowledgement() {
+        CongestionWindow window = after(200, 400_000, 1_000);
+
+        run(window, 200, 400_000, 20_000);
+
+        assertThat(window.cells()).isEqualTo(20 + STEP);
     }
 
     @Test
