@@ -17,6 +17,7 @@ import io.netty.channel.unix.IntegerUnixChannelOption;
 import io.netty.channel.unix.RawUnixChannelOption;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * What sockets on the plane's threads are made of: Linux's epoll without the JDK's selector in between, or that selector
@@ -27,17 +28,35 @@ public final class NativeSockets {
     private static final boolean EPOLL = Epoll.isAvailable();
     private static final ChannelOption<Integer> REUSE_PORT = new IntegerUnixChannelOption("SO_REUSEPORT", 1, 15);
 
-    private static final String BBR = "bbr";
+    /** Linux's {@code TCP_CA_NAME_MAX}. */
+    private static final int ALGORITHM_NAME_BYTES = 16;
+
     private static final ChannelOption<ByteBuffer> CONGESTION_CONTROL =
-            new RawUnixChannelOption("TCP_CONGESTION", 6, 13, BBR.length());
+            new RawUnixChannelOption("TCP_CONGESTION", 6, 13, ALGORITHM_NAME_BYTES);
 
     private NativeSockets() {}
 
     /** False where Linux refuses: it lacks BBR, or does not let this process choose it. Other systems are not asked. */
     static boolean requestBbr(Channel channel) {
+        return requestCongestionControl(channel, "bbr");
+    }
+
+    /**
+     * Returns BBR to its startup phase. After light traffic, it can take the rate of a few cells for that of the line, and
+     * then needs some fifty round trips to recover. Linux resets an algorithm only when it changes, and always has Reno.
+     *
+     * @return as {@link #requestBbr}
+     */
+    static boolean restartBbr(Channel channel) {
+        requestCongestionControl(channel, "reno");
+        return requestBbr(channel);
+    }
+
+    private static boolean requestCongestionControl(Channel channel, String algorithm) {
+        byte[] name = Arrays.copyOf(algorithm.getBytes(StandardCharsets.US_ASCII), ALGORITHM_NAME_BYTES);
         try {
             if (channel instanceof EpollSocketChannel) {
-                channel.config().setOption(CONGESTION_CONTROL, StandardCharsets.US_ASCII.encode(BBR));
+                channel.config().setOption(CONGESTION_CONTROL, ByteBuffer.wrap(name));
             }
             return true;
         } catch (ChannelException e) {

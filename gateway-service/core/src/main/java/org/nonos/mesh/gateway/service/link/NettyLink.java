@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.CarrierBudget;
+import org.nonos.mesh.gateway.link.BurstDetector;
 import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.gateway.link.KeepAlive;
 import org.nonos.mesh.gateway.link.LinkClaim;
@@ -55,6 +56,7 @@ final class NettyLink implements Link {
     private final LinkNode node;
     private final KeepAlive keepAlive;
     private final RateProbe probe = new RateProbe();
+    private final BurstDetector bursts;
     private final GatewayLimits limits;
     private final Channel channel;
     private final NodeId peer;
@@ -111,6 +113,7 @@ final class NettyLink implements Link {
         this.punched = opening.punched();
         this.clock = new PeerClock(node);
         this.sinceMillis = nowMillis;
+        this.bursts = new BurstDetector(nowMillis);
         this.carrier = opening.carrier();
         this.silenceMillis =
                 Math.max(limits.idleTimeoutMillis(), carrier.isPresent() ? CarrierBudget.SILENCE_MILLIS : 0);
@@ -272,7 +275,11 @@ final class NettyLink implements Link {
             queued.addAndGet(-size);
             if (done.isSuccess()) {
                 bytesOut.addAndGet(size);
-                writtenAtMillis.set(node.now());
+                long now = node.now();
+                writtenAtMillis.set(now);
+                if (bursts.written(size, queued.get() > 0, now) && leavesMachine() && !lacksBbr) {
+                    lacksBbr = !NativeSockets.restartBbr(channel);
+                }
             }
             if (cells) {
                 long left = queuedCells.addAndGet(-size);
