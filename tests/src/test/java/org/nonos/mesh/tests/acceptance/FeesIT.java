@@ -37,7 +37,7 @@ import org.nonos.mesh.admin.fee.BillJson;
 import org.nonos.mesh.admin.fee.FeeApi;
 import org.nonos.mesh.admin.fee.FeesJson;
 import org.nonos.mesh.admin.peer.PeerApi;
-import org.nonos.mesh.ctl.ExitCode;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.demo.DemoNode;
 
 /**

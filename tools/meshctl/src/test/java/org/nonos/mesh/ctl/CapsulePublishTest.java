@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.ctl.command.capsule.PublishCommand;
 
 /** Whatever can be read can be published, whole and under a name that fits. */
 class CapsulePublishTest extends WithFakeNode {

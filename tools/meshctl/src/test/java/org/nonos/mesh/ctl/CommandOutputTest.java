@@ -10,6 +10,8 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.peer.InvitationJson;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.command.capsule.PublishCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 

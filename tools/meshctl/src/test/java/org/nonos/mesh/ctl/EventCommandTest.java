@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.ctl.client.ExitCode;
 
 class EventCommandTest extends WithFakeNode {
 

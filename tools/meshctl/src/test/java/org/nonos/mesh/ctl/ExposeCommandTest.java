@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.ctl.client.ExitCode;
 
 /** What {@code mesh expose} asks of the node, and what it tells people to type. */
 class ExposeCommandTest extends WithFakeNode {

@@ -7,6 +7,8 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.option.TypedSize;
 
 class TypedAmountsTest {
 

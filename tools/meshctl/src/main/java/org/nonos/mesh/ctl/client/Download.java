@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
-import org.nonos.mesh.ctl.ExitCode;
 
 /** Bytes on their way from a node. They end when they are whole; a node that falls silent ends them with a sentence. */
 public final class Download implements AutoCloseable {

@@ -3,7 +3,6 @@ package org.nonos.mesh.ctl.client;
 import java.time.Duration;
 import org.nonos.mesh.admin.AdminException;
 import org.nonos.mesh.admin.ErrorCodes;
-import org.nonos.mesh.ctl.ExitCode;
 
 /** The node answered, but one of its layers was not there in time (HTTP 503); asking again later may help. */
 public final class LayerUnavailable extends CtlFailure {

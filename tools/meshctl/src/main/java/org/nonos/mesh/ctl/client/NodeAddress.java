@@ -1,7 +1,6 @@
 package org.nonos.mesh.ctl.client;
 
 import java.net.URI;
-import org.nonos.mesh.ctl.ExitCode;
 
 /** Where a node's admin API answers, as people write it. */
 final class NodeAddress {

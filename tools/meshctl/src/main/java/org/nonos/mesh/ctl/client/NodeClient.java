@@ -15,7 +15,6 @@ import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.Content;
 import org.nonos.mesh.admin.PagedList;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
-import org.nonos.mesh.ctl.ExitCode;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

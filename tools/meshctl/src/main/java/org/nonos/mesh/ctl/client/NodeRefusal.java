@@ -2,7 +2,6 @@ package org.nonos.mesh.ctl.client;
 
 import org.nonos.mesh.admin.AdminException;
 import org.nonos.mesh.admin.ErrorCodes;
-import org.nonos.mesh.ctl.ExitCode;
 
 /** The node answered with an error. */
 public final class NodeRefusal extends CtlFailure {

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.ctl.ExitCode;
 
 /**
  * What a node leaves in its data folder for tools on the same machine.

@@ -3,7 +3,6 @@ package org.nonos.mesh.ctl.client;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.nonos.mesh.ctl.ExitCode;
 
 /** Asks a node again while one of its layers is busy, and says so when it takes more than a moment. */
 final class Patience {

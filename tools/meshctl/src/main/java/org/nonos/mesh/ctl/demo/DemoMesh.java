@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.run.FreePorts;
 
 /** Five nodes in processes of their own, on loopback, in a realm that no other mesh on this machine shares. */

@@ -10,8 +10,8 @@ import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.admin.peer.PeerApi;
-import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 
 /**
  * Fetches that compete for the only link of a holder whose bandwidth is capped: one of a payer, and two free ones of each

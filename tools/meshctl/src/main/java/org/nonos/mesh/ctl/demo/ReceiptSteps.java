@@ -10,8 +10,8 @@ import org.nonos.mesh.admin.receipt.VerdictJson;
 import org.nonos.mesh.admin.receipt.VerificationJson;
 import org.nonos.mesh.admin.trust.RingJson;
 import org.nonos.mesh.admin.trust.TrustApi;
-import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.Sizes;
 

@@ -14,8 +14,8 @@ import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.admin.run.RerunJson;
 import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.admin.run.RunOptions;
-import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 
 /** What the demo shows of running: one node runs a capsule and attests it, another checks that by running it again. */

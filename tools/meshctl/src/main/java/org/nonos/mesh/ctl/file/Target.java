@@ -14,9 +14,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.Objects;
 import java.util.function.LongConsumer;
-import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
+import org.nonos.mesh.ctl.client.ExitCode;
 
 /**
  * Where fetched bytes go. A file has its name only when it is whole: the bytes are written beside it, and what stood

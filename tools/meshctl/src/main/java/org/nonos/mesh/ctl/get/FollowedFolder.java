@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.zone.ReadJson;
-import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 
 /**
  * A folder that is kept at a zone's newest version. A version is downloaded whole, its listing is written as a journal, and only

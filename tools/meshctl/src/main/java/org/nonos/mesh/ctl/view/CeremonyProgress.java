@@ -6,8 +6,8 @@ import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.ceremony.CeremonyApi;
 import org.nonos.mesh.admin.ceremony.CeremonyJson;
 import org.nonos.mesh.admin.ceremony.WorkJson;
-import org.nonos.mesh.ctl.ExitCode;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
 import org.nonos.mesh.ctl.client.NodeClient;
 

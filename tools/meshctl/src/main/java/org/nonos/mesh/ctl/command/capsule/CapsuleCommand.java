@@ -1,0 +1,204 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.Download;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.Target;
+import org.nonos.mesh.ctl.option.FareOptions;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.ctl.view.TransferBar;
+import org.nonos.mesh.protocol.text.TypedId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Publishing, listing, fetching and keeping capsules. */
+@Command(
+        name = "capsule",
+        mixinStandardHelpOptions = true,
+        description = "Publishes, fetches, keeps and runs capsules.",
+        subcommands = {
+            PublishCommand.class,
+            CapsuleCommand.List.class,
+            CapsuleCommand.Fetch.class,
+            RunCommand.class,
+            CheckCommand.class,
+            ServiceCommands.Start.class,
+            ServiceCommands.Stop.class,
+            ServiceCommands.Ps.class,
+            ServiceCommands.Logs.class
+        })
+public final class CapsuleCommand {
+
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the capsules that this node knows.")
+    static final class List implements Callable<Integer> {
+
+        @Mixin
+        NodeOptions node = new NodeOptions();
+
+        @Override
+        public Integer call() {
+            try (NodeClient client = node.connect()) {
+                Table capsules = new Table("CAPSULE", "NAME", "VERSION", "SIZE", "HERE", "HOLDERS");
+                node.showAll(System.out, client, CapsuleApi.list(), capsules, List::row);
+            }
+            return ExitCode.OK;
+        }
+
+        private static String[] row(CapsuleJson capsule) {
+            return new String[] {
+                capsule.capsuleId(),
+                capsule.name(),
+                capsule.version(),
+                Sizes.bytes(capsule.length()),
+                capsule.held() ? capsule.pinned() ? "pinned" : "yes" : "no",
+                String.valueOf(capsule.holders().size())
+            };
+        }
+    }
+
+    @Command(
+            name = "fetch",
+            mixinStandardHelpOptions = true,
+            description = "Fetches a capsule over several onion circuits at once, verifying every shard.")
+    static final class Fetch implements Callable<Integer> {
+
+        @Mixin
+        NodeOptions node = new NodeOptions();
+
+        @Parameters(paramLabel = "CAPSULE", description = "the capsule's id: 64 hexadecimal digits")
+        String capsuleId = "";
+
+        @Option(
+                names = {"-o", "--output"},
+                paramLabel = "FILE",
+                description = "also write its bytes to this file, which is replaced atomically; - is standard"
+                        + " output. A published folder comes back as a folder, unless FILE ends in .zip")
+        @Nullable
+        Path output;
+
+        @Option(
+                names = "--wait",
+                paramLabel = "SECONDS",
+                defaultValue = "15",
+                description = "how long to wait for a capsule that this node does not know yet (default: 15): gossip"
+                        + " takes up to 2 s from node to node, and what it missed comes within some 5 s more")
+        int waitSeconds = 15;
+
+        @Option(
+                names = "--legs",
+                paramLabel = "N",
+                description = "over how many circuits, 1 to 4 (default: as many as the capsule's coding is made for)")
+        int legs;
+
+        @Option(
+                names = "--profile",
+                paramLabel = "PROFILE",
+                defaultValue = "frugal",
+                description = "frugal: parities only where something is late (default); fast: always")
+        String profile = "frugal";
+
+        @Mixin
+        FareOptions fare = new FareOptions();
+
+        @Override
+        public Integer call() {
+            String id = id(capsuleId);
+            fare.check(System.err);
+            Target target = output == null ? null : Target.of(output);
+            PrintStream out = target != null && target.isStandardOutput() ? System.err : System.out;
+            boolean terminal = Terminal.isInteractive() && !node.json;
+            try (NodeClient client = node.connect()) {
+                Answer<TransferJson> done = new CapsuleFetch(client, id, System.err)
+                        .run(
+                                new FetchOptions(legs, profile, false, fare.fare, fare.atMost),
+                                waitSeconds,
+                                new ProgressBar(System.err, terminal, "fetching "),
+                                () -> System.err.println(
+                                        "note: capsule fetch announces this node's copy to the mesh; mesh get does not"));
+
+                if (target != null) {
+                    save(client, id, target, terminal);
+                }
+                node.show(out, done, answer -> {
+                    out.println(CapsuleFetch.isHeld(done) ? "this node holds the capsule already" : summary(answer));
+                    fare.tell(out, answer);
+                });
+            }
+            return ExitCode.OK;
+        }
+
+        private static String summary(TransferJson transfer) {
+            return "verified " + transfer.verifiedChunks() + " chunks, rebuilt "
+                    + transfer.rebuiltChunks() + " of them from parities, refused "
+                    + transfer.refusedShards() + " shards";
+        }
+
+        private static void save(NodeClient client, String id, Target target, boolean terminal) {
+            TransferBar bar = new TransferBar(System.err, terminal, "writing  ");
+            try (Download download = client.download(CapsuleApi.content(id))) {
+                bar.expect(download.length());
+                if (download.endsWith(FolderCapsule.ENDING)) {
+                    target.saveFolder(download, bar);
+                } else {
+                    target.save(download, bar);
+                }
+            } finally {
+                bar.clear();
+            }
+        }
+    }
+
+    @Command(name = "remove", mixinStandardHelpOptions = true, description = "Deletes this node's copy.")
+    int remove(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+        return node.change("removed from this node; others keep their copies", CapsuleApi.remove(id(capsule)));
+    }
+
+    @Command(name = "cancel", mixinStandardHelpOptions = true, description = "Cancels a fetch; received data is kept.")
+    int cancel(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+        return node.change("cancelled; mesh capsule remove deletes what came", CapsuleApi.cancelFetch(id(capsule)));
+    }
+
+    @Command(name = "pin", mixinStandardHelpOptions = true, description = "Protects a capsule from eviction.")
+    int pin(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+        return node.change("pinned", CapsuleApi.pin(id(capsule)));
+    }
+
+    @Command(name = "unpin", mixinStandardHelpOptions = true, description = "Allows a capsule to be evicted.")
+    int unpin(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "CAPSULE", description = "the capsule's id") String capsule) {
+        return node.change("unpinned", CapsuleApi.unpin(id(capsule)));
+    }
+
+    static String id(String typed) {
+        return TypedId.parse(typed)
+                .asOptional()
+                .map(Bytes32::hex)
+                .orElseThrow(() -> new CtlFailure(
+                        ExitCode.USAGE, "\"" + typed + "\" is no capsule id; one has 64 hexadecimal digits"));
+    }
+}

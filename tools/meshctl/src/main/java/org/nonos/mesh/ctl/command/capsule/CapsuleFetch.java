@@ -1,0 +1,126 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.io.PrintStream;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.capsule.TransferJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.ctl.view.TransferProgress;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Brings a capsule to a node. One that was published a moment ago is waited for, and one that the node holds already is
+ * as good as fetched.
+ */
+public final class CapsuleFetch {
+
+    private static final long POLL_MILLIS = 250;
+
+    /** A field of {@code --json} that no node sends. */
+    private static final String HELD = "held";
+
+    private final NodeClient client;
+    private final String capsuleId;
+    private final PrintStream err;
+
+    public CapsuleFetch(NodeClient client, String capsuleId, PrintStream err) {
+        this.client = client;
+        this.capsuleId = capsuleId;
+        this.err = err;
+    }
+
+    /**
+     * @param waitSeconds how long the capsule's manifest may be on its way
+     * @return the transfer when it is done
+     */
+    public Answer<TransferJson> run(FetchOptions options, int waitSeconds, ProgressBar bar) {
+        return run(options, waitSeconds, bar, () -> {});
+    }
+
+    /** @param onTransfer runs once it is known that there is something to fetch */
+    public Answer<TransferJson> run(FetchOptions options, int waitSeconds, ProgressBar bar, Runnable onTransfer) {
+        Answer<TransferJson> started = start(options, waitSeconds);
+        if (isHeld(started)) {
+            return started;
+        }
+        onTransfer.run();
+        return TransferProgress.follow(client, started.value(), bar);
+    }
+
+    /** For a capsule that is to be run: the copy is offered to nobody. Answers its id. */
+    public static String unlisted(NodeClient client, String typed) {
+        String id = CapsuleCommand.id(typed);
+        new CapsuleFetch(client, id, System.err)
+                .run(FetchOptions.UNLISTED, 15, new ProgressBar(System.err, Terminal.isInteractive(), "fetching "));
+        return id;
+    }
+
+    /** Whether there was nothing to fetch. */
+    static boolean isHeld(Answer<TransferJson> transfer) {
+        return transfer.json().has(HELD);
+    }
+
+    private Answer<TransferJson> start(FetchOptions options, int waitSeconds) {
+        long begun = System.nanoTime();
+        boolean told = false;
+        while (true) {
+            try {
+                return client.exchange(CapsuleApi.fetch(capsuleId, options));
+            } catch (CtlFailure refusal) {
+                if (refusal.exitCode() == ExitCode.FAILED) {
+                    return held(refusal);
+                }
+                if (refusal.exitCode() != ExitCode.NOT_FOUND
+                        || System.nanoTime() - begun >= waitSeconds * 1_000_000_000L) {
+                    throw refusal;
+                }
+            }
+            if (!told) {
+                err.println("this node does not know the capsule yet; waiting up to " + waitSeconds
+                        + " s for word of it to arrive");
+                told = true;
+            }
+            pause();
+        }
+    }
+
+    /** A transfer that had nothing to do, if the node refused because it holds the capsule. */
+    private Answer<TransferJson> held(CtlFailure refusal) {
+        CapsuleJson capsule;
+        try {
+            capsule = client.send(CapsuleApi.show(capsuleId));
+        } catch (CtlFailure e) {
+            throw refusal;
+        }
+        if (!capsule.held()) {
+            throw refusal;
+        }
+        long length = capsule.length();
+        JsonNode done = client.json()
+                .put("capsuleId", capsuleId)
+                .put("state", "done")
+                .put(HELD, true)
+                .put("doneBytes", length)
+                .put("totalBytes", length)
+                .put("readableBytes", length)
+                .put("verifiedChunks", 0)
+                .put("rebuiltChunks", 0)
+                .put("refusedShards", 0);
+        return Answer.read(done, TransferJson.class);
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(POLL_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CtlFailure(ExitCode.FAILED, "interrupted");
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleJson;
+import org.nonos.mesh.admin.capsule.PublishedJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.publish.FolderCapsule;
+import org.nonos.mesh.ctl.publish.Preview;
+import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.ctl.view.TransferBar;
+import org.nonos.mesh.protocol.capsule.CapsuleDescription;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Publishes a capsule, or shows what it would hold. Never prompts. */
+@Command(
+        name = "publish",
+        mixinStandardHelpOptions = true,
+        description = "Publishes a file or a folder as a capsule: public, under this node's name, and permanent.")
+final class PublishCommand implements Callable<Integer> {
+
+    public static final String NOTICE = "a capsule is public, carries this node's name and cannot be recalled";
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(
+            paramLabel = "FILE",
+            description =
+                    "the file or folder to publish; - reads standard input to its end, and pipes are read likewise")
+    Path file = Path.of("");
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "the capsule's name, at most " + CapsuleDescription.MAX_NAME_BYTES
+                    + " bytes of UTF-8 (default: the file's, shortened if need be)")
+    @Nullable
+    String name;
+
+    @Option(names = "--version-label", paramLabel = "VERSION", defaultValue = "1", description = "default: 1")
+    String version = "1";
+
+    @Option(
+            names = "--data-shards",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "4 (for three circuits, the default) or 6 (for four circuits), with two parities each")
+    int dataShards = 4;
+
+    @Option(
+            names = "--dry-run",
+            description = "list what would be published, with sizes, and publish nothing; needs no node")
+    boolean dryRun;
+
+    @Option(
+            names = "--exclude",
+            paramLabel = "PATTERN",
+            description =
+                    "leave out what matches, written as in .gitignore; repeatable. Files named .meshignore in the folder do the same")
+    List<String> excludes = new ArrayList<>();
+
+    @Option(
+            names = "--include-secrets",
+            description =
+                    "include a folder's well-known secret files, such as .env and private keys. A node's secrets are always refused")
+    boolean includeSecrets;
+
+    @Override
+    public Integer call() throws IOException {
+        if (file.toString().isEmpty()) {
+            // An unset variable in a script must not publish the working directory.
+            throw new CtlFailure(ExitCode.USAGE, "FILE is empty; name a file or folder, or . for this folder");
+        }
+        String label = name == null ? nameOfFile() : isFolder() ? name + FolderCapsule.ENDING : name;
+        CapsuleDescription.textProblem(label, version).ifPresent(problem -> {
+            throw new CtlFailure(ExitCode.USAGE, problem + " Give it another with --name or --version-label.");
+        });
+        if (!excludes.isEmpty() && !isFolder()) {
+            throw new CtlFailure(ExitCode.USAGE, "--exclude applies to a folder, and " + file + " is none");
+        }
+        if (dryRun) {
+            preview(label);
+        } else {
+            node.show(System.out, publish(label), PublishCommand::print);
+        }
+        return ExitCode.OK;
+    }
+
+    private void preview(String label) throws IOException {
+        try (Source source = open(_ -> {})) {
+            Preview preview = source.preview(label);
+            node.show(System.out, preview.toJson(), () -> preview.print(System.out));
+            source.warnOfOutsideResources(System.err);
+            System.err.println(NOTICE);
+        }
+    }
+
+    private Answer<PublishedJson> publish(String usualLabel) throws IOException {
+        try (NodeClient client = node.connect();
+                Source source = open(client::makeRoom)) {
+            Preview.printOmitted(source.omitted(), System.err);
+            source.warnOfOutsideResources(System.err);
+            String label = source.mayBeServed() ? siteName(SiteName.of(client, file), usualLabel) : usualLabel;
+            System.err.println(NOTICE);
+            TransferBar bar = bar("publishing");
+            bar.expect(source.length());
+            try {
+                return source.publish(client, label, version, dataShards, bar);
+            } finally {
+                bar.clear();
+            }
+        }
+    }
+
+    private String siteName(SiteName names, String label) {
+        return name == null ? names.choose(label) : names.take(label);
+    }
+
+    private Source open(LongConsumer room) {
+        TransferBar bar = bar("checking  ");
+        Source.Checks checks = new Source.Checks(node.secrets(), room.andThen(bar::expect), bar);
+        try {
+            return isFolder() ? Source.ofFolder(file, excludes, includeSecrets, checks) : Source.ofFile(file, checks);
+        } catch (IOException e) {
+            throw new CtlFailure(ExitCode.NOT_FOUND, "cannot read " + FileTrouble.sentence(e));
+        } finally {
+            bar.clear();
+        }
+    }
+
+    private TransferBar bar(String label) {
+        return new TransferBar(System.err, Terminal.isInteractive() && !node.json, label);
+    }
+
+    private boolean isFolder() {
+        return Files.isDirectory(file);
+    }
+
+    private static void print(PublishedJson answer) {
+        CapsuleJson capsule = answer.capsule();
+        System.out.println("capsule  " + capsule.capsuleId());
+        System.out.println("size     " + Sizes.bytes(capsule.length()) + " in " + capsule.chunks() + " chunks");
+        System.out.println("receipt  " + answer.receipt().receiptId());
+    }
+
+    private String nameOfFile() {
+        String whole = Source.isDescriptor(file)
+                ? ""
+                : file.toAbsolutePath().normalize().getFileName() + (isFolder() ? FolderCapsule.ENDING : "");
+        String fitting = CapsuleDescription.nameOfFile(whole);
+        if (!fitting.equals(whole)) {
+            System.err.println("naming the capsule \"" + fitting + "\"; --name gives it another name");
+        }
+        return fitting;
+    }
+}

@@ -1,0 +1,101 @@
+package org.nonos.mesh.ctl.command.fees;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.fee.AccountJson;
+import org.nonos.mesh.admin.fee.FeeApi;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.FeeStatement;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.TypedText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** What the node has earned, spent and owes; its bills. */
+@Command(
+        name = "fees",
+        mixinStandardHelpOptions = true,
+        description = "Shows what this node has earned and spent, who owes and is owed, and its bills.")
+public final class FeesCommand implements Callable<Integer> {
+
+    private static final String BILL = "its id, as mesh fees shows it";
+
+    @Mixin
+    NodeOptions statement = new NodeOptions();
+
+    @Override
+    public Integer call() {
+        return statement.ask(FeeApi.statement(), new FeeStatement(System.out)::print);
+    }
+
+    @Command(
+            name = "bill",
+            mixinStandardHelpOptions = true,
+            description = "Bills a linked peer for the largest round sum that it owes.")
+    int bill(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "PEER", description = "its onion address, or the prefix that mesh fees shows")
+                    String peer) {
+        try (NodeClient client = node.connect()) {
+            node.show(
+                    System.out,
+                    client.exchange(FeeApi.bill(address(client, peer))),
+                    new FeeStatement(System.out)::printBill);
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(
+            name = "pay",
+            mixinStandardHelpOptions = true,
+            description = "Has the wallet program pay a peer's bill, regardless of the daily limit.")
+    int pay(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
+        return node.ask(FeeApi.pay(id(bill)), new FeeStatement(System.out)::printBill);
+    }
+
+    @Command(
+            name = "paid",
+            mixinStandardHelpOptions = true,
+            description = "Marks one of this node's bills as paid. It cannot be undone.")
+    int paid(@Mixin NodeOptions node, @Parameters(paramLabel = "BILL", description = BILL) String bill) {
+        return node.ask(FeeApi.markPaid(id(bill)), new FeeStatement(System.out)::printBill);
+    }
+
+    private static String id(String bill) {
+        String id = word(bill);
+        if (!id.matches("[0-9a-f]{32}")) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "\"" + bill + "\" is no bill's id; one has 32 hexadecimal digits, see mesh fees");
+        }
+        return id;
+    }
+
+    private static String address(NodeClient client, String typed) {
+        if (NodeId.parse(typed).asOptional().isPresent()) {
+            return typed;
+        }
+        String beginning = word(typed);
+        List<String> fitting = client.send(FeeApi.statement()).accounts().stream()
+                .map(AccountJson::peer)
+                .filter(peer -> !beginning.isEmpty() && peer.startsWith(beginning))
+                .toList();
+        return switch (fitting.size()) {
+            case 1 -> fitting.getFirst();
+            case 0 ->
+                throw new CtlFailure(
+                        ExitCode.NOT_FOUND, "this node has no account with \"" + typed + "\"; mesh fees lists them");
+            default ->
+                throw new CtlFailure(
+                        ExitCode.USAGE, "several peers begin with \"" + typed + "\": " + String.join(", ", fitting));
+        };
+    }
+
+    private static String word(String typed) {
+        return TypedText.word(typed).toLowerCase(Locale.ROOT);
+    }
+}

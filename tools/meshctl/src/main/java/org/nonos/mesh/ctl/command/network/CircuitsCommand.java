@@ -1,0 +1,55 @@
+package org.nonos.mesh.ctl.command.network;
+
+import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.peer.CircuitJson;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Lists the circuits that start at this node. */
+@Command(
+        name = "circuits",
+        mixinStandardHelpOptions = true,
+        description = "Lists the circuits that start at this node.")
+public final class CircuitsCommand implements Callable<Integer> {
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Override
+    public Integer call() {
+        return node.ask(PeerApi.circuits(), CircuitsCommand::print);
+    }
+
+    private static void print(Page<CircuitJson> answer) {
+        Table circuits =
+                new Table("CIRCUIT", "STATE", "PATH", "BUILT IN", "IN", "OUT", "STREAMS", "CYCLE", "FARE", "PRIVACY");
+        for (CircuitJson circuit : answer.items()) {
+            circuits.row(
+                    circuit.handle(),
+                    circuit.state(),
+                    String.join(" > ", circuit.path().stream().map(Sizes::brief).toList()),
+                    Sizes.seconds(circuit.buildMillis()),
+                    Sizes.bytes(circuit.bytesIn()),
+                    Sizes.bytes(circuit.bytesOut()),
+                    String.valueOf(circuit.openStreams()),
+                    circuit.proven() ? "proven" : "unproven",
+                    fare(circuit),
+                    circuit.anonymity());
+        }
+        circuits.print(System.out, "");
+    }
+
+    private static String fare(CircuitJson circuit) {
+        int fare = circuit.fare();
+        long spent = circuit.spentUnits();
+        String paid = fare == 0
+                ? "free"
+                : fare + ", " + circuit.paidHops() + " of " + circuit.path().size() + " hops paid";
+        return spent == 0 ? paid : paid + ", " + Sizes.count(spent) + " units";
+    }
+}

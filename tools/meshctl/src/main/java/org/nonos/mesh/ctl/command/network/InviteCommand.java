@@ -1,0 +1,28 @@
+package org.nonos.mesh.ctl.command.network;
+
+import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Makes an invitation to this node. */
+@Command(
+        name = "invite",
+        mixinStandardHelpOptions = true,
+        description = "Prints an invitation: pass it on, and the other runs mesh join INVITATION.")
+public final class InviteCommand implements Callable<Integer> {
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Override
+    public Integer call() {
+        return node.ask(PeerApi.invite(), answer -> {
+            System.out.println(answer.uri());
+            if (answer.warning() != null) {
+                System.err.println("note: " + answer.warning());
+            }
+        });
+    }
+}

@@ -1,0 +1,44 @@
+package org.nonos.mesh.ctl.command.network;
+
+import org.nonos.mesh.admin.peer.InvitedJson;
+import org.nonos.mesh.admin.peer.LinkJson;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+
+/** Waits for what comes of an invitation that the node has taken. */
+public final class JoinOutcome {
+
+    private static final long LOOK_MILLIS = 250;
+    private static final int MOST_LOOKS = 240;
+
+    /** A failure may be that of an earlier dial, or be followed by a try through both routers. */
+    private static final int FAILED_LOOKS = 12;
+
+    private JoinOutcome() {}
+
+    /** @throws CtlFailure where no link comes about. A node of an earlier release does not tell, and is not waited for */
+    public static void await(NodeClient client, InvitedJson invited) throws InterruptedException {
+        if (!invited.link().isEmpty()) {
+            await(client, invited.onionAddress(), "no link yet; the node goes on trying.");
+        }
+    }
+
+    public static void await(NodeClient client, String peer, String otherwise) throws InterruptedException {
+        int failed = 0;
+        for (int look = 1; ; look++) {
+            LinkJson link = client.send(PeerApi.link(peer));
+            String state = link.state();
+            if (state.equals("linked")) {
+                System.err.println(link.sentence());
+                return;
+            }
+            if (state.equals("failed") && ++failed == FAILED_LOOKS || look == MOST_LOOKS) {
+                throw new CtlFailure(
+                        ExitCode.FAILED, (otherwise + " " + link.sentence() + " " + link.remedy()).strip());
+            }
+            Thread.sleep(LOOK_MILLIS);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package org.nonos.mesh.ctl.command.network;
+
+import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.node.PeerRootJson;
+import org.nonos.mesh.admin.node.RootsJson;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Shows the state roots and which peers agree. */
+@Command(name = "state", mixinStandardHelpOptions = true, description = "Shows the state roots and which peers agree.")
+public final class StateCommand implements Callable<Integer> {
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Override
+    public Integer call() {
+        return node.ask(NodeApi.roots(), StateCommand::print);
+    }
+
+    private static void print(RootsJson answer) {
+        Table roots = new Table("TREE", "ITEMS", "ROOT");
+        roots.row("running capsules", String.valueOf(answer.running()), answer.runningRoot());
+        roots.row("manifests", String.valueOf(answer.manifests()), answer.manifestsRoot());
+        roots.row("receipts", String.valueOf(answer.receipts()), answer.receiptsRoot());
+        roots.row("all", "", answer.root());
+        roots.print(System.out, "");
+        System.out.println("cycle " + answer.cycle() + ", anchor " + Sizes.brief(answer.anchor()));
+        for (PeerRootJson peer : answer.peers()) {
+            System.out.println((peer.agrees() ? "agrees    " : "differs   ") + Sizes.brief(peer.onionAddress()));
+        }
+    }
+}

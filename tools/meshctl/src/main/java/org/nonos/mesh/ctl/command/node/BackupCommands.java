@@ -1,0 +1,106 @@
+package org.nonos.mesh.ctl.command.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.file.Backup;
+import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.ctl.view.TransferBar;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A node's folder to a file and back: all of it, or its identity alone. */
+public final class BackupCommands {
+    private BackupCommands() {}
+
+    static final class Places {
+        @Option(
+                names = "--data",
+                paramLabel = "DIR",
+                defaultValue = NodeFolder.USUAL,
+                description = "the node's data folder (default: ${DEFAULT-VALUE})")
+        Path data = Path.of(".");
+
+        @Parameters(paramLabel = "FILE")
+        Path file = Path.of("");
+
+        int write(boolean identityOnly) throws IOException {
+            TransferBar bar = new TransferBar(System.err, Terminal.isInteractive(), "writing");
+            Backup.write(data, file, identityOnly, bar);
+            bar.clear();
+            System.out.println("wrote " + file + ", " + Sizes.bytes(Files.size(file)));
+            boolean opens =
+                    Files.exists(data.resolve("gateway/passphrase")) || Files.exists(data.resolve("passphrase"));
+            System.out.println(
+                    opens
+                            ? "whoever has this file can be this node: keep it secret"
+                            : "the key's passphrase is not in it: keep that too");
+            return ExitCode.OK;
+        }
+
+        int restore() throws IOException {
+            TransferBar bar = new TransferBar(System.err, Terminal.isInteractive(), "restoring");
+            bar.expect(Files.size(file));
+            NodeFolder.make(data);
+            Backup.restore(file, data, bar);
+            bar.clear();
+            System.out.println("restored into " + data + "; start it only where the original runs no more");
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "backup",
+            mixinStandardHelpOptions = true,
+            description = "Backs up a node's data to a file, even while it runs.")
+    public static final class Write implements Callable<Integer> {
+
+        @Mixin
+        Places places = new Places();
+
+        @Override
+        public Integer call() throws IOException {
+            return places.write(false);
+        }
+    }
+
+    @Command(name = "restore", mixinStandardHelpOptions = true, description = "Restores a data folder from a backup.")
+    public static final class Restore implements Callable<Integer> {
+
+        @Mixin
+        Places places = new Places();
+
+        @Override
+        public Integer call() throws IOException {
+            return places.restore();
+        }
+    }
+
+    @Command(
+            name = "identity",
+            mixinStandardHelpOptions = true,
+            description = "Moves a node's identity to another machine.")
+    public static final class Identity {
+        @Command(
+                name = "export",
+                mixinStandardHelpOptions = true,
+                description = "Writes key, settings and services to a file.")
+        int export(@Mixin Places places) throws IOException {
+            return places.write(true);
+        }
+
+        @Command(
+                name = "import",
+                mixinStandardHelpOptions = true,
+                description = "Restores a data folder from such a file.")
+        int bring(@Mixin Places places) throws IOException {
+            return places.restore();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package org.nonos.mesh.ctl.command.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.NodeProcess;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A node's settings. */
+@Command(
+        name = "config",
+        mixinStandardHelpOptions = true,
+        description = "Checks settings, shows them, and changes the log level.")
+public final class ConfigCommand {
+    @Command(
+            name = "check",
+            mixinStandardHelpOptions = true,
+            description = "Validates all settings; status 78 if one is wrong.")
+    int check(
+            @Option(
+                            names = "--data",
+                            paramLabel = "DIR",
+                            defaultValue = NodeFolder.USUAL,
+                            description = "the node's data folder (default: ${DEFAULT-VALUE})")
+                    Path data)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(NodeProcess.command());
+        command.addAll(List.of("check-settings", "--mesh.data-dir=" + data.toAbsolutePath()));
+        int status = new ProcessBuilder(command).inheritIO().start().waitFor();
+        if (status == ExitCode.OK) {
+            System.out.println("the settings are good");
+        }
+        return status;
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Lists the settings that the running node was given.")
+    int show(@Mixin NodeOptions node) {
+        return node.ask(
+                NodeApi.settings(), all -> all.items().forEach(it -> System.out.println(it.key() + "=" + it.value())));
+    }
+
+    @Command(name = "log", mixinStandardHelpOptions = true, description = "Sets the running node's log level.")
+    int log(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "LEVEL", description = "error, warn, info, debug or trace") String level,
+            @Option(names = "--layer", paramLabel = "LAYER", defaultValue = "all") String layer) {
+        return node.change("set until the next start", NodeApi.setLogLevel(layer, level));
+    }
+}

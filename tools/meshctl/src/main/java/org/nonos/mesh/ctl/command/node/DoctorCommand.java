@@ -1,0 +1,66 @@
+package org.nonos.mesh.ctl.command.node;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.node.CheckJson;
+import org.nonos.mesh.admin.node.DiagnosisJson;
+import org.nonos.mesh.admin.node.LayerJson;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.node.StatusJson;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Says how the node stands in its network, and what to do about it. */
+@Command(
+        name = "doctor",
+        mixinStandardHelpOptions = true,
+        description = "Checks reachability, router and clock, or says why there is no link with a node.")
+public final class DoctorCommand implements Callable<Integer> {
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(arity = "0..1", paramLabel = "NODE", description = "the onion address of another node")
+    String peer = "";
+
+    @Override
+    public Integer call() {
+        try (NodeClient client = node.connect()) {
+            if (peer.isBlank()) {
+                node.show(
+                        System.out,
+                        client.exchange(NodeApi.diagnosis()),
+                        answer -> print(answer, client.send(NodeApi.status())));
+            } else {
+                node.show(
+                        System.out,
+                        client.exchange(PeerApi.link(peer.strip())),
+                        link -> print("link", link.sentence(), link.remedy()));
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** With the layers' findings, such as a port that is taken. */
+    private static void print(DiagnosisJson diagnosis, StatusJson status) {
+        diagnosis.checks().forEach(check -> print(check.topic(), check.sentence(), check.remedy()));
+        List<String> said = diagnosis.checks().stream().map(CheckJson::sentence).toList();
+        for (LayerJson layer : status.layers()) {
+            layer.findings().stream()
+                    .filter(finding -> !said.contains(finding.sentence()))
+                    .forEach(finding -> print(layer.name(), finding.sentence(), finding.remedy()));
+        }
+    }
+
+    private static void print(String topic, String sentence, String remedy) {
+        System.out.printf("%-10s %s%n", topic, sentence);
+        if (!remedy.isEmpty()) {
+            System.out.printf("%-10s -> %s%n", "", remedy);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package org.nonos.mesh.ctl.command.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.peer.InvitedJson;
+import org.nonos.mesh.admin.peer.PeerApi;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.command.network.JoinOutcome;
+import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.NodeMemory;
+import org.nonos.mesh.ctl.run.NodeProcess;
+import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.protocol.text.Spelling;
+import org.nonos.mesh.protocol.text.TypedText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Runs one node in the foreground, until Ctrl-C. */
+@Command(name = "up", mixinStandardHelpOptions = true, description = "Runs one node until Ctrl-C.")
+public final class UpCommand implements Callable<Integer> {
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            defaultValue = NodeFolder.USUAL,
+            description = "the node's data folder (default: ${DEFAULT-VALUE})")
+    Path data = Path.of(".");
+
+    @Option(names = "--join", paramLabel = "INVITATION", description = "accept this invitation once the node is up")
+    @Nullable
+    String invitation;
+
+    @Option(names = "--realm", paramLabel = "NAME", description = "the mesh to take part in (default: nonos)")
+    @Nullable
+    String realm;
+
+    @Option(names = "--passphrase-file", paramLabel = "FILE", description = "passphrase of the identity key")
+    @Nullable
+    Path passphraseFile;
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "any setting, for example --set mesh.gateway.link-port=40600")
+    Map<String, String> settings = Map.of();
+
+    @Option(
+            names = "--heap",
+            paramLabel = "SIZE",
+            description = "maximum heap size, for example 384m (default: depends on available memory, up to 512m)")
+    @Nullable
+    String heap;
+
+    @Option(
+            names = "--metered",
+            description = "for a metered connection: no padding, few links, no relaying or seeding")
+    boolean metered;
+
+    @Mixin
+    RadioOptions radio = new RadioOptions();
+
+    @Mixin
+    OverlayOptions overlay = new OverlayOptions();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        NodeMemory.tooLittle(NodeMemory.totalMib()).ifPresent(note -> System.err.println("note: " + note));
+        NodeProcess process = NodeProcess.start(data, arguments(), NodeProcess.Output.INHERIT, heapMib());
+        AtomicBoolean asked = new AtomicBoolean();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            asked.set(true);
+            process.stop();
+        }));
+        if (process.awaitReady(120_000)) {
+            greet();
+        }
+        int status = process.waitFor();
+        if (!asked.get()) {
+            NodeMemory.want(status).ifPresent(why -> System.err.println("error: " + why));
+        }
+        return status;
+    }
+
+    private List<String> arguments() {
+        Map<String, String> given = new LinkedHashMap<>();
+        given.putAll(radio.settings());
+        given.putAll(overlay.settings());
+        given.values().removeIf(String::isEmpty);
+        if (metered) {
+            given.put("mesh.connection.metered", "true");
+        }
+        if (realm != null) {
+            given.put("mesh.realm", realm);
+        }
+        if (passphraseFile != null) {
+            given.put(
+                    "mesh.gateway.passphrase-file",
+                    passphraseFile.toAbsolutePath().toString());
+        }
+        settings.forEach((key, value) -> {
+            String name = TypedText.strip(key).replaceFirst("^-+", "");
+            if (Spelling.letters(name).equals("meshdatadir")) {
+                throw new CtlFailure(ExitCode.USAGE, "name the data folder with --data");
+            }
+            given.keySet().stream()
+                    .filter(option -> Spelling.letters(option).equals(Spelling.letters(name)))
+                    .findFirst()
+                    .ifPresent(option -> {
+                        throw new CtlFailure(
+                                ExitCode.USAGE, option + " is given twice: by an option of its own and by --set");
+                    });
+            given.put(name, value);
+        });
+        return given.entrySet().stream()
+                .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
+                .toList();
+    }
+
+    private long heapMib() {
+        return heap == null
+                ? NodeMemory.heapMib(NodeMemory.totalMib())
+                : NodeMemory.mib(heap)
+                        .orElseThrow(() -> new CtlFailure(
+                                ExitCode.USAGE, "--heap takes a size like 384m or 1g, not \"" + heap + "\""));
+    }
+
+    private void greet() throws InterruptedException {
+        try (NodeClient client = NodeClient.ofDataFolder(data, "")) {
+            System.out.println("node  " + client.send(NodeApi.status()).onionAddress());
+            System.out.println("page  " + client.pageHint(Terminal.isInteractive()));
+            if (invitation != null) {
+                InvitedJson invited = client.send(PeerApi.accept(invitation));
+                System.out.println("took the invitation");
+                JoinOutcome.await(client, invited);
+            }
+        } catch (CtlFailure e) {
+            System.err.println("error: " + e.getMessage());
+        }
+    }
+}

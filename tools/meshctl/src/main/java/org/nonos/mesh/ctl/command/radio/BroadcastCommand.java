@@ -1,0 +1,152 @@
+package org.nonos.mesh.ctl.command.radio;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.radio.BroadcastJson;
+import org.nonos.mesh.admin.radio.RadioApi;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.file.QrSheet;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.protocol.air.AirFrame;
+import org.nonos.mesh.protocol.air.FrameFile;
+import org.nonos.mesh.protocol.text.TypedText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Sends something where no network is. */
+@Command(
+        name = "broadcast",
+        mixinStandardHelpOptions = true,
+        description =
+                "Sends a capsule, node records or an invitation by radio, or writes it for a satellite, a memory card or paper.")
+public final class BroadcastCommand implements Callable<Integer> {
+
+    private static final Pattern SPAN =
+            Pattern.compile("(\\d{1,7}(?:[.,]\\d{1,2})?) ?(s|sec|seconds?|m|min|minutes?|h|hours?|d|days?)");
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(paramLabel = "WHAT", description = "a capsule's id, or one of the words records and invitation")
+    String what = "";
+
+    @Option(names = "--on", paramLabel = "PORT", description = "a radio port, as mesh radio lists them")
+    @Nullable
+    String port;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            description = "with --on: how long, like 90s, 30m, 6h or 2d (default: 1h)")
+    @Nullable
+    String time;
+
+    @Option(
+            names = "--to",
+            paramLabel = "FILE",
+            description = "a file of frames; with the extension .html, QR codes to print")
+    @Nullable
+    Path file;
+
+    @Option(
+            names = "--frame-bytes",
+            paramLabel = "N",
+            description = "with --to: 200 to 1464 (default: 1464; in QR codes 600)")
+    @Nullable
+    Integer frameBytes;
+
+    @Option(
+            names = "--extra",
+            paramLabel = "PERCENT",
+            description = "with --to: percentage of extra symbols, against loss (default: 20)")
+    @Nullable
+    Integer extraPercent;
+
+    @Option(names = "--stop", description = "stop the broadcast on all ports")
+    boolean stop;
+
+    @Override
+    public Integer call() throws IOException {
+        if ((port == null ? 0 : 1) + (file == null ? 0 : 1) + (stop ? 1 : 0) != 1) {
+            throw new CtlFailure(ExitCode.USAGE, "give one of --on PORT, --to FILE and --stop");
+        }
+        if ((time != null && port == null) || (file == null && (frameBytes != null || extraPercent != null))) {
+            throw new CtlFailure(ExitCode.USAGE, "--for goes with --on; --frame-bytes and --extra go with --to");
+        }
+        String name = TypedText.word(what);
+        if (stop) {
+            return node.change("ended", RadioApi.endBroadcast(name));
+        }
+        long seconds = seconds(time == null ? "1h" : time);
+        try (NodeClient client = node.connect()) {
+            if (file != null) {
+                write(client, name, file);
+            } else if (port != null) {
+                node.show(
+                        System.out, client.exchange(RadioApi.broadcast(name, port, seconds)), BroadcastCommand::print);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    static long seconds(String typed) {
+        Matcher span = SPAN.matcher(TypedText.line(typed).toLowerCase(Locale.ROOT));
+        if (!span.matches()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--for takes a time with its unit, like 90s, 30m, 6h or 2d, not \"" + typed + "\"");
+        }
+        int unit = switch (span.group(2).charAt(0)) {
+            case 's' -> 1;
+            case 'm' -> 60;
+            case 'h' -> 3_600;
+            default -> 86_400;
+        };
+        return Math.min(
+                Integer.MAX_VALUE, Math.round(Double.parseDouble(span.group(1).replace(',', '.')) * unit));
+    }
+
+    private static void print(BroadcastJson broadcast) {
+        System.out.println("on " + broadcast.port() + " for " + RadioCommand.span(broadcast.leftMillis())
+                + "; a listener needs " + broadcast.symbolsNeeded()
+                + " symbols, which take " + RadioCommand.span(broadcast.passMillis()));
+        if (broadcast.passMillis() > broadcast.leftMillis()) {
+            System.err.println("note: it ends before anybody can have it all; give a longer --for");
+        }
+    }
+
+    private void write(NodeClient client, String name, Path to) throws IOException {
+        boolean sheet = to.toString().toLowerCase(Locale.ROOT).matches(".*\\.html?");
+        int bytes = frameBytes != null ? frameBytes : sheet ? QrSheet.FRAME_BYTES : AirFrame.MAX_BYTES;
+        byte[] frames;
+        try (InputStream in = client.send(RadioApi.frames(name, bytes, extraPercent)).stream()) {
+            frames = in.readNBytes(FrameFile.MAX_BYTES);
+        }
+        try {
+            Files.write(
+                    to, sheet ? QrSheet.html(TypedText.word(what), frames).getBytes(StandardCharsets.UTF_8) : frames);
+        } catch (IOException e) {
+            throw FileTrouble.writing(to, e);
+        }
+        int count = frames.length / bytes;
+        node.show(
+                System.out,
+                client.json().put("file", to.toString()).put("frames", count).put("frameBytes", bytes),
+                () -> System.out.println("wrote " + to
+                        + (sheet
+                                ? ": print it from a browser; mesh receive reads scans of it"
+                                : ": " + count + " frames of " + bytes + " bytes; mesh receive reads it")));
+    }
+}

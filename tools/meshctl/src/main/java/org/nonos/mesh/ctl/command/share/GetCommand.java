@@ -1,0 +1,155 @@
+package org.nonos.mesh.ctl.command.share;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.zone.ReadApi;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.Download;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.ctl.get.Destination;
+import org.nonos.mesh.ctl.get.ReadSession;
+import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.ZoneText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads a link, a name or a capsule, and announces nothing. */
+@Command(
+        name = "get",
+        mixinStandardHelpOptions = true,
+        description = "Gets a link, a name or a capsule without announcing it. Needs no running node.")
+public final class GetCommand implements Callable<Integer> {
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "TARGET",
+            description = "a link, a name or a capsule id, each with an optional /path; - reads it from standard input")
+    List<String> words = List.of();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "PATH",
+            description =
+                    "where it goes (default: a new name in this folder); - is standard output, which gets a shared folder as tar")
+    @Nullable
+    Path output;
+
+    @Option(names = "--force", description = "with -o: replace files of the same names")
+    boolean force;
+
+    @Option(names = "--stale", description = "accept a version that has expired")
+    boolean stale;
+
+    @Option(names = "--whole", description = "fetch everything, so that no mirror sees which part is read")
+    boolean whole;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        ReadTarget target = ReadTarget.parse(TextInput.pasted(words));
+        GetOutput to = new GetOutput(output, force, node);
+        try (ReadSession session = new ReadSession(node.own(), target, stale, whole)) {
+            if (target.capsuleId().isPresent()) {
+                session.connect();
+                new CapsuleGet(session.client(), target.capsuleId().get(), to).run(target.capsulePath(), whole);
+            } else {
+                get(session, target, to);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private void get(ReadSession session, ReadTarget target, GetOutput to) throws IOException, InterruptedException {
+        if (whole) {
+            System.err.println("fetching the whole zone first");
+        }
+        Answer<ReadJson> answer = session.open();
+        ReadJson read = answer.value();
+        warn(read);
+        if (read.kind().equals("capsule")) {
+            new CapsuleGet(session.client(), Objects.requireNonNull(read.target()), to).run(read.path(), whole);
+            return;
+        }
+        if (!hasFiles(read)) {
+            node.show(System.out, answer, _ -> {});
+            throw noFiles(read, target);
+        }
+        to.report(
+                (ObjectNode) answer.json(),
+                ZoneText.size(read.entries(), read.bytes()) + ", version " + read.version(),
+                save(session, read, target, to));
+    }
+
+    private Path save(ReadSession session, ReadJson read, ReadTarget target, GetOutput to)
+            throws IOException, InterruptedException {
+        boolean folder = read.kind().equals("folder");
+        if (to.isStream()) {
+            try (Download download = session.client()
+                    .download(folder ? ReadApi.archive(read.readId(), 0, 0) : ReadApi.content(read.readId()))) {
+                return to.stream(read.bytes(), (stream, bar) -> stream.save(download, bar));
+            } catch (CtlFailure e) {
+                throw session.explain(read, e);
+            }
+        }
+        String unnamed = "mesh-" + Sizes.brief(String.valueOf(read.zoneId()).replace("zone:", ""));
+        Destination destination =
+                to.destination(read.path().isEmpty() ? target.name().orElse(unnamed) : read.path(), folder);
+        destination.save(session, read, node.showsBars());
+        return destination.path();
+    }
+
+    static void warn(ReadJson read) {
+        if (!read.confirmed()) {
+            System.err.println(
+                    "warning: no other node confirmed this version; there may be a newer one, or the link may be withdrawn");
+        }
+        if (read.expiresAtMillis() > 0 && read.expiresAtMillis() < System.currentTimeMillis()) {
+            System.err.println("warning: this version expired on " + ZoneText.time(read.expiresAtMillis()));
+        }
+    }
+
+    static boolean hasFiles(ReadJson read) {
+        return read.kind().equals("folder") || read.kind().equals("file");
+    }
+
+    /** Says what the name is, and what to do with it. */
+    static CtlFailure noFiles(ReadJson read, ReadTarget target) {
+        String proxy = "connect through the node's SOCKS port, as in curl --proxy socks5h://127.0.0.1:40513 http://"
+                + read.target() + "/";
+        return new CtlFailure(
+                ExitCode.FAILED,
+                PeerText.plain(
+                        switch (read.kind()) {
+                            case "labels" ->
+                                read.labels().isEmpty()
+                                        ? "this zone has neither files nor labels; ask its owner"
+                                        : "this zone has no files, only the labels "
+                                                + String.join(
+                                                        ", ",
+                                                        new TreeSet<>(
+                                                                read.labels().keySet()))
+                                                + "; read one with mesh get LABEL."
+                                                + target.name().orElse("ADDRESS");
+                            case "service" -> "this name is a hidden service, not files; " + proxy;
+                            case "node" -> "this name is a node, not files; for what it exposes, " + proxy;
+                            case "capsule" -> "this name is a capsule, which has no versions; read it with mesh get";
+                            default -> "this name is of the kind " + read.kind() + ", which needs a newer mesh command";
+                        }));
+    }
+}

@@ -1,0 +1,190 @@
+package org.nonos.mesh.ctl.command.share;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.zone.GrantJson;
+import org.nonos.mesh.admin.zone.MirrorApi;
+import org.nonos.mesh.admin.zone.MirrorJson;
+import org.nonos.mesh.admin.zone.MirroredZoneJson;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.TypedSize;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.text.TypedText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Being a mirror, and using mirrors. */
+@Command(
+        name = "mirror",
+        mixinStandardHelpOptions = true,
+        description = "Stores others' encrypted files, or has a friend's node store yours.")
+public final class MirrorCommand {
+
+    private static final String QUOTA = "the most to store, such as 5G or 500MiB";
+    private static final String GRANT = "its id, from mesh mirror list";
+    private static final String PURGE = "delete its zones now, and not when they expire";
+
+    static final class Quota {
+        @Option(
+                names = "--quota",
+                required = true,
+                paramLabel = "SIZE",
+                converter = TypedSize.class,
+                description = QUOTA)
+        long bytes;
+    }
+
+    @Command(
+            name = "invite",
+            mixinStandardHelpOptions = true,
+            description = "Prints a ticket with which a friend stores zones on this node.")
+    int invite(
+            @Mixin NodeOptions node,
+            @Mixin Quota quota,
+            @Option(
+                            names = "--note",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "whom it is for; stays on this node")
+                    String note) {
+        return node.ask(MirrorApi.invite(quota.bytes, note), ticket -> {
+            System.out.println(ticket.ticket());
+            System.err.println("whoever runs mesh mirror use TICKET can store " + Sizes.bytes(quota.bytes)
+                    + " here, which you cannot read; mesh mirror revoke " + ticket.grantId() + " ends that");
+        });
+    }
+
+    @Command(
+            name = "use",
+            mixinStandardHelpOptions = true,
+            description = "Stores this node's zones on a friend's mirror, the present ones too.")
+    int use(
+            @Mixin NodeOptions node,
+            @Parameters(
+                            arity = "1..*",
+                            paramLabel = "TICKET",
+                            description = "what mesh mirror invite printed; - reads it from standard input")
+                    List<String> ticket) {
+        return node.ask(
+                MirrorApi.use(TextInput.pasted(ticket)),
+                mirror -> System.out.println("using the mirror " + mirror.node()
+                        + (mirror.reached()
+                                ? ": " + Sizes.bytes(mirror.usedBytes()) + " of " + Sizes.bytes(mirror.quotaBytes())
+                                        + " taken"
+                                : ", which does not answer now; it must run, and be in this node's mesh (mesh join)")));
+    }
+
+    @Command(name = "forget", mixinStandardHelpOptions = true, description = "Stops using a mirror.")
+    int forget(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "NODE", description = "its address, from mesh mirror list") String mirror) {
+        return node.change(
+                "forgotten; it keeps what it has until that expires or is withdrawn",
+                MirrorApi.forget(
+                        NameCommand.valid(NodeId.parse(mirror)).onionAddress().text()));
+    }
+
+    @Command(name = "open", mixinStandardHelpOptions = true, description = "Stores zones for strangers too.")
+    int open(@Mixin NodeOptions node, @Mixin Quota quota) {
+        return node.ask(
+                MirrorApi.setQuota(MirrorApi.OPEN, quota.bytes),
+                grant -> System.out.println(
+                        "this node now publicly offers " + Sizes.bytes(grant.quotaBytes())
+                                + " to strangers. You cannot inspect what they store, which may be a legal risk; mesh deny removes a zone, mesh mirror close ends the offer"));
+    }
+
+    @Command(name = "close", mixinStandardHelpOptions = true, description = "Takes no more zones from strangers.")
+    int close(@Mixin NodeOptions node, @Option(names = "--purge", description = PURGE) boolean purge) {
+        return node.change("closed to strangers; " + fate(purge), MirrorApi.revoke(MirrorApi.OPEN, purge));
+    }
+
+    @Command(name = "quota", mixinStandardHelpOptions = true, description = "Changes the quota of a ticket or seed.")
+    int quota(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "GRANT", description = GRANT) String grant,
+            @Parameters(paramLabel = "SIZE", converter = TypedSize.class, description = QUOTA) long quota) {
+        return node.ask(
+                MirrorApi.setQuota(grantId(grant), quota),
+                it -> System.out.println(
+                        Sizes.bytes(it.usedBytes()) + " of " + Sizes.bytes(it.quotaBytes()) + " taken"));
+    }
+
+    @Command(name = "revoke", mixinStandardHelpOptions = true, description = "Revokes a ticket.")
+    int revoke(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "GRANT", description = GRANT) String grant,
+            @Option(names = "--purge", description = PURGE) boolean purge) {
+        return node.change("revoked; " + fate(purge), MirrorApi.revoke(grantId(grant), purge));
+    }
+
+    private static String grantId(String typed) {
+        return TypedText.word(typed).toLowerCase(Locale.ROOT);
+    }
+
+    private static String fate(boolean purge) {
+        return purge ? "the zones are deleted" : "stored zones stay until they expire, unless you add --purge";
+    }
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "Lists the mirrors that this node uses, and what it stores for others.")
+    int list(@Mixin NodeOptions node) {
+        try (NodeClient client = node.connect()) {
+            Overview all = new Overview(
+                    client.list(MirrorApi.used()).toList(),
+                    client.list(MirrorApi.grants()).toList(),
+                    client.list(MirrorApi.zones()).toList());
+            JsonNode json = JsonMapper.shared().valueToTree(all);
+            node.show(System.out, json, all::print);
+        }
+        return ExitCode.OK;
+    }
+
+    record Overview(List<MirrorJson> mirrors, List<GrantJson> grants, List<MirroredZoneJson> zones) {
+
+        void print() {
+            Table used = new Table("MIRROR IN USE", "QUOTA");
+            mirrors.forEach(it -> used.row(it.node(), it.reached() ? Sizes.bytes(it.quotaBytes()) : "unknown"));
+            Table granted = new Table("GRANT", "KIND", "TAKEN", "QUOTA", "ZONES", "NOTE");
+            grants.forEach(it -> granted.row(
+                    it.grantId(),
+                    it.kind(),
+                    Sizes.bytes(it.usedBytes()),
+                    it.quotaBytes() == 0 ? "revoked" : Sizes.bytes(it.quotaBytes()),
+                    String.valueOf(it.zones()),
+                    PeerText.plain(it.note())));
+            Table stored = new Table("STORED ZONE", "GRANT", "VERSION", "SIZE", "COPIES", "UNTIL", "STATE");
+            zones.forEach(it -> stored.row(
+                    it.zoneId(),
+                    it.grantId(),
+                    it.version(),
+                    Sizes.bytes(it.bytes()),
+                    String.valueOf(it.copies()),
+                    ZoneText.time(it.expiresAtMillis()),
+                    it.state() + (it.failure() == null ? "" : ": " + PeerText.plain(it.failure()))));
+            List<Table> tables = Stream.of(used, granted, stored)
+                    .filter(table -> !table.isEmpty())
+                    .toList();
+            if (tables.isEmpty()) {
+                System.out.println("this node uses no mirror and stores nothing for others; see mesh mirror --help");
+            }
+            for (Table table : tables) {
+                System.out.print(table.equals(tables.getFirst()) ? "" : "\n");
+                table.print(System.out, "");
+            }
+        }
+    }
+}

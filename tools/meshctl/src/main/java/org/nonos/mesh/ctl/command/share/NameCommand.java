@@ -1,0 +1,77 @@
+package org.nonos.mesh.ctl.command.share;
+
+import java.util.List;
+import org.nonos.mesh.admin.zone.ReadApi;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.Petname;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Petnames. */
+@Command(
+        name = "name",
+        mixinStandardHelpOptions = true,
+        description = "Keeps your own names for links; no other node learns them.")
+public final class NameCommand {
+
+    @Command(name = "add", mixinStandardHelpOptions = true, description = "Gives a link a name.")
+    int add(
+            @Mixin NodeOptions node,
+            @Parameters(index = "0", paramLabel = "NAME", description = "up to 32 of a-z, 0-9 and inner hyphens")
+                    String name,
+            @Parameters(
+                            index = "1..*",
+                            arity = "1..*",
+                            paramLabel = "LINK",
+                            description = "a link or another name; - reads it from standard input")
+                    List<String> link,
+            @Option(
+                            names = {"--force", "--replace"},
+                            description = "replace a name that means another zone")
+                    boolean force) {
+        return node.ask(
+                ReadApi.addName(name(name), TextInput.pasted(link), force),
+                added -> System.out.println("added; mesh get " + added.name() + " reads it"));
+    }
+
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the names with their links.")
+    int list(@Mixin NodeOptions node) {
+        try (NodeClient client = node.connect()) {
+            node.showAll(
+                    System.out,
+                    client,
+                    ReadApi.names(),
+                    new Table("NAME", "LINK"),
+                    it -> new String[] {it.name(), it.link()},
+                    "no names; mesh name add NAME LINK adds one");
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(name = "remove", mixinStandardHelpOptions = true, description = "Removes a name.")
+    int remove(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "NAME", description = "as mesh name list shows it") String name) {
+        return node.change("removed", ReadApi.removeName(name(name)));
+    }
+
+    /** Checked here, so that a link typed in a name's place does not become part of a URL. */
+    static String name(String typed) {
+        return valid(Petname.parse(typed)).text();
+    }
+
+    static <T> T valid(Decoded<T> typed) {
+        return switch (typed) {
+            case Decoded.Ok<T>(T value) -> value;
+            case Decoded.Refused<T> refused -> throw new CtlFailure(ExitCode.USAGE, refused.detail());
+        };
+    }
+}

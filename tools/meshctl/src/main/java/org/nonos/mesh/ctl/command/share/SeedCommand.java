@@ -1,0 +1,136 @@
+package org.nonos.mesh.ctl.command.share;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.capsule.FetchOptions;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.zone.MirrorApi;
+import org.nonos.mesh.admin.zone.MirroredZoneJson;
+import org.nonos.mesh.admin.zone.ReadApi;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
+import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.TypedSize;
+import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.ProgressBar;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.TransferBar;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Serves somebody else's zone or capsule, on purpose and in public. */
+@Command(
+        name = "seed",
+        mixinStandardHelpOptions = true,
+        description = "Keeps a copy of a zone or capsule, and serves it under this node's name.")
+public final class SeedCommand implements Callable<Integer> {
+
+    private static final int MANIFEST_WAIT_SECONDS = 15;
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(arity = "1..*", paramLabel = "TARGET", description = "a name, a link or a capsule id")
+    List<String> words = List.of();
+
+    @Option(
+            names = "--quota",
+            paramLabel = "SIZE",
+            converter = TypedSize.class,
+            description = "for a zone and its later versions (default: three times its size, at least 1GiB)")
+    @Nullable
+    Long quota;
+
+    @Option(names = "--stop", description = "stop serving it, and delete this node's copy")
+    boolean stop;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        String text = TextInput.pasted(words);
+        try (NodeClient client = node.connect()) {
+            Optional<String> capsuleId =
+                    text.startsWith("zone:") ? Optional.empty() : capsuleId(client, ReadTarget.parse(text));
+            if (quota != null && (stop || capsuleId.isPresent())) {
+                throw new CtlFailure(ExitCode.USAGE, "--quota applies only when you begin to seed a zone");
+            }
+            if (stop) {
+                capsuleId.ifPresent(id -> unpin(client, id));
+                return node.change(
+                        "no longer seeded; this node's copy is deleted",
+                        capsuleId.map(CapsuleApi::remove).orElseGet(() -> MirrorApi.stopSeeding(text)));
+            }
+            System.err.println("seeding is public: other nodes can see that this node has a copy");
+            if (capsuleId.isPresent()) {
+                seedCapsule(client, capsuleId.get());
+            } else {
+                seedZone(client, text);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private static Optional<String> capsuleId(NodeClient client, ReadTarget target) {
+        if (target.capsuleId().isPresent() || !target.hasLabels()) {
+            return target.capsuleId();
+        }
+        ReadJson read = client.send(ReadApi.open(target.text(), false, false));
+        return read.kind().equals("capsule") ? Optional.ofNullable(read.target()) : Optional.empty();
+    }
+
+    private static void unpin(NodeClient client, String id) {
+        if (client.send(CapsuleApi.show(id))
+                .publisher()
+                .equals(client.send(NodeApi.status()).onionAddress())) {
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "this node published the capsule, and may have the only copy; mesh capsule unpin and remove delete it");
+        }
+        client.send(CapsuleApi.unpin(id));
+    }
+
+    private void seedCapsule(NodeClient client, String id) {
+        new CapsuleFetch(client, id, System.err)
+                .run(FetchOptions.DEFAULT, MANIFEST_WAIT_SECONDS, ProgressBar.logging(node.showsBars(), "fetching"));
+        client.send(CapsuleApi.pin(id));
+        node.show(
+                System.out,
+                client.exchange(CapsuleApi.show(id)),
+                it -> System.out.println("seeding " + Sizes.bytes(it.length()) + "; the capsule is pinned"));
+    }
+
+    private void seedZone(NodeClient client, String text) throws InterruptedException {
+        Answer<MirroredZoneJson> answer = client.exchange(MirrorApi.seed(text, quota));
+        Polling polling = new Polling();
+        try (TransferBar bar = TransferBar.logging(node.showsBars(), "fetching")) {
+            for (MirroredZoneJson zone = answer.value(); !zone.state().equals("complete"); zone = answer.value()) {
+                if (zone.failure() != null) {
+                    throw new CtlFailure(
+                            ExitCode.TRY_LATER,
+                            "the copy is incomplete, and the node keeps trying until mesh seed --stop: "
+                                    + PeerText.plain(zone.failure()));
+                }
+                bar.expect(zone.bytes());
+                bar.accept(Math.max(0, zone.bytes() - zone.missingBytes()));
+                polling.pause();
+                answer = client.exchange(MirrorApi.zone(zone.zoneId()));
+            }
+        }
+        node.show(
+                System.out,
+                answer,
+                it -> System.out.println(
+                        "seeding version " + it.version() + ", " + Sizes.bytes(it.bytes()) + ", and later versions"));
+    }
+}

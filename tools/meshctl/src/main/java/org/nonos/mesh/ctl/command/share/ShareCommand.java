@@ -1,0 +1,226 @@
+package org.nonos.mesh.ctl.command.share;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.zone.ShareOptions;
+import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.publish.Preview;
+import org.nonos.mesh.ctl.publish.SharedFiles;
+import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.view.QrText;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.ctl.view.TransferBar;
+import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.zone.ZoneVersion;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Shares files under a private link, which is all that it prints on standard output. */
+@Command(
+        name = "share",
+        mixinStandardHelpOptions = true,
+        description = "Encrypts a file or folder, and prints a private link to it.")
+public final class ShareCommand implements Callable<Integer> {
+
+    private static final Duration MAX_LIFETIME = Duration.ofDays(90);
+    private static final int MAX_COPIES = 16;
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(paramLabel = "PATH", description = "a file or folder; - reads standard input")
+    Path path = Path.of("");
+
+    @Option(
+            names = "--for",
+            paramLabel = "DURATION",
+            converter = TypedDuration.class,
+            description =
+                    "how long the link lasts, such as 12h or 2w, up to 90d (default: 7d; with --as, 90d and renewed)")
+    @Nullable
+    Duration lifetime;
+
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "make or update the zone of this name; its link stays the same")
+    @Nullable
+    String name;
+
+    @Option(
+            names = "--copies",
+            paramLabel = "N",
+            description = "copies on mirrors, 0 to 16 (default: as before, else 5)")
+    @Nullable
+    Integer copies;
+
+    @Option(
+            names = "--fresh",
+            description = "neither compress nor reuse stored content, so that no deleted file stays readable")
+    boolean fresh;
+
+    @Option(names = "--qr", description = "also show the link as a QR code")
+    boolean qr;
+
+    @Option(names = "--invite", description = "add an invitation, for somebody who is in no mesh; it reveals this node")
+    boolean invite;
+
+    @Option(
+            names = "--exclude",
+            paramLabel = "PATTERN",
+            description = "leave out what matches, as .meshignore files do; repeatable")
+    List<String> excludes = new ArrayList<>();
+
+    @Option(
+            names = "--include-secrets",
+            description = "include well-known secret files, such as .env; never a node's secrets")
+    boolean includeSecrets;
+
+    @Option(names = "--dry-run", description = "list what would be shared, and share nothing; needs no node")
+    boolean dryRun;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        ShareOptions options = options();
+        try {
+            if (dryRun) {
+                preview();
+                return ExitCode.OK;
+            }
+            return share(options);
+        } catch (CtlFailure e) {
+            throw SharedFiles.reworded(e);
+        }
+    }
+
+    /** Checked here as well as by the node, since the files are read before it is asked. */
+    private ShareOptions options() {
+        boolean single = !Files.isDirectory(path);
+        require(!path.toString().isEmpty(), "PATH is empty; name a file or folder, or . for this folder");
+        require(excludes.isEmpty() || !single, "--exclude applies to a folder, and " + path + " is none");
+        require(copies == null || (copies >= 0 && copies <= MAX_COPIES), "--copies takes 0 to " + MAX_COPIES);
+        return new ShareOptions(
+                name == null ? null : NameCommand.name(name), seconds(lifetime), copies, single, fresh, true);
+    }
+
+    static @Nullable Long seconds(@Nullable Duration lifetime) {
+        require(
+                lifetime == null || lifetime.compareTo(MAX_LIFETIME) <= 0,
+                "--for takes at most 90 days; a zone made with --as NAME is renewed while its node runs");
+        return lifetime == null ? null : lifetime.toSeconds();
+    }
+
+    private static void require(boolean valid, String otherwise) {
+        if (!valid) {
+            throw new CtlFailure(ExitCode.USAGE, otherwise);
+        }
+    }
+
+    private void preview() throws IOException {
+        try (SharedFiles files = scan()) {
+            Preview preview = files.preview(Objects.requireNonNullElse(name, ""));
+            node.show(System.out, preview.toJson(), () -> {
+                preview.printFiles(System.out);
+                System.out.println("would share " + Sizes.bytes(preview.length()) + "; nothing was shared");
+            });
+            files.warnOfOutsideResources(System.err);
+        }
+    }
+
+    private int share(ShareOptions options) throws IOException, InterruptedException {
+        try (NodeClient client = node.connect()) {
+            // First, so that a node that cannot invite shares nothing.
+            Optional<LinkInvitation> invitation = invite ? Optional.of(new LinkInvitation(client)) : Optional.empty();
+            Answer<ZoneJson> placed = awaitPlacement(client, upload(client, options));
+            ZoneJson zone = placed.value();
+            String link = invitation.map(it -> it.addTo(zone)).orElse(zone.link());
+            node.show(System.out, ((ObjectNode) placed.json()).put("link", link), () -> System.out.println(link));
+            if (qr) {
+
+                System.err.print(QrText.of(link, Terminal.isInteractive())
+                        .orElse("warning: the link is too long for a QR code\n"));
+            }
+            report(zone);
+            invitation.ifPresent(it -> it.explain(zone, System.err));
+            return zone.state().equals("unavailable") ? ExitCode.TRY_LATER : ExitCode.OK;
+        }
+    }
+
+    private SharedFiles scan() {
+        try (TransferBar bar = TransferBar.logging(node.showsBars(), "checking")) {
+            Source.Checks checks = new Source.Checks(node.secrets(), bar::expect, bar);
+            return Files.isDirectory(path)
+                    ? SharedFiles.ofFolder(path, excludes, includeSecrets, checks)
+                    : SharedFiles.ofFile(path, checks);
+        } catch (IOException e) {
+            throw new CtlFailure(ExitCode.NOT_FOUND, "cannot read " + FileTrouble.sentence(e));
+        }
+    }
+
+    private Answer<ZoneJson> upload(NodeClient client, ShareOptions options) throws IOException {
+        try (SharedFiles files = scan();
+                TransferBar bar = TransferBar.logging(node.showsBars(), "encrypting")) {
+            Preview preview = files.preview("");
+            Preview.printOmitted(preview.omitted(), System.err);
+            files.warnOfOutsideResources(System.err);
+            bar.expect(preview.length());
+            return files.share(client, options, bar);
+        }
+    }
+
+    private Answer<ZoneJson> awaitPlacement(NodeClient client, Answer<ZoneJson> stored) throws InterruptedException {
+        Answer<ZoneJson> zone = stored;
+        Polling polling = new Polling();
+        try (TransferBar bar = TransferBar.logging(node.showsBars(), "mirroring")) {
+            while (zone.value().state().equals("placing")) {
+                bar.expect(zone.value().totalBytes());
+                bar.accept(zone.value().sentBytes());
+                polling.pause();
+                zone = client.exchange(ZoneApi.show(stored.value().zoneId()));
+            }
+        } catch (CtlFailure e) {
+            System.err.println("the node has stored the files; mesh zone show "
+                    + stored.value().zoneId() + " prints their link and state");
+            throw e;
+        }
+        return zone;
+    }
+
+    private static void report(ZoneJson zone) {
+        boolean update = !zone.version().equals(ZoneVersion.FIRST.toString());
+        System.err.println("shared " + ZoneText.size(zone.entries(), zone.bytes())
+                + (update ? " as version " + zone.version() + ", which added " + Sizes.bytes(zone.addedBytes()) : "")
+                + "; whoever has the link can read it with mesh get or mesh open");
+        if (zone.retainedBytes() > 0) {
+            System.err.println(Sizes.bytes(zone.retainedBytes())
+                    + " of earlier versions can still be decrypted with the link; --fresh removes it");
+        }
+        System.err.println(ZoneText.availability(zone));
+        if (zone.state().equals("local") && zone.wantedCopies() > 0) {
+            System.err.println(
+                    "for a mirror, have a friend run mesh mirror invite --quota 5G, then run mesh mirror use TICKET");
+        }
+        ZoneText.printWarnings(zone, System.err);
+    }
+}

@@ -1,0 +1,33 @@
+package org.nonos.mesh.ctl.command.share;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Ends a link. */
+@Command(
+        name = "withdraw",
+        mixinStandardHelpOptions = true,
+        description = "Ends a link of this node, and has mirrors delete its files.")
+public final class WithdrawCommand implements Callable<Integer> {
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(arity = "1..*", paramLabel = "ZONE", description = ZoneCommand.ZONE)
+    List<String> words = List.of();
+
+    @Override
+    public Integer call() {
+        return ZoneCommand.change(
+                node,
+                ZoneApi.withdraw(ZoneCommand.id(node, TextInput.pasted(words))),
+                _ ->
+                        "withdrawn; mirrors delete the files when they learn of it. Copies that readers have made cannot be recalled");
+    }
+}

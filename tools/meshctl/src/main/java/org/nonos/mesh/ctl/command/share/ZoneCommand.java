@@ -1,0 +1,227 @@
+package org.nonos.mesh.ctl.command.share;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.RootKeyFile;
+import org.nonos.mesh.ctl.file.Target;
+import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.zone.Label;
+import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.ZoneLink;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The zones that this node owns. */
+@Command(
+        name = "zone",
+        mixinStandardHelpOptions = true,
+        description = "Shows what this node has shared, and manages its labels and keys.")
+public final class ZoneCommand {
+
+    static final String ZONE = "the zone's name, link or id";
+    private static final String LABEL = "readers write it before their name for the zone, as in git.alice";
+
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the zones that this node owns.")
+    int list(@Mixin NodeOptions node) {
+        try (NodeClient client = node.connect()) {
+            node.showAll(
+                    System.out,
+                    client,
+                    ZoneApi.list(),
+                    new Table("NAME", "VERSION", "STATE", "SIZE", "COPIES", "UNTIL", "LINK"),
+                    ZoneCommand::row,
+                    "nothing is shared; mesh share PATH makes a link");
+        }
+        return ExitCode.OK;
+    }
+
+    private static String[] row(ZoneJson zone) {
+        return new String[] {
+            Objects.requireNonNullElse(zone.name(), "-"),
+            zone.version(),
+            zone.state(),
+            Sizes.bytes(zone.bytes()),
+            zone.mirrors().size() + " of " + zone.wantedCopies(),
+            ZoneText.time(zone.expiresAtMillis()),
+            zone.link()
+        };
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Shows a zone's link, version, expiry, copies and labels.")
+    int show(
+            @Mixin NodeOptions node,
+            @Parameters(arity = "1..*", paramLabel = "ZONE", description = ZONE) List<String> words,
+            @Option(names = "--invite", description = "add a new invitation to the link; it reveals this node")
+                    boolean invite) {
+        try (NodeClient client = node.connect()) {
+            Answer<ZoneJson> zone = client.exchange(ZoneApi.find(TextInput.pasted(words)));
+            if (invite) {
+                LinkInvitation invitation = new LinkInvitation(client);
+                zone = Answer.read(
+                        ((ObjectNode) zone.json()).put("link", invitation.addTo(zone.value())), ZoneJson.class);
+                invitation.explain(zone.value(), System.err);
+            }
+            node.show(System.out, zone, it -> ZoneText.print(it, System.out));
+            ZoneText.printWarnings(zone.value(), System.err);
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(
+            name = "set",
+            mixinStandardHelpOptions = true,
+            description = "Points a label to a zone, capsule, service or node.")
+    int set(
+            @Mixin NodeOptions node,
+            @Parameters(index = "0", paramLabel = "ZONE", description = ZONE + "; a new name makes a zone") String zone,
+            @Parameters(index = "1", paramLabel = "LABEL", description = LABEL) String label,
+            @Parameters(
+                            index = "2..*",
+                            arity = "1..*",
+                            paramLabel = "TARGET",
+                            description = "a link, name, capsule id, or address of a service or node")
+                    List<String> target) {
+        return change(
+                node,
+                ZoneApi.setLabel(nameOrId(node, zone), label(label), TextInput.pasted(target)),
+                it -> "set in version " + it.version() + " of " + it.link()
+                        + "\nwhoever has that link can now use what the label points to");
+    }
+
+    @Command(name = "unset", mixinStandardHelpOptions = true, description = "Removes a label.")
+    int unset(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "ZONE", description = ZONE) String zone,
+            @Parameters(paramLabel = "LABEL", description = LABEL) String label) {
+        return node.change("removed", ZoneApi.removeLabel(id(node, zone), label(label)));
+    }
+
+    @Command(name = "renew", mixinStandardHelpOptions = true, description = "Lets the present version last longer.")
+    int renew(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "ZONE", description = ZONE) String zone,
+            @Option(
+                            names = "--for",
+                            paramLabel = "DURATION",
+                            converter = TypedDuration.class,
+                            description = "from now, up to 90d (default: as long as before)")
+                    @Nullable
+                    Duration lifetime) {
+        return change(
+                node,
+                ZoneApi.renew(id(node, zone), ShareCommand.seconds(lifetime)),
+                it -> "renewed: " + ZoneText.availability(it));
+    }
+
+    @Command(
+            name = "export",
+            mixinStandardHelpOptions = true,
+            description = "Writes a zone's root key to a new file, to be kept offline.")
+    int export(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "ZONE", description = ZONE) String zone,
+            @Option(
+                            names = "--root",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "where the key goes, unencrypted")
+                    Path file,
+            @Option(names = "--forget", description = "then delete the node's copy; updates do not need it")
+                    boolean forget) {
+        if (Target.isStream(file)) {
+            throw new CtlFailure(ExitCode.USAGE, "--root needs a new file, so that the key is known to be on disk");
+        }
+        String id = id(node, zone);
+        try (NodeClient client = node.connect()) {
+            RootKeyFile.write(
+                    file,
+                    Objects.requireNonNull(client.send(ZoneApi.exportRoot(id)).key()));
+            if (forget) {
+                client.send(ZoneApi.forgetRoot(id));
+            }
+            node.show(
+                    System.out,
+                    client.json().put("zoneId", id).put("file", file.toString()).put("hasRootKey", !forget),
+                    () -> System.out.println("wrote " + file + "; whoever has it owns the zone, so keep it offline\n"
+                            + (forget
+                                    ? "the node has deleted its copy; earlier backups still hold one"
+                                    : "the node keeps its copy; --forget deletes it")));
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(
+            name = "rotate",
+            mixinStandardHelpOptions = true,
+            description = "Replaces a zone's working key, as after a theft; the address stays.")
+    int rotate(
+            @Mixin NodeOptions node,
+            @Parameters(
+                            paramLabel = "ZONE",
+                            description = ZONE + "; with a new name and --adopt, this node takes the zone over")
+                    String zone,
+            @Option(
+                            names = "--root",
+                            paramLabel = "FILE",
+                            description = "the exported root key (default: the node's copy)")
+                    @Nullable
+                    Path file,
+            @Option(names = "--adopt", description = "keep the newest content in the mesh, which may be a thief's")
+                    boolean adopt) {
+        return change(
+                node,
+                ZoneApi.rotate(nameOrId(node, zone), file == null ? null : RootKeyFile.read(file), adopt),
+                it -> "rotated to version " + it.version()
+                        + ". Pass on this link, with which new readers refuse the old key:\n" + withMinimum(it));
+    }
+
+    private static String withMinimum(ZoneJson zone) {
+        return NameCommand.valid(
+                        ZoneLink.parse(zone.link() + (zone.link().contains("?") ? "&" : "?") + "min=" + zone.version()))
+                .secretText();
+    }
+
+    static int change(NodeOptions node, Call<ZoneJson> call, Function<ZoneJson, String> done) {
+        return node.ask(call, zone -> {
+            System.out.println(done.apply(zone));
+            ZoneText.printWarnings(zone, System.err);
+        });
+    }
+
+    /** A link is a secret, so URLs have the zone's id. */
+    static String id(NodeOptions node, String typed) {
+        try (NodeClient client = node.connect()) {
+            return client.send(ZoneApi.find(typed)).zoneId();
+        }
+    }
+
+    private static String nameOrId(NodeOptions node, String typed) {
+        return Petname.parse(typed).asOptional().map(Petname::text).orElseGet(() -> id(node, typed));
+    }
+
+    private static String label(String typed) {
+        return NameCommand.valid(Label.parse(typed)).text();
+    }
+}

@@ -1,0 +1,237 @@
+package org.nonos.mesh.ctl.command.site;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.expose.ExposeApi;
+import org.nonos.mesh.admin.expose.NewServiceJson;
+import org.nonos.mesh.admin.expose.ServiceJson;
+import org.nonos.mesh.admin.expose.ServicesJson;
+import org.nonos.mesh.admin.overlay.OverlayApi;
+import org.nonos.mesh.admin.overlay.OverlayServiceJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.command.network.OverlayCommand;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.ServiceReach;
+import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.text.TypedText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a TCP service of this machine reachable in the mesh; without a port, lists those that are. */
+@Command(
+        name = "expose",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Makes a TCP service of this machine (127.0.0.1:PORT) reachable in the mesh, until it is removed.",
+            "It gets an address of its own, which does not reveal its host. Without PORT: lists the services."
+        })
+public final class ExposeCommand implements Callable<Integer> {
+
+    private static final int STANDARD_PORT = 80;
+    private static final String USUAL_SOCKS_PORT = "40513";
+    private static final Pattern SERVICE_ID = Pattern.compile("[0-9a-f]{16}");
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(arity = "0..1", paramLabel = "PORT", description = "where it listens")
+    @Nullable
+    Integer targetPort;
+
+    @Option(names = "--as", paramLabel = "PORT", description = "the port that clients connect to (default: 80)")
+    @Nullable
+    Integer port;
+
+    @Option(
+            names = "--public",
+            description = "under this node's own address: faster, but whoever knows the address knows the node")
+    boolean atNode;
+
+    @Option(
+            names = "--overlay",
+            description = "also under an address in Tor or Anyone, for people who have only its client")
+    boolean overlay;
+
+    @Option(
+            names = "--client",
+            paramLabel = "KEY",
+            description = "with PORT or --allow: authorise the client that has this key (see --client-key); may be"
+                    + " repeated")
+    List<String> clients = List.of();
+
+    @Option(
+            names = "--allow",
+            paramLabel = "ID",
+            description = "let only the clients named with --client reach this service; without any, everyone")
+    @Nullable
+    String allow;
+
+    @Option(names = "--remove", paramLabel = "ID", description = "remove the service")
+    @Nullable
+    String remove;
+
+    @Option(
+            names = "--client-key",
+            paramLabel = "ADDRESS",
+            description = "print this node's client key for someone else's service, to be given to its owner")
+    @Nullable
+    String keyFor;
+
+    @Override
+    public Integer call() {
+        refuseWhatWouldBePassedOver();
+        String changed = allow == null ? "" : serviceId(allow);
+        String removed = remove == null ? "" : serviceId(remove);
+        String foreign = keyFor == null ? "" : address(keyFor);
+        try (NodeClient client = node.connect()) {
+            if (targetPort != null) {
+                add(client, targetPort);
+            } else if (!changed.isEmpty()) {
+                node.show(System.out, client.exchange(ExposeApi.allow(changed, clients)), answer -> {
+                    System.out.println(name(answer));
+                    System.out.println(audience(answer));
+                });
+            } else if (!removed.isEmpty()) {
+                client.send(ExposeApi.remove(removed));
+            } else if (!foreign.isEmpty()) {
+                node.show(
+                        System.out,
+                        client.exchange(ExposeApi.clientKey(foreign)),
+                        answer -> System.out.println(answer.key()));
+            } else {
+                node.show(System.out, client.exchange(ExposeApi.list()), ExposeCommand::print);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** An option that has no effect here was meant to have one: left out, --client would open a service to everyone. */
+    private void refuseWhatWouldBePassedOver() {
+        long asked = Stream.of(targetPort, allow, remove, keyFor)
+                .filter(Objects::nonNull)
+                .count();
+        if (asked > 1) {
+            throw usage(
+                    "PORT, --allow, --remove and --client-key ask for different things; give one of them at a time");
+        }
+        if (targetPort == null && (port != null || atNode)) {
+            throw usage(
+                    "--as and --public are about a new service: mesh expose PORT " + (atNode ? "--public" : "--as 22"));
+        }
+        if (!clients.isEmpty() && targetPort == null && allow == null) {
+            throw usage("--client needs the service that is meant: mesh expose PORT --client KEY for a new one,"
+                    + " mesh expose --allow ID --client KEY for one that mesh expose lists");
+        }
+        if (overlay && (targetPort == null || !clients.isEmpty())) {
+            throw usage("--overlay is about a new service that is open to everyone: mesh expose PORT --overlay");
+        }
+        if (!clients.isEmpty() && atNode) {
+            throw usage(
+                    "with --public everyone who knows this node may know of the service; leave out --public or --client");
+        }
+    }
+
+    private static String serviceId(String typed) {
+        String id = TypedText.word(typed).toLowerCase(Locale.ROOT);
+        if (!SERVICE_ID.matcher(id).matches()) {
+            throw usage("\"" + typed.strip()
+                    + "\" is no service's id, which has 16 hexadecimal digits; mesh expose lists them");
+        }
+        return id;
+    }
+
+    private static String address(String typed) {
+        return ServiceAddress.parse(typed)
+                .asOptional()
+                .orElseThrow(
+                        () -> usage(
+                                "\"" + typed.strip()
+                                        + "\" is no address of a service, which has 56 characters and .mesh; its owner sees it with mesh expose"))
+                .text();
+    }
+
+    private static CtlFailure usage(String sentence) {
+        return new CtlFailure(ExitCode.USAGE, sentence);
+    }
+
+    private void add(NodeClient client, int target) {
+        if (overlay && client.send(OverlayApi.show()).network().isEmpty()) {
+            throw new CtlFailure(ExitCode.FAILED, OverlayCommand.NONE);
+        }
+        Answer<ServiceJson> added = client.exchange(ExposeApi.add(new NewServiceJson(
+                target, port == null ? STANDARD_PORT : port, atNode, new ArrayList<@Nullable String>(clients))));
+        Answer<OverlayServiceJson> inOverlay =
+                overlay ? client.exchange(OverlayApi.expose(added.value().id())) : null;
+        if (inOverlay != null) {
+            added.json().asObject().set("overlay", inOverlay.json());
+        }
+        String socks = client.send(ExposeApi.list()).socks();
+        node.show(System.out, added, answer -> {
+            System.out.println(name(answer) + " reaches 127.0.0.1:" + target);
+            if (inOverlay != null) {
+                System.out.println(OverlayCommand.service(inOverlay.value()));
+            }
+            System.out.println(audience(answer));
+            String address = answer.address();
+            int named = answer.port();
+            System.out.println((clients.isEmpty() ? "From any node: " : "From a client's node: ")
+                    + ServiceReach.command(address, named, target, "127.0.0.1:" + USUAL_SOCKS_PORT));
+            System.out.println("Where a node's SOCKS port is not " + USUAL_SOCKS_PORT + ", name its own" + own(socks));
+        });
+    }
+
+    /** Callers are on other nodes, so this one's port would mislead them; it is of use for a try from here. */
+    private static String own(String socks) {
+        String port = socks.substring(socks.lastIndexOf(':') + 1);
+        if (port.equals(USUAL_SOCKS_PORT)) {
+            return ".";
+        }
+        return port.isEmpty() ? "; this node has none." : "; this node's is " + port + ".";
+    }
+
+    /** Port 80 goes without saying. */
+    private static String name(ServiceJson service) {
+        int port = service.port();
+        return service.address() + (port == STANDARD_PORT ? "" : ":" + port);
+    }
+
+    private static String audience(ServiceJson service) {
+        int clients = service.clients().size();
+        return clients == 0
+                ? "It is open to everyone who has the address."
+                : "It is for " + clients(clients) + " only; nobody else can find it.";
+    }
+
+    private static String clients(int count) {
+        return count == 1 ? "1 client" : count + " clients";
+    }
+
+    private static void print(ServicesJson answer) {
+        Table services = new Table("ID", "ADDRESS", "REACHES", "STATE", "FOR");
+        for (ServiceJson service : answer.items()) {
+            int clients = service.clients().size();
+            services.row(
+                    service.id(),
+                    name(service),
+                    "127.0.0.1:" + service.targetPort(),
+                    service.state(),
+                    clients == 0 ? "everyone" : clients(clients));
+        }
+        services.print(System.out, "");
+        String socks = answer.socks();
+        System.out.println(
+                socks.isEmpty() ? "SOCKS5 does not listen." : "SOCKS5 for programs of this machine: " + socks);
+    }
+}

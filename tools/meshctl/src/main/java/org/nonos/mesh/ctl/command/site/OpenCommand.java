@@ -1,0 +1,98 @@
+package org.nonos.mesh.ctl.command.site;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.zone.SiteApi;
+import org.nonos.mesh.admin.zone.SiteJson;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
+import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.protocol.text.TypedId;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints a site's local URL, and hands it to the desktop's browser if there is one. */
+@Command(
+        name = "open",
+        mixinStandardHelpOptions = true,
+        description = "Shows a site or a shared folder in the browser.")
+public final class OpenCommand implements Callable<Integer> {
+
+    @Mixin
+    NodeOptions node = new NodeOptions();
+
+    @Parameters(
+            paramLabel = "TARGET",
+            description = "a name, a link, a capsule id or a service's address, with an optional path")
+    String target = "";
+
+    @Option(names = "--print", description = "only print the URL")
+    boolean print;
+
+    @Option(names = "--stale", description = "accept a version that has expired")
+    boolean stale;
+
+    @Override
+    public Integer call() {
+        try (NodeClient client = node.connect()) {
+            TypedId.parse(target.split("/", 2)[0])
+                    .asOptional()
+                    .ifPresent(id -> CapsuleFetch.unlisted(client, id.hex()));
+            Answer<SiteJson> site = client.exchange(SiteApi.open(target, stale));
+            node.show(System.out, site, it -> System.out.println(it.url()));
+            if (!print && !node.json && !startBrowser(site.value().url())) {
+                System.err.println(
+                        "no browser was started; open this URL in one on the node's machine, or name one in $BROWSER");
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private static boolean startBrowser(String url) {
+        for (String browser : browsers()) {
+            try {
+                new ProcessBuilder(command(browser, url))
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+                return true;
+            } catch (IOException notInstalled) {
+                // The next may be.
+            }
+        }
+        return false;
+    }
+
+    /** $BROWSER lists commands between colons, as for xdg-open. */
+    private static List<String> browsers() {
+        String chosen = System.getenv().getOrDefault("BROWSER", "");
+        if (!chosen.isBlank()) {
+            return List.of(chosen.split(":", -1));
+        }
+        if (System.getProperty("os.name", "").startsWith("Mac")) {
+            return List.of("open");
+        }
+        return Stream.of("DISPLAY", "WAYLAND_DISPLAY").anyMatch(System.getenv()::containsKey)
+                ? List.of("xdg-open", "firefox", "chromium")
+                : List.of();
+    }
+
+    private static List<String> command(String browser, String url) {
+        if (Files.isRegularFile(Path.of(browser))) {
+            return List.of(browser, url);
+        }
+        return Stream.of((browser.contains("%s") ? browser : browser + " %s")
+                        .strip()
+                        .split("\\s+"))
+                .map(word -> word.replace("%s", url))
+                .toList();
+    }
+}

@@ -1,0 +1,191 @@
+package org.nonos.mesh.ctl.option;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.PagedList;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.get.OwnNode;
+import org.nonos.mesh.ctl.publish.NodeSecrets;
+import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.protocol.secret.KnownSecrets;
+import org.nonos.mesh.protocol.text.SavedText;
+import org.nonos.mesh.protocol.text.TypedText;
+import picocli.CommandLine.Option;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What every command that talks to a node shares. */
+public final class NodeOptions {
+
+    private static final ObjectMapper PRETTY =
+            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            defaultValue = NodeFolder.USUAL,
+            description = "the node's data folder, which holds its admin token (default: ${DEFAULT-VALUE})")
+    public Path data = Path.of(".");
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            defaultValue = "",
+            description = "the node's admin address (default: what the node wrote into its data folder)")
+    public String url = "";
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "with --url: the token file of a remote or containerised node")
+    @Nullable
+    public Path tokenFile;
+
+    @Option(names = "--json", description = "print the node's answer as JSON")
+    public boolean json;
+
+    /** Read once, since the file may be a pipe. */
+    private @Nullable String givenToken;
+
+    public KnownSecrets secrets() {
+        return NodeSecrets.of(data, Optional.ofNullable(tokenFile).map(this::token));
+    }
+
+    public NodeClient connect() {
+        return tokenFile == null
+                ? NodeClient.ofDataFolder(data, url)
+                : new NodeClient(url.isEmpty() ? NodeClient.DEFAULT_URL : url, token(tokenFile));
+    }
+
+    public OwnNode own() {
+        return new OwnNode(data, !url.isEmpty() || tokenFile != null, this::connect);
+    }
+
+    public boolean showsBars() {
+        return Terminal.isInteractive() && !json;
+    }
+
+    private String token(Path file) {
+        if (givenToken == null) {
+            givenToken = readToken(file);
+        }
+        return givenToken;
+    }
+
+    private static String readToken(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return SavedText.decode(in.readNBytes(4_096))
+                    .asOptional()
+                    .map(TypedText::word)
+                    .filter(it -> it.matches("[!-~]+"))
+                    .orElseThrow(() -> new CtlFailure(
+                            ExitCode.DENIED, file + " holds no token; copy gateway/admin-token of the node into it"));
+        } catch (IOException e) {
+            throw FileTrouble.reading(file, e);
+        }
+    }
+
+    /** For a command that makes one call and shows its answer. */
+    public <T> int ask(Call<T> call, Consumer<T> view) {
+        try (NodeClient client = connect()) {
+            show(System.out, client.exchange(call), view);
+        }
+        return ExitCode.OK;
+    }
+
+    /** For a change that has no answer of its own. */
+    public int change(String done, Call<NoContent> call) {
+        return ask(call, _ -> System.out.println(done));
+    }
+
+    /** Prints the answer as JSON when asked to, else as the view does. */
+    public <T> void show(PrintStream out, Answer<T> answer, Consumer<T> view) {
+        show(out, answer.json(), () -> view.accept(answer.value()));
+    }
+
+    /** The same for JSON that the command has composed. */
+    public void show(PrintStream out, JsonNode answer, Runnable view) {
+        if (json) {
+            out.println(PRETTY.writeValueAsString(answer));
+        } else {
+            view.run();
+        }
+    }
+
+    /** Every item of a list, however many pages it has: a row of the table each, or as JSON one long page. */
+    public <T> void showAll(
+            PrintStream out, NodeClient client, PagedList<T> list, Table table, Function<T, String[]> row) {
+        showAll(out, client, list, table, row, "");
+    }
+
+    /** @param none what to say instead of an empty table */
+    public <T> void showAll(
+            PrintStream out,
+            NodeClient client,
+            PagedList<T> list,
+            Table table,
+            Function<T, String[]> row,
+            String none) {
+        if (json) {
+            printAll(out, list.pages(client::exchange));
+            return;
+        }
+        client.list(list).forEach(item -> table.row(row.apply(item)));
+        if (table.isEmpty() && !none.isEmpty()) {
+            out.println(none);
+        } else {
+            table.print(out, "");
+        }
+    }
+
+    /** Page by page, since a hundred thousand receipts need more memory than this process should take. */
+    private static void printAll(PrintStream out, Iterator<? extends Answer<?>> pages) {
+        JsonNode page = pages.next().json();
+        if (!pages.hasNext()) {
+            out.println(PRETTY.writeValueAsString(page));
+            return;
+        }
+        try (JsonGenerator json =
+                PRETTY.writer().without(StreamWriteFeature.AUTO_CLOSE_TARGET).createGenerator(out)) {
+            json.writeStartObject();
+            json.writeName("items");
+            json.writeStartArray();
+            while (true) {
+                page.path("items").forEach(json::writeTree);
+                if (!pages.hasNext() || out.checkError()) {
+                    break;
+                }
+                page = pages.next().json();
+            }
+            json.writeEndArray();
+            page.properties().stream()
+                    .filter(field -> !field.getKey().equals("items"))
+                    .forEach(field -> {
+                        json.writeName(field.getKey());
+                        json.writeTree(field.getValue());
+                    });
+            json.writeEndObject();
+        }
+        out.println();
+    }
+}
