@@ -42,12 +42,17 @@ class LayerTroubleTest {
     private static TestGateway gateway;
     private static String token;
 
+    /** Ends calls as their deadline does; LayerCallsTest has the times. */
     private static final class Silent extends TrustGrpc.TrustImplBase {
         @Override
-        public void scores(Empty request, StreamObserver<ScoresResponse> response) {}
+        public void scores(Empty request, StreamObserver<ScoresResponse> response) {
+            response.onError(Status.DEADLINE_EXCEEDED.asRuntimeException());
+        }
 
         @Override
-        public void status(Empty request, StreamObserver<LayerStatus> response) {}
+        public void status(Empty request, StreamObserver<LayerStatus> response) {
+            response.onError(Status.DEADLINE_EXCEEDED.asRuntimeException());
+        }
     }
 
     private static final class Overworked extends StateGrpc.StateImplBase {

@@ -5,7 +5,9 @@ import io.grpc.ClientInterceptors;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.nonos.mesh.kit.local.Calls;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.local.ceremony.CeremonyGrpc;
@@ -22,8 +24,11 @@ import reactor.core.publisher.Mono;
 /** Calls to the layers, each with a deadline. */
 public final class LayerCalls {
 
-    /** For everything that a page shows: an operator does not wait longer for a layer that hangs. */
-    public static final Duration QUICK = Duration.ofMillis(800);
+    /**
+     * For everything that a page shows. A layer that has received the call may take this long, as it does on a busy machine; one
+     * that cannot be reached is reported within a second.
+     */
+    public static final Duration QUICK = Duration.ofSeconds(10);
 
     /** For lists that may be long, and what else is only looked at. */
     public static final Duration PATIENT = Duration.ofSeconds(15);
@@ -34,7 +39,10 @@ public final class LayerCalls {
      */
     public static final Duration LONG = Duration.ofSeconds(60);
 
-    private final LocalChannels channels;
+    private static final Duration QUICK_CONNECT = Duration.ofSeconds(1);
+
+    private final Function<Layer, Channel> channels;
+    private final LayerReach.Timer timer;
 
     /** A call of a stub: {@code StateGrpc.StateStub::roots}. */
     public interface Method<S, A, B> {
@@ -42,12 +50,20 @@ public final class LayerCalls {
     }
 
     public LayerCalls(LocalChannels channels) {
+        this(
+                channels::to,
+                (millis, action) -> CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
+                        .execute(action));
+    }
+
+    LayerCalls(Function<Layer, Channel> channels, LayerReach.Timer timer) {
         this.channels = channels;
+        this.timer = timer;
     }
 
     /** To that layer; a failure of a call ends as a {@link CallFailure}. */
     public Channel channel(Layer layer) {
-        return ClientInterceptors.intercept(channels.to(layer), new LayerReach(layer));
+        return ClientInterceptors.intercept(channels.apply(layer), new LayerReach(layer, timer));
     }
 
     /** Asks the state layer. */
@@ -99,7 +115,9 @@ public final class LayerCalls {
     private static <S extends AbstractStub<S>, A, B> Mono<B> call(
             S stub, Method<S, A, B> method, A request, Duration deadline) {
         return Mono.defer(() -> {
-            S timed = stub.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
+            S connecting =
+                    deadline.compareTo(QUICK) <= 0 ? stub.withOption(LayerReach.CONNECT_TIMEOUT, QUICK_CONNECT) : stub;
+            S timed = connecting.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
             return Calls.one((A asked, StreamObserver<B> answer) -> method.call(timed, asked, answer), request);
         });
     }

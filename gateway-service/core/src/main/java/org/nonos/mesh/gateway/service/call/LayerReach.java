@@ -10,6 +10,7 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.layer.Layer;
 
@@ -19,10 +20,19 @@ import org.nonos.mesh.protocol.layer.Layer;
  */
 final class LayerReach implements ClientInterceptor {
 
-    private final Layer layer;
+    /** Ends a unary call that has not been sent after so long, whatever its deadline. */
+    static final CallOptions.Key<Duration> CONNECT_TIMEOUT = CallOptions.Key.create("connect-timeout");
 
-    LayerReach(Layer layer) {
+    interface Timer {
+        void afterMillis(long millis, Runnable action);
+    }
+
+    private final Layer layer;
+    private final Timer timer;
+
+    LayerReach(Layer layer, Timer timer) {
         this.layer = layer;
+        this.timer = timer;
     }
 
     @Override
@@ -40,6 +50,20 @@ final class LayerReach implements ClientInterceptor {
                             }
                         },
                         headers);
+            }
+
+            /** A call is not thread-safe, so the timer starts only when the caller has finished with it. */
+            @Override
+            public void halfClose() {
+                super.halfClose();
+                Duration timeout = options.getOption(CONNECT_TIMEOUT);
+                if (timeout != null && !way.sent) {
+                    timer.afterMillis(timeout.toMillis(), () -> {
+                        if (!way.sent) {
+                            cancel("no connection", away());
+                        }
+                    });
+                }
             }
         };
     }

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-@ApiEndpoint(summary = "the whole node. Answers within about a second, even when a layer is down")
+@ApiEndpoint(summary = "the whole node. Waits up to a second for a layer that is down, and ten for a busy one")
 final class ShowStatus {
 
     private static final Empty EMPTY = Empty.getDefaultInstance();
