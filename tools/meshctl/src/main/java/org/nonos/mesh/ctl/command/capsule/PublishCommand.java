@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         name = "publish",
         mixinStandardHelpOptions = true,
         description = "Publishes a file or a folder as a capsule: public, under this node's name, and permanent.")
-final class PublishCommand implements Callable<Integer> {
+public final class PublishCommand implements Callable<Integer> {
 
     public static final String NOTICE = "a capsule is public, carries this node's name and cannot be recalled";
 
