@@ -43,7 +43,8 @@ final class ContentWriter {
         extent.appendTo(pending);
         if (extents.size() + pending.size() > IndexRoot.MAX_ROWS) {
             throw new ZoneException(
-                    "too-fragmented", "the update has too many separate changes; write the zone afresh");
+                    ZoneRefusal.TOO_FRAGMENTED.code(),
+                    "the update has too many separate changes; write the zone afresh");
         }
     }
 

@@ -64,26 +64,27 @@ public final class HeadSelector {
         if (highest.isEmpty()) {
             return sawFutureHead
                     ? Decoded.refused(
-                            "future-head",
+                            ZoneRefusal.FUTURE_HEAD.code(),
                             "the zone is dated in the future; check this computer's clock and the owner's")
                     : Decoded.refused(
-                            "unreachable",
+                            ZoneRefusal.UNREACHABLE.code(),
                             "no node that has this zone could be reached; try again when its owner or a mirror is online");
         }
         ZoneHead head = highest.get();
         if (head.version().compareTo(link.min()) < 0) {
             return Decoded.refused(
-                    "outdated",
+                    ZoneRefusal.OUTDATED.code(),
                     "the link needs version " + link.min() + ", but only " + head.version()
                             + " was found; try again later");
         }
         if (head.isWithdrawn()) {
-            return Decoded.refused("withdrawn", "the owner has withdrawn this link; ask for a new one");
+            return Decoded.refused(
+                    ZoneRefusal.WITHDRAWN.code(), "the owner has withdrawn this link; ask for a new one");
         }
         return nowMillis < head.expiresAtMillis()
                 ? head.open(link.address())
                 : Decoded.refused(
-                        "expired",
+                        ZoneRefusal.EXPIRED.code(),
                         "the link has expired, and no renewal was found; ask its owner to share the files again");
     }
 }

@@ -64,7 +64,8 @@ final class NameParser {
                 .then(name -> petnames.apply(name)
                         .map(Decoded::ok)
                         .orElse(Decoded.refused(
-                                "unknown-petname", "this node does not know that name; add it, or give the link")));
+                                ZoneRefusal.UNKNOWN_PETNAME.code(),
+                                "this node does not know that name; add it, or give the link")));
     }
 
     /** A petname may stand for a folder. Paths are then relative to that folder, while labels remain the zone's. */

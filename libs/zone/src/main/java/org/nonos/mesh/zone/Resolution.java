@@ -51,7 +51,8 @@ public sealed interface Resolution {
             List<Label> rest = labels.subList(0, labels.size() - 1);
             LabelTarget target = content.labels().get(label);
             if (target == null) {
-                return Decoded.refused("unknown-label", "the zone has no label " + label + "; check the spelling");
+                return Decoded.refused(
+                        ZoneRefusal.UNKNOWN_LABEL.code(), "the zone has no label " + label + "; check the spelling");
             }
             if (target instanceof LabelTarget.Zone(ZoneAddress address)) {
                 return Decoded.ok(enter(ZoneLink.to(address).withPath(zone.path()), rest));

@@ -76,7 +76,8 @@ public final class WorkingKey {
             return superseded();
         }
         if (latest.isWithdrawn()) {
-            return Decoded.refused("withdrawn", "the zone is withdrawn; publish a new version to use it again");
+            return Decoded.refused(
+                    ZoneRefusal.WITHDRAWN.code(), "the zone is withdrawn; publish a new version to use it again");
         }
         if (latest.version().epoch() < epoch()) {
             return Decoded.refused("earlier-epoch", "the head was signed by a replaced key; publish a new version");

@@ -36,14 +36,14 @@ public final class ZoneAddress {
         String digits = typed.toLowerCase(Locale.ROOT);
         if (digits.length() != CHARS) {
             return Decoded.refused(
-                    digits.length() < CHARS ? "cut-off" : "mistyped",
+                    digits.length() < CHARS ? ZoneRefusal.CUT_OFF.code() : ZoneRefusal.MISTYPED.code(),
                     "the address has " + digits.length() + " characters instead of " + CHARS + "; copy it again");
         }
         // One more digit, of value zero, completes the last byte.
         return switch (Base32.decode(digits + "a")) {
             case Decoded.Ok<byte[]>(byte[] all) -> verify(all, digits);
             case Decoded.Refused<byte[]> refused ->
-                Decoded.refused("mistyped", "in the address, " + refused.detail() + "; copy it again");
+                Decoded.refused(ZoneRefusal.MISTYPED.code(), "in the address, " + refused.detail() + "; copy it again");
         };
     }
 
@@ -52,7 +52,8 @@ public final class ZoneAddress {
         ZoneAddress address = new ZoneAddress(all);
         int version = ByteBuffer.wrap(all).getInt(BYTES) >>> DIGIT_BITS & 31;
         if (!address.text(version).equals(digits)) {
-            return Decoded.refused("mistyped", "a character of the address is wrong or missing; copy it again");
+            return Decoded.refused(
+                    ZoneRefusal.MISTYPED.code(), "a character of the address is wrong or missing; copy it again");
         }
         return version == VERSION
                 ? Decoded.ok(address)

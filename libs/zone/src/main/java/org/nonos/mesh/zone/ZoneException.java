@@ -22,7 +22,8 @@ public final class ZoneException extends IOException {
 
     static ZoneException tooLarge(String limit) {
         return new ZoneException(
-                "too-large", "a zone holds at most " + limit + "; divide the files among several zones");
+                ZoneRefusal.TOO_LARGE.code(),
+                "a zone holds at most " + limit + "; divide the files among several zones");
     }
 
     static <T> T require(Decoded<T> decoded) throws ZoneException {

@@ -152,7 +152,7 @@ public final class ZoneHead implements Comparable<ZoneHead> {
             return Decoded.refused("other-zone", "the head belongs to another zone");
         }
         return isWithdrawn()
-                ? Decoded.refused("withdrawn", "the zone is withdrawn")
+                ? Decoded.refused(ZoneRefusal.WITHDRAWN.code(), "the zone is withdrawn")
                 : body.content().open(address);
     }
 

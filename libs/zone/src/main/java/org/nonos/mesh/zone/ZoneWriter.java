@@ -81,7 +81,8 @@ public final class ZoneWriter {
                 : content.write(in, entry.bytes());
         if (read != entry.bytes() || in.read() >= 0) {
             throw new ZoneException(
-                    "size-changed", "the file changed while it was read; try again when no program writes to it");
+                    ZoneRefusal.SIZE_CHANGED.code(),
+                    "the file changed while it was read; try again when no program writes to it");
         }
         entries.add(IndexPage.encode(entry), entry.path(), entry.bytes());
         last = entry;

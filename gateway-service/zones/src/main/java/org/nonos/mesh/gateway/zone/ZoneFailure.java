@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone;
 
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.ZoneRefusal;
 
 /** Why work on a zone failed. The message is a sentence for the user, and holds no address or path. */
 public final class ZoneFailure extends RuntimeException {
@@ -44,14 +45,14 @@ public final class ZoneFailure extends RuntimeException {
 
     /** From a code and a clause of the zone library. */
     public static ZoneFailure of(String code, String clause, Reason byDefault) {
-        Reason reason = switch (code) {
-            case "expired" -> Reason.EXPIRED;
-            case "withdrawn" -> Reason.WITHDRAWN;
-            case "unreachable", "future-head" -> Reason.UNREACHABLE;
-            case "outdated" -> Reason.OUTDATED;
-            case "unknown-petname", "unknown-label" -> Reason.UNKNOWN_NAME;
-            case "too-large", "too-fragmented", "size-changed" -> Reason.BAD_INPUT;
-            default -> byDefault;
+        Reason reason = switch (ZoneRefusal.of(code)) {
+            case EXPIRED -> Reason.EXPIRED;
+            case WITHDRAWN -> Reason.WITHDRAWN;
+            case UNREACHABLE, FUTURE_HEAD -> Reason.UNREACHABLE;
+            case OUTDATED -> Reason.OUTDATED;
+            case UNKNOWN_PETNAME, UNKNOWN_LABEL -> Reason.UNKNOWN_NAME;
+            case TOO_LARGE, TOO_FRAGMENTED, SIZE_CHANGED -> Reason.BAD_INPUT;
+            case MISTYPED, CUT_OFF, OTHER -> byDefault;
         };
         return new ZoneFailure(reason, Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".");
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
 
 /**
  * A fetch.
@@ -45,5 +46,29 @@ public record TransferJson(
     public int paidFare() {
         Matcher paid = PAID.matcher(fare);
         return paid.lookingAt() ? Integer.parseInt(paid.group(1)) : 0;
+    }
+
+    /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
+    public enum State {
+        RUNNING,
+        DONE,
+        FAILED,
+        UNKNOWN
+    }
+
+    public State knownState() {
+        return JsonEnums.parse(state, State.UNKNOWN);
+    }
+
+    /** The values of {@code waitingFor}; {@code UNKNOWN} stands for any other. */
+    public enum WaitingFor {
+        SLOT,
+        HOLDER,
+        ROOM,
+        UNKNOWN
+    }
+
+    public WaitingFor knownWaitingFor() {
+        return JsonEnums.parse(waitingFor, WaitingFor.UNKNOWN);
     }
 }

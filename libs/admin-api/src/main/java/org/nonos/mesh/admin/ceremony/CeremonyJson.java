@@ -2,6 +2,7 @@ package org.nonos.mesh.admin.ceremony;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
 
 /**
  * A key ceremony. Turns count from 1.
@@ -29,4 +30,19 @@ public record CeremonyJson(
         boolean contributes,
         String next,
         @Nullable WorkJson work,
-        @Nullable String keyId) {}
+        @Nullable String keyId) {
+
+    /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
+    public enum State {
+        LISTED,
+        RUNNING,
+        COMPLETE,
+        ACCEPTED,
+        FAILED,
+        UNKNOWN
+    }
+
+    public State knownState() {
+        return JsonEnums.parse(state, State.UNKNOWN);
+    }
+}

@@ -1,5 +1,7 @@
 package org.nonos.mesh.admin.fee;
 
+import org.nonos.mesh.admin.JsonEnums;
+
 /**
  * A bill between this node and a peer.
  *
@@ -19,4 +21,21 @@ public record BillJson(
         String method,
         String currency,
         String request,
-        long madeAtMillis) {}
+        long madeAtMillis) {
+
+    /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
+    public enum State {
+        DRAFTED,
+        OPEN,
+        PAYING,
+        CHECKING,
+        PAID,
+        REFUSED,
+        LAPSED,
+        UNKNOWN
+    }
+
+    public State knownState() {
+        return JsonEnums.parse(state, State.UNKNOWN);
+    }
+}

@@ -1,8 +1,24 @@
 package org.nonos.mesh.admin.peer;
 
+import org.nonos.mesh.admin.JsonEnums;
+
 /**
  * Whether there is a link with a node, or why there is none.
  *
  * @param state linked, dialling, failed or none
  */
-public record LinkJson(String state, String sentence, String remedy) {}
+public record LinkJson(String state, String sentence, String remedy) {
+
+    /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
+    public enum State {
+        LINKED,
+        DIALLING,
+        FAILED,
+        NONE,
+        UNKNOWN
+    }
+
+    public State knownState() {
+        return JsonEnums.parse(state, State.UNKNOWN);
+    }
+}

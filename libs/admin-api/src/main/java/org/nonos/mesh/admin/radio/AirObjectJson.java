@@ -1,5 +1,7 @@
 package org.nonos.mesh.admin.radio;
 
+import org.nonos.mesh.admin.JsonEnums;
+
 /**
  * An object that is being received, or was.
  *
@@ -16,4 +18,17 @@ public record AirObjectJson(
         int symbolsNeeded,
         String state,
         String sentence,
-        String capsuleId) {}
+        String capsuleId) {
+
+    /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
+    public enum State {
+        RECEIVING,
+        TAKEN,
+        REFUSED,
+        UNKNOWN
+    }
+
+    public State knownState() {
+        return JsonEnums.parse(state, State.UNKNOWN);
+    }
+}

@@ -1,6 +1,7 @@
 package org.nonos.mesh.admin.run;
 
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
 
 /**
  * One run of a program.
@@ -31,5 +32,17 @@ public record RunJson(
             @Nullable String failure,
             long startedAtMillis) {
         this(runId, capsuleId, state, exitCode, steps, mostSteps, failure, startedAtMillis, null);
+    }
+
+    /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
+    public enum State {
+        RUNNING,
+        ENDED,
+        FAILED,
+        UNKNOWN
+    }
+
+    public State knownState() {
+        return JsonEnums.parse(state, State.UNKNOWN);
     }
 }

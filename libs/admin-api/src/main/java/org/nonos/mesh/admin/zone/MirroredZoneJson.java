@@ -1,6 +1,7 @@
 package org.nonos.mesh.admin.zone;
 
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
 
 /**
  * A zone that this node stores for others.
@@ -19,4 +20,16 @@ public record MirroredZoneJson(
         long bytes,
         long missingBytes,
         int copies,
-        @Nullable String failure) {}
+        @Nullable String failure) {
+
+    /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
+    public enum State {
+        FETCHING,
+        COMPLETE,
+        UNKNOWN
+    }
+
+    public State knownState() {
+        return JsonEnums.parse(state, State.UNKNOWN);
+    }
+}

@@ -2,6 +2,7 @@ package org.nonos.mesh.admin.zone;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
 
 /**
  * What a link or name means at one moment. A read of files stays with that version.
@@ -33,5 +34,20 @@ public record ReadJson(
     @Override
     public String toString() {
         return "ReadJson[" + kind + "]";
+    }
+
+    /** The values of {@code kind}; {@code UNKNOWN} stands for any other. */
+    public enum Kind {
+        FOLDER,
+        FILE,
+        LABELS,
+        CAPSULE,
+        SERVICE,
+        NODE,
+        UNKNOWN
+    }
+
+    public Kind knownKind() {
+        return JsonEnums.parse(kind, Kind.UNKNOWN);
     }
 }

@@ -3,6 +3,7 @@ package org.nonos.mesh.admin.zone;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.JsonEnums;
 
 /**
  * A zone that this node owns.
@@ -42,5 +43,21 @@ public record ZoneJson(
     @Override
     public String toString() {
         return "ZoneJson[" + state + "]";
+    }
+
+    /** The values of {@code state}; {@code UNKNOWN} stands for any other. */
+    public enum State {
+        PLACING,
+        MIRRORED,
+        LOCAL,
+        LABELS,
+        UNAVAILABLE,
+        EXPIRED,
+        WITHDRAWN,
+        UNKNOWN
+    }
+
+    public State knownState() {
+        return JsonEnums.parse(state, State.UNKNOWN);
     }
 }

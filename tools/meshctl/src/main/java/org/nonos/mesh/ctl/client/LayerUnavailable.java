@@ -2,7 +2,6 @@ package org.nonos.mesh.ctl.client;
 
 import java.time.Duration;
 import org.nonos.mesh.admin.AdminException;
-import org.nonos.mesh.admin.ErrorCodes;
 
 /** The node answered, but one of its layers was not there in time (HTTP 503); asking again later may help. */
 public final class LayerUnavailable extends CtlFailure {
@@ -14,7 +13,7 @@ public final class LayerUnavailable extends CtlFailure {
 
     LayerUnavailable(AdminException.Refused refused) {
         super(ExitCode.FAILED, String.valueOf(refused.getMessage()));
-        this.busy = refused.code().equals(ErrorCodes.LAYER_BUSY);
+        this.busy = RefusalCode.of(refused) == RefusalCode.LAYER_BUSY;
         this.retryAfter = refused.retryAfter().orElse(Duration.ofSeconds(1));
     }
 

@@ -108,7 +108,7 @@ public final class CeremonyDemo {
                 mesh.nodes().size(),
                 "nodes",
                 CEREMONY_MILLIS,
-                () -> count(node -> look(node, id).state().equals("accepted")));
+                () -> count(node -> look(node, id).knownState() == CeremonyJson.State.ACCEPTED));
         String keyId = Objects.requireNonNull(look(mesh.node(1), id).keyId());
         require(
                 mesh.nodes().stream()

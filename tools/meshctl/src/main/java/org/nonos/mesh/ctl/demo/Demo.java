@@ -214,7 +214,7 @@ public final class Demo {
         }
         out.println("  leg " + leg.number() + "    node " + fetcher.number() + " > "
                 + String.join(" > ", path) + ": " + leg.shards() + " shards"
-                + (leg.state().equals("lost") ? ", lost" : ""));
+                + (leg.knownState() == LegJson.State.LOST ? ", lost" : ""));
         require(path.size() == 3, "the circuit had " + path.size() + " hops instead of 3");
         require(new HashSet<>(path).size() == 3, "a relay stands twice on the circuit");
     }
@@ -233,7 +233,7 @@ public final class Demo {
             }
             for (LegJson candidate : transfer.legs()) {
                 List<String> path = candidate.path();
-                boolean serves = candidate.state().equals("open") && path.size() > 1;
+                boolean serves = candidate.knownState() == LegJson.State.OPEN && path.size() > 1;
                 if (serves && victim == null) {
                     leg = candidate.number();
                     victim = nodeOf(path.getFirst());

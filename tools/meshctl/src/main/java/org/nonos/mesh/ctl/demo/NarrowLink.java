@@ -64,14 +64,14 @@ public final class NarrowLink {
 
         TransferJson look() {
             TransferJson now = node.client().send(CapsuleApi.transfer(transfer));
-            if (now.state().equals("failed")) {
+            if (now.knownState() == TransferJson.State.FAILED) {
                 throw new CtlFailure(ExitCode.FAILED, "a fetch of node " + node.number() + " failed: " + now.failure());
             }
             return now;
         }
 
         void cancel() {
-            if (look().state().equals("running")) {
+            if (look().knownState() == TransferJson.State.RUNNING) {
                 node.client().send(CapsuleApi.cancelFetch(capsule));
             }
         }
@@ -146,7 +146,7 @@ public final class NarrowLink {
         long begun = System.nanoTime();
         while (System.nanoTime() - begun < PATIENCE_MILLIS * 1_000_000) {
             TransferJson transfer = paid.look();
-            if (transfer.state().equals("done")) {
+            if (transfer.knownState() == TransferJson.State.DONE) {
                 return new Race(transfer, freeShare(first, last));
             }
             // A fetch counts whole chunks, so it is compared with the link just after one has come.

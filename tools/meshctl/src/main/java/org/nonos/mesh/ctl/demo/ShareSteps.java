@@ -97,7 +97,7 @@ final class ShareSteps {
         try (SharedFiles files = SharedFiles.ofFolder(folder, List.of(), false, Source.Checks.FORMATS_ONLY)) {
             ZoneJson zone =
                     files.share(owner.client(), ShareOptions.DEFAULT, _ -> {}).value();
-            Demo.require(zone.state().equals("mirrored"), "the mirror has no copy: " + zone.warnings());
+            Demo.require(zone.knownState() == ZoneJson.State.MIRRORED, "the mirror has no copy: " + zone.warnings());
             out.println("  " + zone.link());
             out.println("  " + ZoneText.availability(zone));
             return zone.link();

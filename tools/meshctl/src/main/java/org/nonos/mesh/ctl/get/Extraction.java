@@ -122,7 +122,7 @@ final class Extraction {
         if (entries > read.entries() || entry.bytes() > read.bytes() - bytes) {
             throw new BadArchive("they are more or larger than announced");
         }
-        if (read.kind().equals("file") && entry.kind() == ZoneEntry.Kind.FOLDER) {
+        if (read.knownKind() == ReadJson.Kind.FILE && entry.kind() == ZoneEntry.Kind.FOLDER) {
             throw new BadArchive("a folder was announced as a file");
         }
         last = entry.path();

@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
-import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -15,6 +14,7 @@ import org.nonos.mesh.ctl.client.LayerUnavailable;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.run.TemporaryNode;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.zone.Petname;
@@ -86,7 +86,7 @@ public final class ReadSession implements AutoCloseable {
             stopTemporary();
             return read;
         } catch (NodeRefusal e) {
-            if (own.remote() || !NodeRefusal.hasCode(e, ErrorCodes.LINK_UNREACHABLE)) {
+            if (own.remote() || !NodeRefusal.hasCode(e, RefusalCode.LINK_UNREACHABLE)) {
                 throw e;
             }
             ZoneLink link = target.link(this::petname)

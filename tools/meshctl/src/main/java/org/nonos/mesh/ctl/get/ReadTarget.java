@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.Resolution;
 import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.ZoneRefusal;
 
 /** What the user asked to read: a link, a name or a capsule id. Its text may be a secret. */
 public final class ReadTarget {
@@ -28,7 +29,7 @@ public final class ReadTarget {
         if (target.capsuleId().isEmpty()
                 && !target.needsPetname()
                 && target.resolve() instanceof Decoded.Refused<Resolution> refused) {
-            String fault = Set.of("mistyped", "cut-off").contains(refused.code())
+            String fault = Set.of(ZoneRefusal.MISTYPED, ZoneRefusal.CUT_OFF).contains(ZoneRefusal.of(refused))
                     ? "The link is mistyped: "
                     : "This is no usable link or name: ";
             throw new CtlFailure(ExitCode.USAGE, fault + refused.detail() + ".");
@@ -63,7 +64,7 @@ public final class ReadTarget {
     }
 
     boolean needsPetname() {
-        return resolve().refusalCode().equals("unknown-petname");
+        return ZoneRefusal.of(resolve()) == ZoneRefusal.UNKNOWN_PETNAME;
     }
 
     /** Empty for a capsule, and for a name with labels. */

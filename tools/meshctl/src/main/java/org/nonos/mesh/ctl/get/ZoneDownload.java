@@ -1,11 +1,11 @@
 package org.nonos.mesh.ctl.get;
 
 import java.io.IOException;
-import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -78,7 +78,7 @@ final class ZoneDownload {
             if (failure.exitCode() == ExitCode.UNREACHABLE) {
                 return sameContent(read, session.reopenAfterRestart(failure).value());
             }
-            if (NodeRefusal.hasCode(failure, ErrorCodes.NO_SUCH_READ)) {
+            if (NodeRefusal.hasCode(failure, RefusalCode.NO_SUCH_READ)) {
                 return sameContent(read, session.open().value());
             }
             if (ReadSession.mayPass(failure)) {

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.ceremony.CeremonyApi;
 import org.nonos.mesh.admin.ceremony.CeremonyJson;
+import org.nonos.mesh.admin.ceremony.CeremonyJson.State;
 import org.nonos.mesh.admin.ceremony.WorkJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -15,7 +16,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 public final class CeremonyProgress {
 
     private static final long POLL_MILLIS = 300;
-    private static final Set<String> OVER = Set.of("accepted", "complete", "failed");
+    private static final Set<State> OVER = Set.of(State.ACCEPTED, State.COMPLETE, State.FAILED);
 
     private CeremonyProgress() {}
 
@@ -37,7 +38,7 @@ public final class CeremonyProgress {
                 out.flush();
                 said = next;
             }
-            if (OVER.contains(ceremony.state())) {
+            if (OVER.contains(ceremony.knownState())) {
                 return answer;
             }
             WorkJson work = ceremony.work();

@@ -83,7 +83,7 @@ public record FeeStatement(PrintStream out) {
     public void printBill(BillJson bill) {
         String id = bill.billId();
         boolean incoming = bill.incoming();
-        String state = bill.state();
+        BillJson.State state = bill.knownState();
         line(
                 "bill",
                 id + (incoming ? " from " : " to ")
@@ -92,15 +92,15 @@ public record FeeStatement(PrintStream out) {
         line("for", Sizes.count(bill.units()) + " units: " + coins(bill.amount(), bill.currency(), bill.method()));
         line(
                 "state",
-                state
+                bill.state()
                         + switch (state) {
-                            case "drafted" -> "; it goes out when the wallet program has made its request";
-                            case "open" ->
+                            case DRAFTED -> "; it goes out when the wallet program has made its request";
+                            case OPEN ->
                                 incoming ? "; mesh fees pay " + id : "; once the money is here: mesh fees paid " + id;
-                            case "paying", "checking" -> "; mesh fees shows what comes of it";
-                            default -> "";
+                            case PAYING, CHECKING -> "; mesh fees shows what comes of it";
+                            case PAID, REFUSED, LAPSED, UNKNOWN -> "";
                         });
-        if (state.equals("open")) {
+        if (state == BillJson.State.OPEN) {
             line("request", PeerText.plain(bill.request()));
         }
     }

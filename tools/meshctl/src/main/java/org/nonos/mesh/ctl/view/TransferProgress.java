@@ -20,7 +20,7 @@ public final class TransferProgress {
     private static final long EARLY_POLL_MILLIS = 25;
 
     private static final long PATIENCE_NANOS = 30_000_000_000L;
-    private static final Set<String> STANDING = Set.of("open", "draining");
+    private static final Set<LegJson.State> STANDING = Set.of(LegJson.State.OPEN, LegJson.State.DRAINING);
 
     private TransferProgress() {}
 
@@ -58,16 +58,16 @@ public final class TransferProgress {
             long millis = (System.nanoTime() - begun) / 1_000_000;
             String detail = Sizes.bytes(done) + " of " + Sizes.bytes(total) + ", "
                     + activity(transfer, Sizes.rate(done, millis));
-            switch (transfer.state()) {
-                case "done" -> {
+            switch (transfer.knownState()) {
+                case DONE -> {
                     bar.end(done, total, detail);
                     return answer;
                 }
-                case "failed" -> {
+                case FAILED -> {
                     bar.end(done, total, detail);
                     throw new CtlFailure(ExitCode.FAILED, failure(transfer));
                 }
-                default -> {
+                case RUNNING, UNKNOWN -> {
                     bar.update(done, total, detail);
                     watcher.accept(transfer);
                 }
@@ -77,11 +77,11 @@ public final class TransferProgress {
     }
 
     private static String activity(TransferJson transfer, String rate) {
-        return switch (Objects.requireNonNullElse(transfer.waitingFor(), "")) {
-            case "slot" -> "waiting for other fetches";
-            case "holder" -> "looking for a holder";
-            case "room" -> "waiting for room";
-            default -> rate + legs(transfer);
+        return switch (transfer.knownWaitingFor()) {
+            case SLOT -> "waiting for other fetches";
+            case HOLDER -> "looking for a holder";
+            case ROOM -> "waiting for room";
+            case UNKNOWN -> rate + legs(transfer);
         };
     }
 
@@ -96,7 +96,7 @@ public final class TransferProgress {
         int standing = 0;
         int useful = 0;
         for (LegJson leg : transfer.legs()) {
-            standing += STANDING.contains(leg.state()) ? 1 : 0;
+            standing += STANDING.contains(leg.knownState()) ? 1 : 0;
             useful += leg.shards() > 0 ? 1 : 0;
         }
         int wanted = transfer.legsWanted();

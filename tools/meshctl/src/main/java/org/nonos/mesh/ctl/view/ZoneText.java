@@ -30,16 +30,16 @@ public final class ZoneText {
         String until = "until " + time(zone.expiresAtMillis())
                 + (zone.name() == null ? "" : " (renewed while this node runs)");
         int copies = zone.mirrors().size();
-        return switch (zone.state()) {
-            case "mirrored" ->
+        return switch (zone.knownState()) {
+            case MIRRORED ->
                 (copies == 1 ? "1 copy on a mirror" : copies + " copies on mirrors") + " " + until
                         + "; this node may go offline";
-            case "local" -> "no mirror has a copy, so the link works only while this node runs, and " + until;
-            case "unavailable" -> "stored on this node, but nobody serves it, so the link does not work yet";
-            case "labels" -> "no files; the labels last " + until;
-            case "placing" -> "being copied to mirrors; lasts " + until;
-            case "expired" -> "expired on " + time(zone.expiresAtMillis());
-            default -> zone.state();
+            case LOCAL -> "no mirror has a copy, so the link works only while this node runs, and " + until;
+            case UNAVAILABLE -> "stored on this node, but nobody serves it, so the link does not work yet";
+            case LABELS -> "no files; the labels last " + until;
+            case PLACING -> "being copied to mirrors; lasts " + until;
+            case EXPIRED -> "expired on " + time(zone.expiresAtMillis());
+            case WITHDRAWN, UNKNOWN -> zone.state();
         };
     }
 

@@ -2,6 +2,7 @@ package org.nonos.mesh.ctl.command.capsule;
 
 import java.io.PrintStream;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.FetchOptions;
@@ -104,7 +105,7 @@ public final class CapsuleFetch {
         long length = capsule.length();
         JsonNode done = client.json()
                 .put("capsuleId", capsuleId)
-                .put("state", "done")
+                .put("state", JsonEnums.text(TransferJson.State.DONE))
                 .put(HELD, true)
                 .put("doneBytes", length)
                 .put("totalBytes", length)

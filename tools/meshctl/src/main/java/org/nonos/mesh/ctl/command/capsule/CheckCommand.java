@@ -33,18 +33,18 @@ final class CheckCommand implements Callable<Integer> {
         try (NodeClient client = node.connect()) {
             System.err.println("fetching and running what it names");
             Answer<RerunJson> answer = rerun(client);
-            String verdict = answer.value().verdict();
+            RerunJson.Verdict verdict = answer.value().knownVerdict();
             node.show(System.out, answer, rerun -> {
-                System.out.println(verdict.replace('-', ' ') + ": " + rerun.sentence());
-                if (verdict.equals("same")) {
+                System.out.println(rerun.verdict().replace('-', ' ') + ": " + rerun.sentence());
+                if (verdict == RerunJson.Verdict.SAME) {
                     System.out.println(
                             "to attest it too: mesh receipt prove --kind executed --capsule " + rerun.recordId());
                 }
             });
             return switch (verdict) {
-                case "same" -> ExitCode.OK;
-                case "differs" -> ExitCode.FAILED;
-                default -> ExitCode.CANNOT_TELL;
+                case SAME -> ExitCode.OK;
+                case DIFFERS -> ExitCode.FAILED;
+                case CANNOT_TELL, UNKNOWN -> ExitCode.CANNOT_TELL;
             };
         }
     }

@@ -89,7 +89,7 @@ final class RunCommand implements Callable<Integer> {
         byte[] body = files.isEmpty() ? stdin : inputs.archive(stdin, files);
         try (NodeClient client = node.connect()) {
             Answer<RunJson> run = start(client, body);
-            while (run.value().state().equals("running")) {
+            while (run.value().knownState() == RunJson.State.RUNNING) {
                 run = client.exchange(RunApi.await(run.value().runId()));
             }
             return report(client, run.value(), run.json().asObject());

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -53,7 +53,7 @@ record SiteName(NodeClient client, Bytes32 folder) {
             return true;
         } catch (NodeRefusal e) {
             // A node of an earlier release does not know the call.
-            if (e.exitCode() != ExitCode.NOT_FOUND && !NodeRefusal.hasCode(e, ErrorCodes.CONFLICT)) {
+            if (e.exitCode() != ExitCode.NOT_FOUND && !NodeRefusal.hasCode(e, RefusalCode.CONFLICT)) {
                 throw e;
             }
             return e.exitCode() == ExitCode.NOT_FOUND;

@@ -29,12 +29,12 @@ public final class JoinOutcome {
         int failed = 0;
         for (int look = 1; ; look++) {
             LinkJson link = client.send(PeerApi.link(peer));
-            String state = link.state();
-            if (state.equals("linked")) {
+            LinkJson.State state = link.knownState();
+            if (state == LinkJson.State.LINKED) {
                 System.err.println(link.sentence());
                 return;
             }
-            if (state.equals("failed") && ++failed == FAILED_LOOKS || look == MOST_LOOKS) {
+            if (state == LinkJson.State.FAILED && ++failed == FAILED_LOOKS || look == MOST_LOOKS) {
                 throw new CtlFailure(
                         ExitCode.FAILED, (otherwise + " " + link.sentence() + " " + link.remedy()).strip());
             }

@@ -172,7 +172,7 @@ public final class CeremonyCommand {
         Answer<CeremonyJson> end =
                 CeremonyProgress.follow(client, ceremonyId, System.err, Terminal.isInteractive() && !quiet, quiet);
         node.show(System.out, end, CeremonyCommand::print);
-        return end.value().state().equals("failed") ? ExitCode.FAILED : ExitCode.OK;
+        return end.value().knownState() == CeremonyJson.State.FAILED ? ExitCode.FAILED : ExitCode.OK;
     }
 
     @Command(

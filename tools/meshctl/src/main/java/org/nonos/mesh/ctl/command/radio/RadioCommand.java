@@ -74,13 +74,13 @@ public final class RadioCommand implements Callable<Integer> {
     }
 
     static String outcome(AirObjectJson object) {
-        return switch (object.state()) {
-            case "receiving" ->
+        return switch (object.knownState()) {
+            case RECEIVING ->
                 object.kind() + " of "
                         + Sizes.bytes(object.length()) + ": " + object.symbols() + " of "
                         + object.symbolsNeeded() + " symbols";
-            case "taken" -> ("received " + object.sentence() + " " + object.capsuleId()).strip();
-            default -> object.kind() + " refused: " + object.sentence();
+            case TAKEN -> ("received " + object.sentence() + " " + object.capsuleId()).strip();
+            case REFUSED, UNKNOWN -> object.kind() + " refused: " + object.sentence();
         };
     }
 

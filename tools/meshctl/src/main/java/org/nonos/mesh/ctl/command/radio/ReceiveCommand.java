@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.radio.AirObjectJson;
+import org.nonos.mesh.admin.radio.AirObjectJson.State;
 import org.nonos.mesh.admin.radio.RadioApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -66,7 +67,7 @@ public final class ReceiveCommand implements Callable<Integer> {
                         source.toLowerCase(Locale.ROOT).startsWith("udp:")
                                 ? List.of(listen(client, source))
                                 : read(client, source, objects.values())) {
-                    objects.merge(object.value().id(), object, (before, now) -> is(before, "taken") ? before : now);
+                    objects.merge(object.value().id(), object, (before, now) -> is(before, State.TAKEN) ? before : now);
                 }
             }
             ObjectNode answer = client.json();
@@ -76,16 +77,18 @@ public final class ReceiveCommand implements Callable<Integer> {
                     System.out,
                     answer,
                     () -> objects.values().forEach(object -> System.out.println(RadioCommand.outcome(object.value()))));
-            if (objects.values().stream().anyMatch(object -> is(object, "receiving"))) {
+            if (objects.values().stream().anyMatch(object -> is(object, State.RECEIVING))) {
                 throw new CtlFailure(
                         ExitCode.FAILED, "symbols are missing; the node keeps these, and mesh receive adds any others");
             }
-            return objects.values().stream().allMatch(object -> is(object, "taken")) ? ExitCode.OK : ExitCode.FAILED;
+            return objects.values().stream().allMatch(object -> is(object, State.TAKEN))
+                    ? ExitCode.OK
+                    : ExitCode.FAILED;
         }
     }
 
-    private static boolean is(Answer<AirObjectJson> object, String state) {
-        return object.value().state().equals(state);
+    private static boolean is(Answer<AirObjectJson> object, State state) {
+        return object.value().knownState() == state;
     }
 
     private List<Answer<AirObjectJson>> read(
@@ -106,7 +109,7 @@ public final class ReceiveCommand implements Callable<Integer> {
         };
         System.err.println(source + ": " + frames.size() + " frames");
         Set<String> taken = before.stream()
-                .filter(it -> is(it, "taken"))
+                .filter(it -> is(it, State.TAKEN))
                 .map(it -> it.value().id())
                 .collect(Collectors.toSet());
         // The last pages of a sheet are spare, and would begin the same object again.
@@ -136,7 +139,7 @@ public final class ReceiveCommand implements Callable<Integer> {
                     .filter(it -> !old.contains(it.value()))
                     .toList();
             Optional<Answer<AirObjectJson>> whole =
-                    moved.stream().filter(it -> !is(it, "receiving")).findFirst();
+                    moved.stream().filter(it -> !is(it, State.RECEIVING)).findFirst();
             if (whole.isPresent()) {
                 bar.clear();
                 return whole.get();

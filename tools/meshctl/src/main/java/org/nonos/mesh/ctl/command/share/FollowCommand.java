@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.Answer;
-import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.get.FollowedFolder;
@@ -114,15 +114,15 @@ public final class FollowCommand implements Callable<Integer> {
 
     /** Returns if a later round may succeed. After one success, that includes faults that the owner's next version can fix. */
     private void handle(CtlFailure failure) {
-        if (NodeRefusal.hasCode(failure, ErrorCodes.LINK_WITHDRAWN)) {
+        if (NodeRefusal.hasCode(failure, RefusalCode.LINK_WITHDRAWN)) {
             throw new CtlFailure(
                     failure.exitCode(),
                     failure.getMessage() + " Following has ended; " + output + " is left as it is.");
         }
         boolean temporary = ReadSession.mayPass(failure)
                 || failure.exitCode() == ExitCode.UNREACHABLE
-                || NodeRefusal.hasCode(failure, ErrorCodes.LINK_EXPIRED);
-        boolean refused = failure.exitCode() == ExitCode.DENIED || NodeRefusal.hasCode(failure, ErrorCodes.DENIED);
+                || NodeRefusal.hasCode(failure, RefusalCode.LINK_EXPIRED);
+        boolean refused = failure.exitCode() == ExitCode.DENIED || NodeRefusal.hasCode(failure, RefusalCode.DENIED);
         if (once || refused || !(temporary || reported)) {
             throw failure;
         }

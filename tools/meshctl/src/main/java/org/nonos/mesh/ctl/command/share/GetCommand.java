@@ -82,7 +82,7 @@ public final class GetCommand implements Callable<Integer> {
         Answer<ReadJson> answer = session.open();
         ReadJson read = answer.value();
         warn(read);
-        if (read.kind().equals("capsule")) {
+        if (read.knownKind() == ReadJson.Kind.CAPSULE) {
             new CapsuleGet(session.client(), Objects.requireNonNull(read.target()), to).run(read.path(), whole);
             return;
         }
@@ -98,7 +98,7 @@ public final class GetCommand implements Callable<Integer> {
 
     private Path save(ReadSession session, ReadJson read, ReadTarget target, GetOutput to)
             throws IOException, InterruptedException {
-        boolean folder = read.kind().equals("folder");
+        boolean folder = read.knownKind() == ReadJson.Kind.FOLDER;
         if (to.isStream()) {
             try (Download download = session.client()
                     .download(folder ? ReadApi.archive(read.readId(), 0, 0) : ReadApi.content(read.readId()))) {
@@ -125,7 +125,7 @@ public final class GetCommand implements Callable<Integer> {
     }
 
     static boolean hasFiles(ReadJson read) {
-        return read.kind().equals("folder") || read.kind().equals("file");
+        return read.knownKind() == ReadJson.Kind.FOLDER || read.knownKind() == ReadJson.Kind.FILE;
     }
 
     /** Says what the name is, and what to do with it. */
@@ -135,8 +135,8 @@ public final class GetCommand implements Callable<Integer> {
         return new CtlFailure(
                 ExitCode.FAILED,
                 PeerText.plain(
-                        switch (read.kind()) {
-                            case "labels" ->
+                        switch (read.knownKind()) {
+                            case LABELS ->
                                 read.labels().isEmpty()
                                         ? "this zone has neither files nor labels; ask its owner"
                                         : "this zone has no files, only the labels "
@@ -146,9 +146,9 @@ public final class GetCommand implements Callable<Integer> {
                                                                 read.labels().keySet()))
                                                 + "; read one with mesh get LABEL."
                                                 + target.name().orElse("ADDRESS");
-                            case "service" -> "this name is a hidden service, not files; " + proxy;
-                            case "node" -> "this name is a node, not files; for what it exposes, " + proxy;
-                            case "capsule" -> "this name is a capsule, which has no versions; read it with mesh get";
+                            case SERVICE -> "this name is a hidden service, not files; " + proxy;
+                            case NODE -> "this name is a node, not files; for what it exposes, " + proxy;
+                            case CAPSULE -> "this name is a capsule, which has no versions; read it with mesh get";
                             default -> "this name is of the kind " + read.kind() + ", which needs a newer mesh command";
                         }));
     }

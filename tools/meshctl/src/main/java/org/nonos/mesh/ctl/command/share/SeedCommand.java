@@ -86,7 +86,7 @@ public final class SeedCommand implements Callable<Integer> {
             return target.capsuleId();
         }
         ReadJson read = client.send(ReadApi.open(target.text(), false, false));
-        return read.kind().equals("capsule") ? Optional.ofNullable(read.target()) : Optional.empty();
+        return read.knownKind() == ReadJson.Kind.CAPSULE ? Optional.ofNullable(read.target()) : Optional.empty();
     }
 
     private static void unpin(NodeClient client, String id) {
@@ -114,7 +114,9 @@ public final class SeedCommand implements Callable<Integer> {
         Answer<MirroredZoneJson> answer = client.exchange(MirrorApi.seed(text, quota));
         Polling polling = new Polling();
         try (TransferBar bar = TransferBar.logging(node.showsBars(), "fetching")) {
-            for (MirroredZoneJson zone = answer.value(); !zone.state().equals("complete"); zone = answer.value()) {
+            for (MirroredZoneJson zone = answer.value();
+                    zone.knownState() != MirroredZoneJson.State.COMPLETE;
+                    zone = answer.value()) {
                 if (zone.failure() != null) {
                     throw new CtlFailure(
                             ExitCode.TRY_LATER,

@@ -163,7 +163,7 @@ public final class ShareCommand implements Callable<Integer> {
             }
             report(zone);
             invitation.ifPresent(it -> it.explain(zone, System.err));
-            return zone.state().equals("unavailable") ? ExitCode.TRY_LATER : ExitCode.OK;
+            return zone.knownState() == ZoneJson.State.UNAVAILABLE ? ExitCode.TRY_LATER : ExitCode.OK;
         }
     }
 
@@ -193,7 +193,7 @@ public final class ShareCommand implements Callable<Integer> {
         Answer<ZoneJson> zone = stored;
         Polling polling = new Polling();
         try (TransferBar bar = TransferBar.logging(node.showsBars(), "mirroring")) {
-            while (zone.value().state().equals("placing")) {
+            while (zone.value().knownState() == ZoneJson.State.PLACING) {
                 bar.expect(zone.value().totalBytes());
                 bar.accept(zone.value().sentBytes());
                 polling.pause();
@@ -217,7 +217,7 @@ public final class ShareCommand implements Callable<Integer> {
                     + " of earlier versions can still be decrypted with the link; --fresh removes it");
         }
         System.err.println(ZoneText.availability(zone));
-        if (zone.state().equals("local") && zone.wantedCopies() > 0) {
+        if (zone.knownState() == ZoneJson.State.LOCAL && zone.wantedCopies() > 0) {
             System.err.println(
                     "for a mirror, have a friend run mesh mirror invite --quota 5G, then run mesh mirror use TICKET");
         }

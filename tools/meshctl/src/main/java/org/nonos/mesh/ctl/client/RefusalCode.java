@@ -1,0 +1,33 @@
+package org.nonos.mesh.ctl.client;
+
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.AdminException;
+import org.nonos.mesh.admin.ErrorCodes;
+
+/** The {@link ErrorCodes} that commands act on. */
+public enum RefusalCode {
+    BAD_LINK(ErrorCodes.BAD_LINK),
+    BAD_TICKET(ErrorCodes.BAD_TICKET),
+    LINK_EXPIRED(ErrorCodes.LINK_EXPIRED),
+    LINK_WITHDRAWN(ErrorCodes.LINK_WITHDRAWN),
+    LINK_UNREACHABLE(ErrorCodes.LINK_UNREACHABLE),
+    LINK_OUTDATED(ErrorCodes.LINK_OUTDATED),
+    NO_SUCH_READ(ErrorCodes.NO_SUCH_READ),
+    DENIED(ErrorCodes.DENIED),
+    CONFLICT(ErrorCodes.CONFLICT),
+    LAYER_BUSY(ErrorCodes.LAYER_BUSY),
+    OTHER("");
+
+    private final String text;
+
+    RefusalCode(String text) {
+        this.text = text;
+    }
+
+    static RefusalCode of(AdminException.Refused refused) {
+        return Stream.of(values())
+                .filter(code -> code.text.equals(refused.code()))
+                .findFirst()
+                .orElse(OTHER);
+    }
+}
