@@ -1,7 +1,8 @@
 package org.nonos.mesh.benchmarks.node;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoNode;
 import tools.jackson.databind.JsonNode;
@@ -15,13 +16,12 @@ public final class Waiting {
     private Waiting() {}
 
     /** @throws IllegalStateException when it does not come true within three minutes */
-    public static void until(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
+    public static void until(String what, BooleanSupplier condition) {
+        Polling polling = Polling.every(POLL_MILLIS);
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
+            if (!polling.pauseWithin(Duration.ofSeconds(LIMIT_SECONDS))) {
                 throw new IllegalStateException("waited " + LIMIT_SECONDS + " s in vain until " + what);
             }
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 

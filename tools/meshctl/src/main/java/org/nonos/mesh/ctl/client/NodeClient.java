@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +25,13 @@ public final class NodeClient implements AutoCloseable {
 
     public static final String DEFAULT_URL = "http://127.0.0.1:8640";
 
+    private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(60);
+
     /** Null while the node has not written its address. */
     private final @Nullable AdminClient admin;
 
     private final String token;
     private final @Nullable Path data;
-    private final Patience patience = new Patience(System.err::println);
 
     public NodeClient(String url, String token) {
         this(NodeAddress.parse(url), token, null);
@@ -84,7 +86,7 @@ public final class NodeClient implements AutoCloseable {
 
     /** Waits for a busy layer if the call is repeatable. */
     public <T> Answer<T> exchange(Call<T> call) {
-        return call.isRepeatable() ? patience.with(() -> exchangeOnce(call)) : exchangeOnce(call);
+        return call.isRepeatable() ? whileBusy(() -> exchangeOnce(call)) : exchangeOnce(call);
     }
 
     /** The items of all pages. */
@@ -138,9 +140,23 @@ public final class NodeClient implements AutoCloseable {
         }
     }
 
-    /** Repeats a call while a layer is busy. */
+    /** Repeats a call while a layer is busy, and says so if that takes more than a moment. */
     public <T> T whileBusy(Supplier<T> call) {
-        return patience.with(call);
+        Polling polling = new Polling();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return call.get();
+            } catch (LayerUnavailable late) {
+                if (!late.isBusy() || polling.hasLasted(BUSY_TIMEOUT)) {
+                    throw late;
+                }
+                if (attempt == 2) {
+                    String layer = String.valueOf(late.getMessage()).replaceFirst("(; try again)?\\.$", "");
+                    System.err.println(layer + "; trying again for up to " + BUSY_TIMEOUT.toSeconds() + " s");
+                }
+                Polling.sleep(Math.min(late.retryAfter().toMillis(), BUSY_TIMEOUT.toMillis()));
+            }
+        }
     }
 
     /** Waits for a layer that is busy: a file can be sent again, and at worst there are two capsules of it. */

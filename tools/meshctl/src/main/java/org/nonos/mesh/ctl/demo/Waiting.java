@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.function.IntSupplier;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
+import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 
@@ -21,14 +22,13 @@ final class Waiting {
         this.terminal = terminal;
     }
 
-    void until(String label, int wanted, String unit, IntSupplier progress) throws InterruptedException {
+    void until(String label, int wanted, String unit, IntSupplier progress) {
         until(label, wanted, unit, STEP_MILLIS, progress);
     }
 
-    void until(String label, int wanted, String unit, long patienceMillis, IntSupplier progress)
-            throws InterruptedException {
+    void until(String label, int wanted, String unit, long patienceMillis, IntSupplier progress) {
         ProgressBar bar = new ProgressBar(out, terminal, label);
-        long begun = System.nanoTime();
+        Polling polling = Polling.every(POLL_MILLIS);
         int done = 0;
         while (true) {
             String missing = "";
@@ -38,7 +38,7 @@ final class Waiting {
                 // A layer of a node that has just started, or of a busy machine, may be late; the step's time counts.
                 missing = ": " + e.getMessage();
             }
-            long millis = (System.nanoTime() - begun) / 1_000_000;
+            long millis = polling.elapsedMillis();
             String detail = done + " of " + wanted + " " + unit + ", " + Sizes.seconds(millis);
             if (done >= wanted) {
                 bar.end(done, wanted, detail);
@@ -52,7 +52,7 @@ final class Waiting {
                                 + missing);
             }
             bar.update(done, wanted, detail);
-            Thread.sleep(POLL_MILLIS);
+            polling.pause();
         }
     }
 }

@@ -8,8 +8,8 @@ import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
-import org.nonos.mesh.ctl.view.TransferBar;
 
 /** Brings all files of a read into a {@link Staging} folder, and resumes for as long as attempts make progress. */
 final class ZoneDownload {
@@ -60,7 +60,7 @@ final class ZoneDownload {
         if (kept > 0 && idleAttempts == 0) {
             System.err.println("resuming after " + Sizes.bytes(kept) + " of " + Sizes.bytes(read.bytes()));
         }
-        try (TransferBar bar = TransferBar.logging(terminal, "getting")) {
+        try (ProgressBar bar = ProgressBar.logging(terminal, "getting")) {
             bar.expect(read.bytes() - kept);
             extraction.run(session.client(), done -> bar.accept(done - kept));
         } catch (IOException e) {

@@ -1,16 +1,16 @@
 package org.nonos.mesh.ctl.view;
 
 import java.io.PrintStream;
+import java.time.temporal.ChronoUnit;
 import java.util.Set;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.ceremony.CeremonyApi;
 import org.nonos.mesh.admin.ceremony.CeremonyJson;
 import org.nonos.mesh.admin.ceremony.CeremonyJson.State;
 import org.nonos.mesh.admin.ceremony.WorkJson;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
 
 /** Watches a ceremony until it is over: says what happens next whenever that changes, and draws what is computed. */
 public final class CeremonyProgress {
@@ -29,8 +29,13 @@ public final class CeremonyProgress {
             NodeClient client, String ceremonyId, PrintStream out, boolean terminal, boolean quiet) {
         String said = "";
         ProgressBar bar = new ProgressBar(out, terminal, "computing ");
+        Polling polling = Polling.every(POLL_MILLIS);
         while (true) {
-            Answer<CeremonyJson> answer = look(client, ceremonyId);
+            // A busy layer is late; the ceremony goes on meanwhile.
+            Answer<CeremonyJson> answer = polling.repeat(
+                    ChronoUnit.FOREVER.getDuration(),
+                    LayerUnavailable.class::isInstance,
+                    () -> client.exchange(CeremonyApi.show(ceremonyId)));
             CeremonyJson ceremony = answer.value();
             String next = ceremony.next();
             if (!quiet && !next.equals(said)) {
@@ -47,27 +52,7 @@ public final class CeremonyProgress {
                 long total = Math.max(1, work.total());
                 bar.update(done, total, work.stage() + ", " + 100 * done / total + " %");
             }
-            pause();
-        }
-    }
-
-    /** A busy layer is late; the ceremony goes on meanwhile. */
-    private static Answer<CeremonyJson> look(NodeClient client, String ceremonyId) {
-        while (true) {
-            try {
-                return client.exchange(CeremonyApi.show(ceremonyId));
-            } catch (LayerUnavailable late) {
-                pause();
-            }
-        }
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(POLL_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CtlFailure(ExitCode.FAILED, "interrupted");
+            polling.pause();
         }
     }
 }

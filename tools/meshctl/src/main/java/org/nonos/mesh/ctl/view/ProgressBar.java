@@ -1,9 +1,10 @@
 package org.nonos.mesh.ctl.view;
 
 import java.io.PrintStream;
+import java.util.function.LongConsumer;
 
 /** One line that fills: redrawn in place on a terminal, printed once at its end elsewhere. */
-public final class ProgressBar {
+public final class ProgressBar implements LongConsumer, AutoCloseable {
 
     private static final int WIDTH = 30;
     private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
@@ -11,6 +12,8 @@ public final class ProgressBar {
     private final PrintStream out;
     private final boolean terminal;
     private final String label;
+    private final long begunNanos = System.nanoTime();
+    private volatile long expectedBytes = -1;
     private long lastDraw;
     private boolean logs;
     private long lastLogNanos = System.nanoTime();
@@ -29,7 +32,7 @@ public final class ProgressBar {
     }
 
     /** Whether {@link #update} would print now. */
-    boolean isDue() {
+    private boolean isDue() {
         long now = System.nanoTime();
         return terminal ? now - lastDraw > 50_000_000 : logs && now - lastLogNanos > LOG_INTERVAL_NANOS;
     }
@@ -43,6 +46,26 @@ public final class ProgressBar {
             out.print("\r\033[K" + line(done, total, detail));
             out.flush();
         }
+    }
+
+    /** @param bytes how many {@link #accept} will count; -1 if nobody knows */
+    public void expect(long bytes) {
+        expectedBytes = bytes;
+    }
+
+    /** Shows the bytes so far, and their rate. */
+    @Override
+    public void accept(long doneBytes) {
+        if (isDue()) {
+            long millis = (System.nanoTime() - begunNanos) / 1_000_000;
+            String of = expectedBytes < 0 ? "" : " of " + Sizes.bytes(expectedBytes);
+            update(doneBytes, expectedBytes, Sizes.bytes(doneBytes) + of + ", " + Sizes.rate(doneBytes, millis));
+        }
+    }
+
+    @Override
+    public void close() {
+        clear();
     }
 
     /** Takes the bar off the terminal. */

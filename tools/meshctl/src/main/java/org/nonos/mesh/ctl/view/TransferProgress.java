@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.view;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -11,15 +12,16 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
 
 /** Watches a transfer until it ends, drawing a bar. */
 public final class TransferProgress {
 
     private static final long POLL_MILLIS = 100;
-    /** During the first second, in which a small capsule arrives. */
+    /** At first, since a small capsule arrives soon. */
     private static final long EARLY_POLL_MILLIS = 25;
 
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
+    private static final Duration LAYER_TIMEOUT = Duration.ofSeconds(30);
     private static final Set<LegJson.State> STANDING = Set.of(LegJson.State.OPEN, LegJson.State.DRAINING);
 
     private TransferProgress() {}
@@ -37,25 +39,15 @@ public final class TransferProgress {
     public static Answer<TransferJson> follow(
             NodeClient client, TransferJson started, ProgressBar bar, Consumer<TransferJson> watcher) {
         String id = started.transferId();
-        long begun = System.nanoTime();
-        long answered = begun;
+        Polling polling = new Polling(EARLY_POLL_MILLIS, POLL_MILLIS);
         while (true) {
-            Answer<TransferJson> answer;
-            try {
-                answer = client.exchange(CapsuleApi.transfer(id));
-                answered = System.nanoTime();
-            } catch (LayerUnavailable late) {
-                // A layer of a busy machine may be late; the transfer goes on meanwhile.
-                if (System.nanoTime() - answered > PATIENCE_NANOS) {
-                    throw late;
-                }
-                pause(POLL_MILLIS);
-                continue;
-            }
+            // A layer of a busy machine may be late; the transfer goes on meanwhile.
+            Answer<TransferJson> answer = Polling.retry(
+                    LAYER_TIMEOUT, LayerUnavailable.class::isInstance, () -> client.exchange(CapsuleApi.transfer(id)));
             TransferJson transfer = answer.value();
             long done = transfer.doneBytes();
             long total = transfer.totalBytes();
-            long millis = (System.nanoTime() - begun) / 1_000_000;
+            long millis = polling.elapsedMillis();
             String detail = Sizes.bytes(done) + " of " + Sizes.bytes(total) + ", "
                     + activity(transfer, Sizes.rate(done, millis));
             switch (transfer.knownState()) {
@@ -72,7 +64,7 @@ public final class TransferProgress {
                     watcher.accept(transfer);
                 }
             }
-            pause(millis < 1_000 ? EARLY_POLL_MILLIS : POLL_MILLIS);
+            polling.pause();
         }
     }
 
@@ -108,14 +100,5 @@ public final class TransferProgress {
         return !over && legs < wanted
                 ? ", " + legs + " of " + wanted + " legs"
                 : ", " + legs + (legs == 1 ? " leg" : " legs");
-    }
-
-    private static void pause(long millis) {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CtlFailure(ExitCode.FAILED, "interrupted");
-        }
     }
 }

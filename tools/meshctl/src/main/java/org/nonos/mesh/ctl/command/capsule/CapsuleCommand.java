@@ -21,7 +21,6 @@ import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.Terminal;
-import org.nonos.mesh.ctl.view.TransferBar;
 import org.nonos.mesh.protocol.text.TypedId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import picocli.CommandLine.Command;
@@ -152,7 +151,7 @@ public final class CapsuleCommand {
         }
 
         private static void save(NodeClient client, String id, Target target, boolean terminal) {
-            TransferBar bar = new TransferBar(System.err, terminal, "writing  ");
+            ProgressBar bar = new ProgressBar(System.err, terminal, "writing  ");
             try (Download download = client.download(CapsuleApi.content(id))) {
                 bar.expect(download.length());
                 if (download.endsWith(FolderCapsule.ENDING)) {

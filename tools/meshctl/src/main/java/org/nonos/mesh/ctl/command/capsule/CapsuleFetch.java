@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.command.capsule;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.JsonEnums;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
@@ -10,6 +11,7 @@ import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.ctl.view.TransferProgress;
@@ -68,7 +70,7 @@ public final class CapsuleFetch {
     }
 
     private Answer<TransferJson> start(FetchOptions options, int waitSeconds) {
-        long begun = System.nanoTime();
+        Polling polling = Polling.every(POLL_MILLIS);
         boolean told = false;
         while (true) {
             try {
@@ -77,8 +79,7 @@ public final class CapsuleFetch {
                 if (refusal.exitCode() == ExitCode.FAILED) {
                     return held(refusal);
                 }
-                if (refusal.exitCode() != ExitCode.NOT_FOUND
-                        || System.nanoTime() - begun >= waitSeconds * 1_000_000_000L) {
+                if (refusal.exitCode() != ExitCode.NOT_FOUND || polling.hasLasted(Duration.ofSeconds(waitSeconds))) {
                     throw refusal;
                 }
             }
@@ -87,7 +88,7 @@ public final class CapsuleFetch {
                         + " s for word of it to arrive");
                 told = true;
             }
-            pause();
+            polling.pause();
         }
     }
 
@@ -114,14 +115,5 @@ public final class CapsuleFetch {
                 .put("rebuiltChunks", 0)
                 .put("refusedShards", 0);
         return Answer.read(done, TransferJson.class);
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(POLL_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CtlFailure(ExitCode.FAILED, "interrupted");
-        }
     }
 }

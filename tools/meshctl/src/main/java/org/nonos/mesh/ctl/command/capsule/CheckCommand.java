@@ -1,12 +1,13 @@
 package org.nonos.mesh.ctl.command.capsule;
 
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.run.RerunJson;
 import org.nonos.mesh.admin.run.RunApi;
-import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,8 +20,8 @@ import picocli.CommandLine.Parameters;
         description = "Repeats the run that a receipt attests. Status 0: same, 1: differs, 75: cannot tell.")
 final class CheckCommand implements Callable<Integer> {
 
-    /** Seconds for which a receipt may still be on its way. */
-    private static final int TRIES = 15;
+    /** How long a receipt may still be on its way. */
+    private static final Duration RECEIPT_TIMEOUT = Duration.ofSeconds(15);
 
     @Mixin
     NodeOptions node = new NodeOptions();
@@ -29,10 +30,14 @@ final class CheckCommand implements Callable<Integer> {
     String receipt = "";
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         try (NodeClient client = node.connect()) {
             System.err.println("fetching and running what it names");
-            Answer<RerunJson> answer = rerun(client);
+            Answer<RerunJson> answer = Polling.every(1_000)
+                    .repeat(
+                            RECEIPT_TIMEOUT,
+                            e -> e.exitCode() == ExitCode.NOT_FOUND,
+                            () -> client.exchange(RunApi.rerun(receipt.strip())));
             RerunJson.Verdict verdict = answer.value().knownVerdict();
             node.show(System.out, answer, rerun -> {
                 System.out.println(rerun.verdict().replace('-', ' ') + ": " + rerun.sentence());
@@ -46,19 +51,6 @@ final class CheckCommand implements Callable<Integer> {
                 case DIFFERS -> ExitCode.FAILED;
                 case CANNOT_TELL, UNKNOWN -> ExitCode.CANNOT_TELL;
             };
-        }
-    }
-
-    private Answer<RerunJson> rerun(NodeClient client) throws InterruptedException {
-        for (int tries = 1; ; tries++) {
-            try {
-                return client.exchange(RunApi.rerun(receipt.strip()));
-            } catch (CtlFailure e) {
-                if (e.exitCode() != ExitCode.NOT_FOUND || tries == TRIES) {
-                    throw e;
-                }
-            }
-            Thread.sleep(1_000);
         }
     }
 }

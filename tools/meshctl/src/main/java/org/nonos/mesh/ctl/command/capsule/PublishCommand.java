@@ -19,9 +19,9 @@ import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.publish.Preview;
 import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
-import org.nonos.mesh.ctl.view.TransferBar;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -119,7 +119,7 @@ public final class PublishCommand implements Callable<Integer> {
             source.warnOfOutsideResources(System.err);
             String label = source.mayBeServed() ? siteName(SiteName.of(client, file), usualLabel) : usualLabel;
             System.err.println(NOTICE);
-            TransferBar bar = bar("publishing");
+            ProgressBar bar = bar("publishing");
             bar.expect(source.length());
             try {
                 return source.publish(client, label, version, dataShards, bar);
@@ -134,7 +134,7 @@ public final class PublishCommand implements Callable<Integer> {
     }
 
     private Source open(LongConsumer room) {
-        TransferBar bar = bar("checking  ");
+        ProgressBar bar = bar("checking  ");
         Source.Checks checks = new Source.Checks(node.secrets(), room.andThen(bar::expect), bar);
         try {
             return isFolder() ? Source.ofFolder(file, excludes, includeSecrets, checks) : Source.ofFile(file, checks);
@@ -145,8 +145,8 @@ public final class PublishCommand implements Callable<Integer> {
         }
     }
 
-    private TransferBar bar(String label) {
-        return new TransferBar(System.err, Terminal.isInteractive() && !node.json, label);
+    private ProgressBar bar(String label) {
+        return new ProgressBar(System.err, Terminal.isInteractive() && !node.json, label);
     }
 
     private boolean isFolder() {

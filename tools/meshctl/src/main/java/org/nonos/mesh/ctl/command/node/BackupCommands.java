@@ -7,9 +7,9 @@ import java.util.concurrent.Callable;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.Backup;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
-import org.nonos.mesh.ctl.view.TransferBar;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,7 +31,7 @@ public final class BackupCommands {
         Path file = Path.of("");
 
         int write(boolean identityOnly) throws IOException {
-            TransferBar bar = new TransferBar(System.err, Terminal.isInteractive(), "writing");
+            ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "writing");
             Backup.write(data, file, identityOnly, bar);
             bar.clear();
             System.out.println("wrote " + file + ", " + Sizes.bytes(Files.size(file)));
@@ -45,7 +45,7 @@ public final class BackupCommands {
         }
 
         int restore() throws IOException {
-            TransferBar bar = new TransferBar(System.err, Terminal.isInteractive(), "restoring");
+            ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "restoring");
             bar.expect(Files.size(file));
             NodeFolder.make(data);
             Backup.restore(file, data, bar);

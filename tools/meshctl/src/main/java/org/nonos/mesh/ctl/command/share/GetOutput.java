@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.get.Destination;
 import org.nonos.mesh.ctl.option.NodeOptions;
-import org.nonos.mesh.ctl.view.TransferBar;
+import org.nonos.mesh.ctl.view.ProgressBar;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The output options of {@code get}, for zones and capsules alike. */
@@ -62,7 +62,7 @@ final class GetOutput {
     }
 
     void write(Path path, long bytes, Saver saver) throws IOException {
-        try (TransferBar bar = TransferBar.logging(showsBars(), "writing")) {
+        try (ProgressBar bar = ProgressBar.logging(showsBars(), "writing")) {
             bar.expect(bytes);
             saver.save(Target.of(path), bar);
         }

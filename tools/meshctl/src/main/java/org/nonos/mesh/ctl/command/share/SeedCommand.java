@@ -24,7 +24,6 @@ import org.nonos.mesh.ctl.option.TypedSize;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
-import org.nonos.mesh.ctl.view.TransferBar;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -113,7 +112,7 @@ public final class SeedCommand implements Callable<Integer> {
     private void seedZone(NodeClient client, String text) throws InterruptedException {
         Answer<MirroredZoneJson> answer = client.exchange(MirrorApi.seed(text, quota));
         Polling polling = new Polling();
-        try (TransferBar bar = TransferBar.logging(node.showsBars(), "fetching")) {
+        try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "fetching")) {
             for (MirroredZoneJson zone = answer.value();
                     zone.knownState() != MirroredZoneJson.State.COMPLETE;
                     zone = answer.value()) {

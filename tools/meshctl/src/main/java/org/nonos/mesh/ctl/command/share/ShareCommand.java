@@ -24,10 +24,10 @@ import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.publish.Preview;
 import org.nonos.mesh.ctl.publish.SharedFiles;
 import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.QrText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
-import org.nonos.mesh.ctl.view.TransferBar;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.zone.ZoneVersion;
 import picocli.CommandLine.Command;
@@ -168,7 +168,7 @@ public final class ShareCommand implements Callable<Integer> {
     }
 
     private SharedFiles scan() {
-        try (TransferBar bar = TransferBar.logging(node.showsBars(), "checking")) {
+        try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "checking")) {
             Source.Checks checks = new Source.Checks(node.secrets(), bar::expect, bar);
             return Files.isDirectory(path)
                     ? SharedFiles.ofFolder(path, excludes, includeSecrets, checks)
@@ -180,7 +180,7 @@ public final class ShareCommand implements Callable<Integer> {
 
     private Answer<ZoneJson> upload(NodeClient client, ShareOptions options) throws IOException {
         try (SharedFiles files = scan();
-                TransferBar bar = TransferBar.logging(node.showsBars(), "encrypting")) {
+                ProgressBar bar = ProgressBar.logging(node.showsBars(), "encrypting")) {
             Preview preview = files.preview("");
             Preview.printOmitted(preview.omitted(), System.err);
             files.warnOfOutsideResources(System.err);
@@ -192,7 +192,7 @@ public final class ShareCommand implements Callable<Integer> {
     private Answer<ZoneJson> awaitPlacement(NodeClient client, Answer<ZoneJson> stored) throws InterruptedException {
         Answer<ZoneJson> zone = stored;
         Polling polling = new Polling();
-        try (TransferBar bar = TransferBar.logging(node.showsBars(), "mirroring")) {
+        try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "mirroring")) {
             while (zone.value().knownState() == ZoneJson.State.PLACING) {
                 bar.expect(zone.value().totalBytes());
                 bar.accept(zone.value().sentBytes());
