@@ -8,49 +8,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.command.capsule.CapsuleCommand;
-import org.nonos.mesh.ctl.command.fees.FeesCommand;
-import org.nonos.mesh.ctl.command.fees.MarketCommand;
-import org.nonos.mesh.ctl.command.network.CircuitsCommand;
-import org.nonos.mesh.ctl.command.network.EventCommand;
-import org.nonos.mesh.ctl.command.network.InviteCommand;
-import org.nonos.mesh.ctl.command.network.JoinCommand;
-import org.nonos.mesh.ctl.command.network.OverlayCommand;
-import org.nonos.mesh.ctl.command.network.PeersCommand;
-import org.nonos.mesh.ctl.command.network.StateCommand;
-import org.nonos.mesh.ctl.command.network.TrustCommand;
-import org.nonos.mesh.ctl.command.node.BackupCommands;
-import org.nonos.mesh.ctl.command.node.ConfigCommand;
-import org.nonos.mesh.ctl.command.node.DemoCommand;
-import org.nonos.mesh.ctl.command.node.DoctorCommand;
-import org.nonos.mesh.ctl.command.node.InitCommand;
-import org.nonos.mesh.ctl.command.node.PageCommand;
-import org.nonos.mesh.ctl.command.node.StatusCommand;
-import org.nonos.mesh.ctl.command.node.UpCommand;
-import org.nonos.mesh.ctl.command.proof.CeremonyCommand;
-import org.nonos.mesh.ctl.command.proof.ProofCommand;
-import org.nonos.mesh.ctl.command.proof.ReceiptCommand;
-import org.nonos.mesh.ctl.command.proof.ReceiptsCommand;
-import org.nonos.mesh.ctl.command.radio.BroadcastCommand;
-import org.nonos.mesh.ctl.command.radio.RadioCommand;
-import org.nonos.mesh.ctl.command.radio.ReceiveCommand;
-import org.nonos.mesh.ctl.command.share.DenyCommand;
-import org.nonos.mesh.ctl.command.share.FollowCommand;
-import org.nonos.mesh.ctl.command.share.GetCommand;
-import org.nonos.mesh.ctl.command.share.MirrorCommand;
-import org.nonos.mesh.ctl.command.share.NameCommand;
-import org.nonos.mesh.ctl.command.share.SeedCommand;
-import org.nonos.mesh.ctl.command.share.ShareCommand;
-import org.nonos.mesh.ctl.command.share.WithdrawCommand;
-import org.nonos.mesh.ctl.command.share.ZoneCommand;
-import org.nonos.mesh.ctl.command.site.ConnectCommand;
-import org.nonos.mesh.ctl.command.site.ExposeCommand;
-import org.nonos.mesh.ctl.command.site.OpenCommand;
 import org.nonos.mesh.ctl.command.site.SshCommand;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The entry: picks the command, turns failures into one sentence and a fixed exit status. */
 @Command(
@@ -58,60 +21,21 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         versionProvider = MeshCtl.Version.class,
         description = "A node for a network without authorities.",
+        commandListHeading = "",
         footer = {
             "",
-            "Exit status: 0 done, 1 the node could not do it, 64 wrong command line, 66 not found,",
-            "69 no node answers, 75 link unreachable, 77 token refused,",
+            "mesh help COMMAND shows the options of a command.",
+            "",
+            "Exit status: 0 done, 1 the node could not do it, 64 wrong command line,",
+            "66 not found, 69 no node answers, 75 link unreachable, 77 token refused,",
             "78 a data folder or setting is wrong."
         })
 public final class MeshCtl {
 
     /** In the order of the help. */
-    public static final List<Class<?>> COMMANDS = List.of(
-            ShareCommand.class,
-            GetCommand.class,
-            OpenCommand.class,
-            FollowCommand.class,
-            WithdrawCommand.class,
-            NameCommand.class,
-            ZoneCommand.class,
-            MirrorCommand.class,
-            SeedCommand.class,
-            DenyCommand.class,
-            SshCommand.class,
-            ConnectCommand.class,
-            DemoCommand.class,
-            UpCommand.class,
-            InitCommand.class,
-            StatusCommand.class,
-            DoctorCommand.class,
-            PeersCommand.class,
-            CapsuleCommand.class,
-            ReceiptsCommand.class,
-            ReceiptCommand.class,
-            ProofCommand.class,
-            TrustCommand.class,
-            CircuitsCommand.class,
-            FeesCommand.class,
-            MarketCommand.class,
-            CeremonyCommand.class,
-            ExposeCommand.class,
-            StateCommand.class,
-            EventCommand.class,
-            InviteCommand.class,
-            JoinCommand.class,
-            RadioCommand.class,
-            BroadcastCommand.class,
-            ReceiveCommand.class,
-            OverlayCommand.class,
-            PageCommand.class,
-            ConfigCommand.class,
-            BackupCommands.Write.class,
-            BackupCommands.Restore.class,
-            BackupCommands.Identity.class,
-            AutoComplete.GenerateCompletion.class,
-            ManualCommand.class,
-            TrainCommand.class);
+    public static final List<Class<?>> COMMANDS = CommandGroup.ALL.stream()
+            .flatMap(group -> group.commands().stream())
+            .toList();
 
     private MeshCtl() {}
 
@@ -132,8 +56,14 @@ public final class MeshCtl {
         System.exit(run(args));
     }
 
-    static int run(String... args) {
+    /**
+     * Runs one command in this JVM and returns its exit status. It uses the current {@code System.in}, {@code out} and
+     * {@code err}, and keeps nothing for the next call. Interrupting the thread ends a command that waits for the node.
+     * The commands {@code up}, {@code demo}, {@code ssh} and {@code connect} need a process of their own.
+     */
+    public static int run(String... args) {
         CommandLine line = new CommandLine(new MeshCtl());
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::render);
         needed(args).forEach(command -> line.addSubcommand(narrowed(command, args)));
         if (args.length > 0 && args[0].equals("ssh")) {
             SshCommand.passArguments(line);
@@ -192,6 +122,7 @@ public final class MeshCtl {
             case CtlFailure refusal -> String.valueOf(refusal.getMessage());
             case IOException file -> FileTrouble.sentence(file);
             case UncheckedIOException file -> FileTrouble.sentence(Objects.requireNonNull(file.getCause()));
+            case InterruptedException _ -> "interrupted";
             default -> String.valueOf(e);
         };
     }

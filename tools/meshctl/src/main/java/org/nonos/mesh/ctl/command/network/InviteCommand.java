@@ -10,7 +10,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "invite",
         mixinStandardHelpOptions = true,
-        description = "Prints an invitation: pass it on, and the other runs mesh join INVITATION.")
+        description = "Prints an invitation: pass it on, and the other runs mesh join INVITATION.",
+        footerHeading = "%nExample:%n",
+        footer = {"  mesh invite"})
 public final class InviteCommand implements Callable<Integer> {
 
     @Mixin

@@ -26,7 +26,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "join",
         mixinStandardHelpOptions = true,
-        description = "Accepts an invitation that another node's operator gave you, and waits for the link.")
+        description = "Accepts an invitation that another node's operator gave you, and waits for the link.",
+        footerHeading = "%nExample:%n",
+        footer = {"  mesh join INVITATION"})
 public final class JoinCommand implements Callable<Integer> {
 
     /** As many characters as are read, in UTF-16. */

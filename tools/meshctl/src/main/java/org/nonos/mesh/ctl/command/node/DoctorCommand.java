@@ -19,7 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "doctor",
         mixinStandardHelpOptions = true,
-        description = "Checks reachability, router and clock, or says why there is no link with a node.")
+        description = "Checks reachability, router and clock, or says why there is no link with a node.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  mesh doctor", "  mesh doctor NODE"})
 public final class DoctorCommand implements Callable<Integer> {
 
     @Mixin

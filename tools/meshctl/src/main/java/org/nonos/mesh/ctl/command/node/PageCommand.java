@@ -11,7 +11,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "page",
         mixinStandardHelpOptions = true,
-        description = "Prints the address of the node's web page, with a login token.")
+        description = "Prints the address of the node's web page, with a login token.",
+        footerHeading = "%nExample:%n",
+        footer = {"  mesh page"})
 public final class PageCommand implements Callable<Integer> {
 
     @Mixin

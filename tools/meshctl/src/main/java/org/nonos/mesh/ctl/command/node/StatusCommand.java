@@ -16,7 +16,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Shows the node, its layers and what needs attention.")
+        description = "Shows the node, its layers and what needs attention.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  mesh status", "  mesh status --json"})
 public final class StatusCommand implements Callable<Integer> {
 
     @Mixin

@@ -26,7 +26,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs one node in the foreground, until Ctrl-C. */
-@Command(name = "up", mixinStandardHelpOptions = true, description = "Runs one node until Ctrl-C.")
+@Command(
+        name = "up",
+        mixinStandardHelpOptions = true,
+        description = "Runs one node until Ctrl-C.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  mesh up", "  mesh up --join INVITATION"})
 public final class UpCommand implements Callable<Integer> {
 
     @Option(

@@ -31,7 +31,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "follow",
         mixinStandardHelpOptions = true,
-        description = "Keeps a folder at the newest version of a name or link, until Ctrl-C.")
+        description = "Keeps a folder at the newest version of a name or link, until Ctrl-C.",
+        footerHeading = "%nExample:%n",
+        footer = {"  mesh follow alice -o photos --every 1h"})
 public final class FollowCommand implements Callable<Integer> {
 
     @Mixin

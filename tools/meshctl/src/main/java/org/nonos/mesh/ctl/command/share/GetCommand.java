@@ -31,7 +31,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "get",
         mixinStandardHelpOptions = true,
-        description = "Gets a link, a name or a capsule without announcing it. Needs no running node.")
+        description = "Gets a link, a name or a capsule without announcing it. Needs no running node.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  mesh get LINK -o photos", "  mesh get alice/may/1.jpg"})
 public final class GetCommand implements Callable<Integer> {
 
     @Mixin

@@ -29,7 +29,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "mirror",
         mixinStandardHelpOptions = true,
-        description = "Stores others' encrypted files, or has a friend's node store yours.")
+        description = "Stores others' encrypted files, or has a friend's node store yours.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  mesh mirror invite --quota 5G", "  mesh mirror use TICKET"})
 public final class MirrorCommand {
 
     private static final String QUOTA = "the most to store, such as 5G or 500MiB";

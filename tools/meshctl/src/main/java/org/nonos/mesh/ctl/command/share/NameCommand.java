@@ -19,7 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "name",
         mixinStandardHelpOptions = true,
-        description = "Keeps your own names for links; no other node learns them.")
+        description = "Keeps your own names for links; no other node learns them.",
+        footerHeading = "%nExample:%n",
+        footer = {"  mesh name add alice LINK"})
 public final class NameCommand {
 
     @Command(name = "add", mixinStandardHelpOptions = true, description = "Gives a link a name.")

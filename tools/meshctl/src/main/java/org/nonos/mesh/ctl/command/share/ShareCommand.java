@@ -40,7 +40,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "share",
         mixinStandardHelpOptions = true,
-        description = "Encrypts a file or folder, and prints a private link to it.")
+        description = "Encrypts a file or folder, and prints a private link to it.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  mesh share photos/ --for 12h", "  mesh share site/ --as blog"})
 public final class ShareCommand implements Callable<Integer> {
 
     private static final Duration MAX_LIFETIME = Duration.ofDays(90);

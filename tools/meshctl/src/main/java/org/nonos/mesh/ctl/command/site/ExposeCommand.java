@@ -36,7 +36,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Makes a TCP service of this machine (127.0.0.1:PORT) reachable in the mesh, until it is removed.",
             "It gets an address of its own, which does not reveal its host. Without PORT: lists the services."
-        })
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  mesh expose 8080", "  mesh expose 22 --as 22"})
 public final class ExposeCommand implements Callable<Integer> {
 
     private static final int STANDARD_PORT = 80;

@@ -23,7 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "open",
         mixinStandardHelpOptions = true,
-        description = "Shows a site or a shared folder in the browser.")
+        description = "Shows a site or a shared folder in the browser.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  mesh open LINK", "  mesh open alice --print"})
 public final class OpenCommand implements Callable<Integer> {
 
     @Mixin
