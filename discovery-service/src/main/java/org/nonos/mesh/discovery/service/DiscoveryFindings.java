@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nonos.mesh.discovery.DiscoveryStatus;
 import org.nonos.mesh.kit.health.Finding;
+import org.nonos.mesh.protocol.text.Durations;
 
 /** The findings of the discovery layer; {@code docs/reference/discovery.md} lists them. */
 final class DiscoveryFindings {
@@ -93,9 +94,7 @@ final class DiscoveryFindings {
     /** In the largest unit of which there are two. */
     private static String aside(long aheadMillis) {
         long minutes = Math.max(1, Math.round(Math.abs(aheadMillis) / 60_000.0));
-        String span = minutes < 120
-                ? minutes + " minutes"
-                : minutes < 2 * 1_440 ? Math.round(minutes / 60.0) + " hours" : Math.round(minutes / 1_440.0) + " days";
+        String span = Durations.formatRounded(minutes * 60_000);
         return "seems to be " + span + (aheadMillis > 0 ? " ahead" : " behind");
     }
 }

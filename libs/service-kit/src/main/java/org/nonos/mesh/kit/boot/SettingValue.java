@@ -1,18 +1,19 @@
 package org.nonos.mesh.kit.boot;
 
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.nonos.mesh.protocol.text.ByteSizes;
+import org.nonos.mesh.protocol.text.Durations;
 import org.nonos.mesh.protocol.text.Quotes;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -57,34 +58,10 @@ final class SettingValue {
     private static final Pattern COMMENT = Pattern.compile("\\s#(?!\\d).*");
 
     private static final Pattern AFTER_QUOTES = Pattern.compile("[\\s\\h]*(?:#.*)?");
-    private static final Pattern AMOUNT = Pattern.compile(
-            "([+-]?\\d+(?:[_']\\d+)*)(?:[.,]0{1,2})?\\s*(\\p{L}*)\\.?", Pattern.UNICODE_CHARACTER_CLASS);
-    private static final Pattern SIZE =
-            Pattern.compile("([+-]?\\d+(?:[_']\\d+)*(?:[.,]\\d{1,2})?)\\h*(?:([kmgt])(i)?)?(?:b|bytes)?(?:/s)?\\.?");
+    private static final Pattern COUNT =
+            Pattern.compile("([+-]?\\d+(?:[_']\\d+)*)(?:[.,]0{1,2})?\\s*\\.?", Pattern.UNICODE_CHARACTER_CLASS);
     private static final Pattern DECIMAL_COMMA = Pattern.compile("([+-]?\\d+),(\\d{1,2}|\\d{4,})");
     private static final List<String> FLAGS = List.of("true", "on", "yes", "1", "false", "off", "no", "0");
-
-    /** Milliseconds in each unit. */
-    private static final Map<String, Long> UNITS = Map.ofEntries(
-            Map.entry("ms", 1L),
-            Map.entry("millis", 1L),
-            Map.entry("milliseconds", 1L),
-            Map.entry("s", 1_000L),
-            Map.entry("sec", 1_000L),
-            Map.entry("secs", 1_000L),
-            Map.entry("second", 1_000L),
-            Map.entry("seconds", 1_000L),
-            Map.entry("m", 60_000L),
-            Map.entry("min", 60_000L),
-            Map.entry("mins", 60_000L),
-            Map.entry("minute", 60_000L),
-            Map.entry("minutes", 60_000L),
-            Map.entry("h", 3_600_000L),
-            Map.entry("hour", 3_600_000L),
-            Map.entry("hours", 3_600_000L),
-            Map.entry("d", 86_400_000L),
-            Map.entry("day", 86_400_000L),
-            Map.entry("days", 86_400_000L));
 
     private SettingValue() {}
 
@@ -193,31 +170,22 @@ final class SettingValue {
 
     /** With a unit that the framework knows; it knows "s" and "m", no "sec" and "min", and no space before them. */
     private static String duration(String value) {
-        Matcher amount = AMOUNT.matcher(value);
-        if (amount.matches() && amount.group(1).length() < 10) {
-            Long givenMillis = UNITS.get(amount.group(2).toLowerCase(Locale.ROOT));
-            return givenMillis == null ? value : count(amount) * givenMillis + "ms";
-        }
-        return value;
+        return millis(value).map(millis -> millis + "ms").orElse(value);
     }
 
-    private static long count(Matcher amount) {
-        return Long.parseLong(amount.group(1).replaceAll("[_']", ""));
+    /** In a setting, 1M is a minute, as it is for the framework. */
+    private static Optional<Long> millis(String value) {
+        return Durations.parse(value.toLowerCase(Locale.ROOT)).map(Duration::toMillis);
     }
 
     private static Decoded<String> size(String value) {
-        Matcher size = SIZE.matcher(value.toLowerCase(Locale.ROOT));
-        if (!size.matches() || value.endsWith("b/s")) {
-            return Decoded.refused(
-                    "no-whole-number",
-                    "must be a whole number of bytes, or a size like 500 kB or 20 GiB, is \"" + value + "\"");
-        }
-        int power = size.group(2) == null ? 0 : "kmgt".indexOf(size.group(2)) + 1;
-        BigDecimal count = new BigDecimal(size.group(1).replaceAll("[_']", "").replace(',', '.'));
-        return Decoded.ok(count.multiply(BigDecimal.valueOf(size.group(3) == null ? 1_000 : 1_024)
-                        .pow(power))
-                .toBigInteger()
-                .toString());
+        // A rate may end in /s, but Mb/s would be bits.
+        return ByteSizes.parse(value.replaceFirst("(?i)/s\\.?$", ""))
+                .filter(_ -> !value.endsWith("b/s"))
+                .map(bytes -> Decoded.ok(bytes.toBigInteger().toString()))
+                .orElseGet(() -> Decoded.refused(
+                        "no-whole-number",
+                        "must be a whole number of bytes, or a size like 500 kB or 20 GiB, is \"" + value + "\""));
     }
 
     private static Decoded<String> wholeNumber(String key, String value) {
@@ -227,17 +195,14 @@ final class SettingValue {
         if (key.endsWith("-bytes")) {
             return size(value);
         }
-        long unitMillis = UNITS.getOrDefault(key.substring(key.lastIndexOf('-') + 1), 0L);
-        Matcher amount = AMOUNT.matcher(value);
-        if (amount.matches() && amount.group(1).length() < 12) {
-            long count = count(amount);
-            long givenMillis = UNITS.getOrDefault(amount.group(2).toLowerCase(Locale.ROOT), 0L);
-            if (amount.group(2).isEmpty()) {
-                return Decoded.ok(String.valueOf(count));
-            }
-            if (unitMillis > 0 && givenMillis > 0 && count * givenMillis % unitMillis == 0) {
-                return Decoded.ok(String.valueOf(count * givenMillis / unitMillis));
-            }
+        Matcher count = COUNT.matcher(value);
+        if (count.matches() && count.group(1).length() < 12) {
+            return Decoded.ok(String.valueOf(Long.parseLong(count.group(1).replaceAll("[_']", ""))));
+        }
+        long unitMillis = Durations.unitMillis(key.substring(key.lastIndexOf('-') + 1));
+        Optional<Long> millis = millis(value).filter(given -> unitMillis > 0 && given % unitMillis == 0);
+        if (millis.isPresent()) {
+            return Decoded.ok(String.valueOf(millis.get() / unitMillis));
         }
         String unit = unitMillis == 0 ? "" : " of " + key.substring(key.lastIndexOf('-') + 1);
         return Decoded.refused("no-whole-number", "must be a whole number" + unit + ", is \"" + value + "\"");

@@ -3,13 +3,11 @@ package org.nonos.mesh.kit.store;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.OptionalLong;
+import org.nonos.mesh.protocol.text.ByteSizes;
 
 /** How much room a disk has. */
 public final class DiskRoom {
-
-    private static final String[] UNITS = {"bytes", "kB", "MB", "GB", "TB"};
 
     private DiskRoom() {}
 
@@ -33,13 +31,6 @@ public final class DiskRoom {
 
     /** For people: "45 MB", "1.5 GB". In powers of a thousand, as disks are sold. */
     public static String text(long bytes) {
-        double amount = bytes;
-        int unit = 0;
-        while (amount >= 999.5 && unit < UNITS.length - 1) {
-            amount /= 1_000;
-            unit++;
-        }
-        String format = unit > 0 && amount < 9.95 ? "%.1f %s" : "%.0f %s";
-        return String.format(Locale.ROOT, format, amount, UNITS[unit]);
+        return ByteSizes.formatRounded(bytes);
     }
 }

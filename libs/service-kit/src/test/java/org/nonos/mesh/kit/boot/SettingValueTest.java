@@ -56,6 +56,12 @@ class SettingValueTest {
                 "NUMBER,`0,25`,0.25",
                 "DURATION,30 sec,30000ms",
                 "DURATION,7d,604800000ms",
+                "DURATION,1.5h,5400000ms",
+                "DURATION,2 weeks,1209600000ms",
+                "DURATION,1M,60000ms",
+                "DURATION,0s,0ms",
+                "WHOLE_NUMBER,1.5h,5400",
+                "WHOLE_NUMBER,1m30s,90",
                 "DURATION,PT5M,PT5M",
                 "WHOLE_NUMBER,${SECONDS:60},${SECONDS:60}",
             })

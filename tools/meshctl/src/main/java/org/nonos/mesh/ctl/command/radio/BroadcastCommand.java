@@ -20,6 +20,7 @@ import org.nonos.mesh.ctl.file.QrSheet;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.FrameFile;
+import org.nonos.mesh.protocol.text.Durations;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -119,9 +120,9 @@ public final class BroadcastCommand implements Callable<Integer> {
     }
 
     private static void print(BroadcastJson broadcast) {
-        System.out.println("on " + broadcast.port() + " for " + RadioCommand.span(broadcast.leftMillis())
+        System.out.println("on " + broadcast.port() + " for " + Durations.formatRounded(broadcast.leftMillis())
                 + "; a listener needs " + broadcast.symbolsNeeded()
-                + " symbols, which take " + RadioCommand.span(broadcast.passMillis()));
+                + " symbols, which take " + Durations.formatRounded(broadcast.passMillis()));
         if (broadcast.passMillis() > broadcast.leftMillis()) {
             System.err.println("note: it ends before anybody can have it all; give a longer --for");
         }

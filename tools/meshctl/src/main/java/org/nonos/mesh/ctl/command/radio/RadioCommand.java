@@ -9,6 +9,7 @@ import org.nonos.mesh.admin.radio.RadioJson;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
+import org.nonos.mesh.protocol.text.Durations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -41,7 +42,8 @@ public final class RadioCommand implements Callable<Integer> {
                         String.valueOf(port.framesIn()),
                         String.valueOf(port.framesOut()),
                         port.transmits()
-                                ? span(port.airtimeUsedMillis()) + " used, " + span(port.airtimeLeftMillis()) + " left"
+                                ? Durations.formatRounded(port.airtimeUsedMillis()) + " used, "
+                                        + Durations.formatRounded(port.airtimeLeftMillis()) + " left"
                                 : "only listens",
                         port.trouble().isEmpty() ? "works" : port.trouble()));
         table(
@@ -51,7 +53,7 @@ public final class RadioCommand implements Callable<Integer> {
                         station.onionAddress(),
                         station.port(),
                         String.valueOf(station.beacons()),
-                        span(station.heardAgoMillis()) + " ago",
+                        Durations.formatRounded(station.heardAgoMillis()) + " ago",
                         station.hearsThisNode() ? "probably" : "no"));
         table(radio.objects(), new Table("OBJECT", "STATE"), object -> List.of(object.id(), outcome(object)));
         table(
@@ -62,7 +64,7 @@ public final class RadioCommand implements Callable<Integer> {
                         broadcast.port(),
                         String.valueOf(broadcast.symbolsSent()),
                         String.valueOf(broadcast.symbolsNeeded()),
-                        span(broadcast.leftMillis())));
+                        Durations.formatRounded(broadcast.leftMillis())));
     }
 
     private static <T> void table(List<T> items, Table table, Function<T, List<String>> row) {
@@ -82,10 +84,5 @@ public final class RadioCommand implements Callable<Integer> {
             case TAKEN -> ("received " + object.sentence() + " " + object.capsuleId()).strip();
             case REFUSED, UNKNOWN -> object.kind() + " refused: " + object.sentence();
         };
-    }
-
-    static String span(long millis) {
-        long seconds = Math.ceilDiv(millis, 1_000);
-        return seconds < 600 ? seconds + " s" : seconds < 10_800 ? seconds / 60 + " min" : seconds / 3_600 + " h";
     }
 }
