@@ -1,19 +1,15 @@
 package org.nonos.mesh.kit.boot;
 
-import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Collections;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
 
 /**
  * For the scripts that unpack a program: takes the signatures off its libraries. The JVM keeps the classes of a signed
@@ -40,48 +36,26 @@ public final class UnsignedJars {
     }
 
     private static void unsign(Path jar) throws IOException {
-        Path copy = jar.resolveSibling(jar.getFileName() + ".unsigned");
-        try {
-            try (JarFile signed = new JarFile(jar.toFile(), true)) {
-                if (signed.stream().noneMatch(UnsignedJars::isSignature)) {
-                    return;
-                }
-                write(signed, copy);
-            }
-            Files.move(copy, jar, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(copy);
-        }
-    }
-
-    /** @throws SecurityException when an entry does not match its digest */
-    private static void write(JarFile signed, Path copy) throws IOException {
-        try (JarOutputStream out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
-            for (JarEntry entry : Collections.list(signed.entries())) {
-                if (isSignature(entry)) {
-                    continue;
-                }
-                // With the times of the original, two copies of a jar stay alike, and a package holds them once.
-                ZipEntry same = new ZipEntry(entry.getName());
-                same.setTime(entry.getTime());
-                out.putNextEntry(same);
-                try (InputStream content = signed.getInputStream(entry)) {
-                    if (entry.getName().equalsIgnoreCase(JarFile.MANIFEST_NAME)) {
-                        withoutDigests(new Manifest(content)).write(out);
-                    } else {
-                        content.transferTo(out);
-                    }
-                }
+        try (JarFile file = new JarFile(jar.toFile(), false)) {
+            if (file.stream().noneMatch(UnsignedJars::isSignature)) {
+                return;
             }
         }
+        JarRewriter.rewrite(
+                jar,
+                entry -> !isSignature(entry),
+                (name, content) -> name.equalsIgnoreCase(JarFile.MANIFEST_NAME) ? withoutDigests(content) : content);
     }
 
-    private static Manifest withoutDigests(Manifest manifest) {
+    private static byte[] withoutDigests(byte[] content) throws IOException {
+        Manifest manifest = new Manifest(new ByteArrayInputStream(content));
         manifest.getEntries().values().removeIf(attributes -> {
             attributes.keySet().removeIf(name -> name.toString().endsWith("-Digest"));
             return attributes.isEmpty();
         });
-        return manifest;
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        manifest.write(out);
+        return out.toByteArray();
     }
 
     private static boolean isSignature(JarEntry entry) {

@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.run;
+package org.nonos.mesh.kit.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
