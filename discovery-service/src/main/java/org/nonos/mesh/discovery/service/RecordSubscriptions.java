@@ -92,8 +92,4 @@ final class RecordSubscriptions {
     private synchronized void unwatch(Watcher watcher) {
         watchers.remove(watcher);
     }
-
-    synchronized int watcherCount() {
-        return watchers.size();
-    }
 }

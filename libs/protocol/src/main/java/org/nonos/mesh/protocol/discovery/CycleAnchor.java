@@ -18,8 +18,4 @@ public record CycleAnchor(
             throw new IllegalArgumentException("cycle " + cycle);
         }
     }
-
-    CycleAnchor withoutPrevious() {
-        return new CycleAnchor(cycle, anchor, null);
-    }
 }

@@ -111,10 +111,6 @@ public final class NodeClient implements AutoCloseable {
         return send(Call.post(JsonNode.class, path).json(jsonBody));
     }
 
-    public JsonNode postBytes(String path, byte[] body) {
-        return send(Call.post(JsonNode.class, path).bytes(body).repeatable());
-    }
-
     public void delete(String path) {
         send(Call.delete(path));
     }
