@@ -11,9 +11,9 @@ import org.apache.commons.compress.archivers.zip.Zip64Mode;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
-import org.nonos.mesh.gateway.zip.ArchiveBytes;
-import org.nonos.mesh.gateway.zip.ZipIndex;
-import org.nonos.mesh.gateway.zip.ZipMember;
+import org.nonos.mesh.capsule.zip.ArchiveBytes;
+import org.nonos.mesh.capsule.zip.ZipIndex;
+import org.nonos.mesh.capsule.zip.ZipMember;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** The ZIP archive of a site capsule, which the gateway reads outside the sandbox. */

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.runner.CapsuleSettings;
+import org.nonos.mesh.capsule.zip.ArchiveBytes;
+import org.nonos.mesh.capsule.zip.ZipIndex;
+import org.nonos.mesh.capsule.zip.ZipMember;
 import org.nonos.mesh.gateway.service.site.Site;
-import org.nonos.mesh.gateway.zip.ArchiveBytes;
-import org.nonos.mesh.gateway.zip.ZipIndex;
-import org.nonos.mesh.gateway.zip.ZipMember;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.gateway.service.site.Site;
-import org.nonos.mesh.gateway.zip.ArchiveBytes;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Archives that the JDK has written. */

@@ -1,8 +1,7 @@
-package org.nonos.mesh.gateway.zip;
+package org.nonos.mesh.capsule.zip;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.io.ByteStreams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -105,11 +104,18 @@ public record ZipMember(String name, boolean deflated, long bytes, long storedBy
         InputStream inflated =
                 new InflaterInputStream(archive.stream(start, storedBytes), new Inflater(true), 8 * 1024) {
                     @Override
-                    public void close() {
+                    public int read(byte[] target, int at, int wanted) throws IOException {
+                        long left = offset + length - inf.getBytesWritten();
+                        return left == 0 && wanted > 0 ? -1 : super.read(target, at, (int) Math.min(wanted, left));
+                    }
+
+                    @Override
+                    public void close() throws IOException {
+                        super.close();
                         inf.end();
                     }
                 };
         inflated.skipNBytes(offset);
-        return ByteStreams.limit(inflated, length);
+        return inflated;
     }
 }

@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.zip;
+package org.nonos.mesh.capsule.zip;
 
 import java.io.InputStream;
 import java.nio.ByteBuffer;
