@@ -2,16 +2,24 @@ package org.nonos.mesh.capsule.runner;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.wasm.ModuleRewriter;
+import org.nonos.mesh.capsule.zip.ArchiveBytes;
+import org.nonos.mesh.capsule.zip.ZipIndex;
+import org.nonos.mesh.capsule.zip.ZipMember;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * A capsule's bytes, opened: a bare module, or a ZIP. Nothing is written anywhere, and a link is a file that holds its target's name.
@@ -35,6 +43,7 @@ record CapsulePackage(
         }
         Map<String, byte[]> entries = unpack(bytes);
         CapsuleSettings settings = settings(entries);
+        requireSameInDirectory(ArchiveBytes.of(bytes), entries);
         byte[] module = settings.kind() == CapsuleKind.SITE ? new byte[0] : entries.get(settings.run());
         if (module == null) {
             throw new IOException("it has no file " + settings.run());
@@ -85,5 +94,36 @@ record CapsulePackage(
             }
         }
         return entries;
+    }
+
+    /**
+     * Runs use the local headers, and receipts depend on that. Whoever inspects a capsule sees its central directory, which must
+     * not show another program than the one that runs.
+     */
+    private static void requireSameInDirectory(ArchiveBytes archive, Map<String, byte[]> entries) throws IOException {
+        // No salt: names that collide slow down only their own capsule's sandbox.
+        ZipIndex index = switch (ZipIndex.read(archive, Bytes32.ZERO)) {
+            case Decoded.Ok<ZipIndex>(ZipIndex read) -> read;
+            case Decoded.Refused<ZipIndex> refused -> throw new IOException(refused.detail());
+        };
+        for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
+            Optional<ZipMember> member = index.find(entry.getKey());
+            if (index.size() != entries.size() || member.isEmpty() || !holds(archive, member.get(), entry.getValue())) {
+                throw new IOException("the directory of its ZIP archive does not match its files; pack it again");
+            }
+        }
+    }
+
+    private static boolean holds(ArchiveBytes archive, ZipMember member, byte[] content) throws IOException {
+        byte[] piece = new byte[Math.min(content.length, 64 * 1024)];
+        try (InputStream in = member.open(archive, 0, member.bytes())) {
+            for (int at = 0; at < content.length; at += piece.length) {
+                int got = in.readNBytes(piece, 0, piece.length);
+                if (!Arrays.equals(piece, 0, got, content, at, Math.min(content.length, at + piece.length))) {
+                    return false;
+                }
+            }
+        }
+        return member.bytes() == content.length;
     }
 }

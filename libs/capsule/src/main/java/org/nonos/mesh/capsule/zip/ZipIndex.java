@@ -29,7 +29,8 @@ public final class ZipIndex {
     private static final int END64_SIGNATURE = 0x06064b50;
     private static final int END64_BYTES = 56;
 
-    private record Directory(long members, long start) {}
+    /** @param end the position of the end record that describes it */
+    private record Directory(long members, long start, long bytes, long end) {}
 
     private final ArchiveBytes archive;
     private final Bytes32 salt;
@@ -52,13 +53,15 @@ public final class ZipIndex {
     /** @param salt depends on all of the archive, so that its author cannot choose names whose hashes collide */
     public static Decoded<ZipIndex> read(ArchiveBytes archive, Bytes32 salt) {
         Optional<Directory> directory = findDirectory(archive)
+                .filter(it -> it.start() + it.bytes() == it.end())
                 .filter(it -> it.members() >= 0 && it.members() <= archive.length() / ZipMember.RECORD_BYTES);
         if (directory.isEmpty()) {
             return damaged();
         }
         return directory.get().members() > MAX_MEMBERS
                 ? tooLarge()
-                : new ZipIndex(archive, salt, directory.get()).fill();
+                : new ZipIndex(archive, salt, directory.get())
+                        .fill(directory.get().end());
     }
 
     /** APPNOTE §4.3.14 to §4.3.16. */
@@ -68,19 +71,27 @@ public final class ZipIndex {
         ByteBuffer tail = archive.slice(tailAt, tailBytes).orElseThrow();
         for (int at = tailBytes - END_BYTES; at >= 0; at--) {
             if (tail.getInt(at) == END_SIGNATURE) {
-                Directory narrow = new Directory(tail.getChar(at + 10), Integer.toUnsignedLong(tail.getInt(at + 16)));
+                Directory narrow = new Directory(
+                        tail.getChar(at + 10),
+                        Integer.toUnsignedLong(tail.getInt(at + 16)),
+                        Integer.toUnsignedLong(tail.getInt(at + 12)),
+                        tailAt + at);
                 return archive.slice(tailAt + at - LOCATOR_BYTES, LOCATOR_BYTES)
                         .filter(locator -> locator.getInt(0) == LOCATOR_SIGNATURE)
-                        .flatMap(locator -> archive.slice(locator.getLong(8), END64_BYTES))
-                        .filter(end -> end.getInt(0) == END64_SIGNATURE)
-                        .map(end -> new Directory(end.getLong(32), end.getLong(48)))
+                        .flatMap(locator -> zip64Directory(archive, locator.getLong(8)))
                         .or(() -> Optional.of(narrow));
             }
         }
         return Optional.empty();
     }
 
-    private Decoded<ZipIndex> fill() {
+    private static Optional<Directory> zip64Directory(ArchiveBytes archive, long at) {
+        return archive.slice(at, END64_BYTES)
+                .filter(end -> end.getInt(0) == END64_SIGNATURE)
+                .map(end -> new Directory(end.getLong(32), end.getLong(48), end.getLong(40), at));
+    }
+
+    private Decoded<ZipIndex> fill(long end) {
         long at = start;
         for (int i = 0; i < keys.length; i++) {
             if (at - start > OFFSET_MASK) {
@@ -95,6 +106,10 @@ public final class ZipIndex {
                     return Decoded.refused(code, detail);
                 }
             }
+        }
+        // Other readers ignore the count, and would see files that this index lacks.
+        if (at != end) {
+            return damaged();
         }
         Arrays.sort(keys);
         return IntStream.range(1, keys.length)

@@ -71,7 +71,10 @@ public final class Archive implements AutoCloseable {
     public static void unpack(Path file, Path folder, boolean secret, LongConsumer progress) throws IOException {
         try (ScratchFolder scratch = ScratchFolder.in(
                         folder.toAbsolutePath().normalize().resolveSibling(".").normalize());
-                ZipFile zip = ZipFile.builder().setPath(file).get()) {
+                ZipFile zip = ZipFile.builder()
+                        .setPath(file)
+                        .setUseUnicodeExtraFields(false)
+                        .get()) {
             Path part = Files.createDirectory(scratch.path().resolve("unpacked"));
             permit(part, true, secret);
             long done = 0;
@@ -109,8 +112,7 @@ public final class Archive implements AutoCloseable {
 
         if (!entry.isDirectory()) {
             try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
-                Files.copy(in, path);
-                if (in.getChecksum().getValue() != entry.getCrc()) {
+                if (Files.copy(in, path) != entry.getSize() || in.getChecksum().getValue() != entry.getCrc()) {
                     throw new ZipException("a file in it is damaged");
                 }
             }

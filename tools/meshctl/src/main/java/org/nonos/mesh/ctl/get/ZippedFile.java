@@ -1,7 +1,9 @@
 package org.nonos.mesh.ctl.get;
 
 import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
 import java.util.function.LongConsumer;
+import java.util.stream.StreamSupport;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
@@ -25,7 +27,15 @@ public final class ZippedFile implements AutoCloseable {
     private final ZipArchiveEntry entry;
 
     public ZippedFile(NodeClient client, CapsuleJson capsule, String path) throws IOException {
-        CapsuleChannel channel = new CapsuleChannel(client, capsule.capsuleId(), capsule.length());
+        this(new CapsuleChannel(client, capsule.capsuleId(), capsule.length()), path);
+    }
+
+    private ZippedFile(CapsuleChannel channel, String path) throws IOException {
+        this(channel, path, channel::readAheadTo);
+    }
+
+    /** @param readAheadTo is told the position at which the file's bytes will end, roughly */
+    public ZippedFile(SeekableByteChannel channel, String path, LongConsumer readAheadTo) throws IOException {
         try {
             zip = ZipFile.builder()
                     .setSeekableByteChannel(channel)
@@ -41,13 +51,17 @@ public final class ZippedFile implements AutoCloseable {
                     ExitCode.NOT_FOUND,
                     "the capsule has no file " + PeerText.plain(path) + "; name one file in it, or get it whole");
         }
+        if (StreamSupport.stream(zip.getEntries(path).spliterator(), false).count() > 1) {
+            zip.close();
+            throw new CtlFailure(ExitCode.FAILED, "the capsule has several files of that name; tell its publisher");
+        }
         if (!zip.canReadEntryData(entry)
                 || (entry.getMethod() != ZipEntry.STORED && entry.getMethod() != ZipEntry.DEFLATED)) {
             zip.close();
             throw new CtlFailure(
                     ExitCode.FAILED, "that file is encrypted, or not compressed with DEFLATE; get the whole capsule");
         }
-        channel.readAheadTo(entry.getLocalHeaderOffset() + LOCAL_HEADER_BYTES + entry.getCompressedSize());
+        readAheadTo.accept(entry.getLocalHeaderOffset() + LOCAL_HEADER_BYTES + entry.getCompressedSize());
     }
 
     public long bytes() {
