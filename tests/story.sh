@@ -11,6 +11,7 @@ story_readme=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../README.md")
 # story_line N: prints that line of the first sh block, without its comment.
 story_line() {
   local lines
+  # shellcheck disable=SC2016 # the backticks are Markdown
   mapfile -t lines < <(sed -n '/^```sh$/,/^```$/ { /^```$/q; /^```/d; s/ *#.*//; /./p; }' "$story_readme")
   if [[ ${#lines[@]} != 4 || $1 != [1-4] || ${lines[$1 - 1]} != 'mesh '* ]]; then
     echo "error: no line $1: the first sh block of $story_readme must be four mesh commands" >&2
