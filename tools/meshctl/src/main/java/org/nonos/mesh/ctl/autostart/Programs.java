@@ -1,0 +1,35 @@
+package org.nonos.mesh.ctl.autostart;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+
+/** Runs the tools of a service manager. */
+interface Programs {
+
+    /** @param output standard output and standard error */
+    record Result(int status, String output) {}
+
+    /** @throws IOException if there is no such program */
+    Result run(List<String> command) throws IOException, InterruptedException;
+
+    /** For programs that print no more than a pipe holds. */
+    static Result execute(List<String> command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (InputStream output = process.getInputStream()) {
+            process.getOutputStream().close();
+            if (!process.waitFor(Duration.ofMinutes(1))) {
+                throw new CtlFailure(
+                        ExitCode.FAILED,
+                        String.join(" ", command) + " did not end within a minute; run it by hand to see why");
+            }
+            return new Result(process.exitValue(), new String(output.readAllBytes(), StandardCharsets.UTF_8).strip());
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
