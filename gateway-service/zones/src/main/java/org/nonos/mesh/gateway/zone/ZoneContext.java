@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.zone;
 
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -12,9 +11,6 @@ import org.nonos.mesh.zone.ZoneHead;
 
 /**
  * The clocks, randomness and threads that all roles are given, so that tests run them in virtual time.
- *
- * @param executor for work that blocks; a simulation runs it on the calling thread
- * @param retryMillis the first pause before a failed holder is asked again
  */
 public record ZoneContext(
         Signer signer,
@@ -22,9 +18,8 @@ public record ZoneContext(
         LongSupplier wallClock,
         LongSupplier steadyClock,
         RandomGenerator random,
-        Executor executor,
-        Consumer<ZoneEvent> events,
-        long retryMillis) {
+        ZoneExecutor executor,
+        Consumer<ZoneEvent> events) {
     /** A head outlasts all earlier ones by a month, in which readers learn that it has expired. */
     private static final long RETENTION_MILLIS = HeadSettings.MAX_LIFETIME_MILLIS + 30 * Intervals.DAY;
 

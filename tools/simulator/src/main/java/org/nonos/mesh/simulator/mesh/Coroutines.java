@@ -2,15 +2,17 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.gateway.zone.Mailbox;
+import org.nonos.mesh.gateway.zone.ZoneExecutor;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.simulation.SimulatedProcess;
 
@@ -18,14 +20,14 @@ import org.nonos.mesh.simulation.SimulatedProcess;
  * Runs blocking code in virtual time. Each task has a thread, but only one of them or the simulation runs at any moment, so a seed still
  * decides everything. Tasks reach the rest of the node through timers alone.
  */
-final class Coroutines implements Executor {
+final class Coroutines implements ZoneExecutor {
     private final SimulatedProcess process;
     private final Cryptography cryptography;
 
     /** Who waits for the running task to block or end; the simulation is at the bottom. */
     private final Deque<Semaphore> callers = new ArrayDeque<>();
 
-    private final Set<Thread> threads = new HashSet<>();
+    private final Set<Thread> threads = new LinkedHashSet<>();
     private @Nullable Throwable failure;
 
     /** Unwinds a task whose node has died. */
@@ -76,36 +78,51 @@ final class Coroutines implements Executor {
         List.copyOf(threads).forEach(thread -> switchTo(thread::interrupt));
     }
 
-    /** For one waiting task at a time; only {@code add} and the timed {@code poll} know of virtual time. */
-    <T> BlockingQueue<T> newQueue() {
-        return new Mailbox<>();
+    @Override
+    public void afterMillis(long delayMillis, Runnable action) {
+        process.afterMillis(delayMillis, action);
     }
 
-    private final class Mailbox<T> extends LinkedBlockingQueue<T> {
-        private static final long serialVersionUID = 1L;
+    @Override
+    public <T> Mailbox<T> newMailbox() {
+        return new TaskMailbox<>();
+    }
 
+    private final class TaskMailbox<T> implements Mailbox<T> {
+        private final Queue<T> items = new ArrayDeque<>();
         private @Nullable Semaphore waiter;
 
         @Override
-        public boolean add(T item) {
+        public void put(T item) {
+            items.add(item);
             wakeAfter(0);
-            return super.add(item);
         }
 
         @Override
-        public @Nullable T poll(long timeout, TimeUnit unit) {
-            if (isEmpty()) {
+        public T take() {
+            suspendIfEmpty(OptionalLong.empty());
+            return items.remove();
+        }
+
+        @Override
+        public Optional<T> take(long timeoutMillis) {
+            suspendIfEmpty(OptionalLong.of(TimeUnit.MILLISECONDS.toMicros(timeoutMillis)));
+            return Optional.ofNullable(items.poll());
+        }
+
+        private void suspendIfEmpty(OptionalLong timeoutMicros) {
+            if (items.isEmpty()) {
                 Semaphore turn = new Semaphore(0);
                 waiter = turn;
-                wakeAfter(unit.toMicros(timeout));
+                timeoutMicros.ifPresent(this::wakeAfter);
                 callers.pop().release();
                 try {
                     turn.acquire();
                 } catch (InterruptedException e) {
+                    waiter = null;
                     throw new Killed();
                 }
             }
-            return poll();
         }
 
         private void wakeAfter(long micros) {

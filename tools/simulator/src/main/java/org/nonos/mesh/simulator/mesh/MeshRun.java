@@ -132,7 +132,7 @@ final class MeshRun {
             case Scenario.LimitAttackEdges(int count) -> network.attackEdges().limit(count);
             case Scenario.Publish(int count) -> IntStream.range(0, count).forEach(_ -> operators.publish());
             case Scenario.Fetch(int count, long withinMillis) -> spread(count, withinMillis, operators::fetch);
-            case Scenario.Share(int count) -> zoneUsers.share(count);
+            case Scenario.Share(int count, int kilobytes) -> zoneUsers.share(count, 1_000 * kilobytes);
             case Scenario.Read(int count, long withinMillis) -> {
                 result.expect(Invariant.READ);
                 spread(count, withinMillis, zoneUsers::read);

@@ -49,7 +49,10 @@ record Scenario(List<Happening> happenings) {
 
     record Newcomer() implements Action {}
 
-    record Share(int count) implements Action {}
+    record Share(int count, int kilobytes) implements Action {
+        /** Three chunks. */
+        static final int DEFAULT_KILOBYTES = 150;
+    }
 
     record Read(int count, long withinMillis) implements Action {}
 
@@ -85,7 +88,7 @@ record Scenario(List<Happening> happenings) {
             case FETCH -> new Fetch(words.count(), words.hasMore() ? words.millis() : 0);
             case FLOOD -> new Flood(words.count(), Math.max(1, words.count()), words.millis());
             case NEWCOMER -> new Newcomer();
-            case SHARE -> new Share(words.count());
+            case SHARE -> new Share(words.count(), words.hasMore() ? words.count() : Share.DEFAULT_KILOBYTES);
             case READ -> new Read(words.count(), words.millis());
             case VANISH -> new Vanish(words.share());
             case CUT -> new CutLinks(words.share());

@@ -10,7 +10,6 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.PenaltyTable;
-import org.nonos.mesh.gateway.zone.node.MemoryStorage;
 import org.nonos.mesh.gateway.zone.node.ZoneStorage;
 import org.nonos.mesh.onion.handshake.OnionKeyPeriod;
 import org.nonos.mesh.onion.handshake.OnionKeys;

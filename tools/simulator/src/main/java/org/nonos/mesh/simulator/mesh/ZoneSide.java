@@ -2,7 +2,6 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.ReplyCodec;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
@@ -44,8 +43,7 @@ final class ZoneSide implements ZoneNetwork, HiddenServices {
                 () -> process.clocks().steadyMillis(),
                 node.random(),
                 tasks,
-                _ -> {},
-                0);
+                _ -> {});
         this.roles = NodeRoles.open(context, this, this, node.zoneStorage(), LIMITS);
         roles.ownerUpkeep().start();
         node.after(TICK_MICROS, this::tick);
@@ -113,11 +111,6 @@ final class ZoneSide implements ZoneNetwork, HiddenServices {
     @Override
     public ZoneRing ring() {
         return ring;
-    }
-
-    @Override
-    public <T> BlockingQueue<T> newQueue() {
-        return tasks.newQueue();
     }
 
     @Override

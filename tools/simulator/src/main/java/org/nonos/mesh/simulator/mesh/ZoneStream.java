@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.message.ReplyCodec;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
@@ -29,10 +27,10 @@ final class ZoneStream implements ZoneConnection, SimulatedStream.Listener {
     static final String SERVICE = "zone";
 
     /** As in the gateway. */
-    private static final long TIMEOUT_SECONDS = 30;
+    private static final long TIMEOUT_MILLIS = 30_000;
 
     private final SimulatedNode node;
-    private final BlockingQueue<Optional<ZoneReply>> replies;
+    private final Mailbox<Optional<ZoneReply>> replies;
     private final Queue<byte[]> unsent = new ArrayDeque<>();
     private @Nullable SimulatedStream stream;
     private long circuit;
@@ -40,7 +38,7 @@ final class ZoneStream implements ZoneConnection, SimulatedStream.Listener {
 
     ZoneStream(SimulatedNode node, Coroutines tasks, NodeId destination, CircuitPurpose purpose) {
         this.node = node;
-        this.replies = tasks.newQueue();
+        this.replies = tasks.newMailbox();
         node.after(
                 0,
                 () -> node.program()
@@ -78,23 +76,17 @@ final class ZoneStream implements ZoneConnection, SimulatedStream.Listener {
 
     @Override
     public ZoneReply receive() throws IOException {
-        try {
-            return Optional.ofNullable(replies.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS))
-                    .flatMap(reply -> reply)
-                    .orElseThrow(() -> new IOException("no reply"));
-        } catch (InterruptedException e) {
-            throw ZoneFailure.interrupted();
-        }
+        return replies.take(TIMEOUT_MILLIS).flatMap(reply -> reply).orElseThrow(() -> new IOException("no reply"));
     }
 
     @Override
     public void message(byte[] message) {
-        replies.add(ReplyCodec.decode(message).asOptional());
+        replies.put(ReplyCodec.decode(message).asOptional());
     }
 
     @Override
     public void ended(String reason) {
-        replies.add(Optional.empty());
+        replies.put(Optional.empty());
     }
 
     @Override

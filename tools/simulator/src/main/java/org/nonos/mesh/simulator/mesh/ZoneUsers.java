@@ -1,9 +1,11 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -11,21 +13,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.message.ChunkId;
-import org.nonos.mesh.gateway.zone.message.ChunkVerifier;
-import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.message.Ticket;
-import org.nonos.mesh.gateway.zone.message.ZoneReply;
-import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
-import org.nonos.mesh.gateway.zone.reader.FoundZone;
-import org.nonos.mesh.gateway.zone.reader.ZoneResolver;
-import org.nonos.mesh.gateway.zone.remote.Destination;
-import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.zone.ZoneEntry;
@@ -34,7 +29,6 @@ import org.nonos.mesh.zone.ZoneLink;
 /** People who share a file through the mirrors of two friends, and who look such a zone up by its name and fetch it. */
 final class ZoneUsers {
     private static final int MIRRORS = 2;
-    private static final int FILE_BYTES = 10_000;
     private static final long QUOTA_BYTES = 1L << 30;
     private static final long RUNNING_MILLIS = 30_000;
 
@@ -49,7 +43,8 @@ final class ZoneUsers {
     private final List<Shared> zones = new ArrayList<>();
 
     /** @param link empty if sharing has failed */
-    private record Shared(List<SimulatedNode> mirrors, AtomicReference<String> link, long sinceMillis) {}
+    private record Shared(
+            List<SimulatedNode> mirrors, AtomicReference<String> link, byte[] content, long sinceMillis) {}
 
     ZoneUsers(Population population, VirtualTime time, RandomGenerator random, Attempts attempts) {
         this.population = population;
@@ -59,15 +54,17 @@ final class ZoneUsers {
     }
 
     /** A node shares once: it holds a lock while it checks a ticket, and a second task would block the simulation. */
-    void share(int count) {
+    void share(int count, int fileBytes) {
         List<SimulatedNode> running = new ArrayList<>(population.honest(RUNNING_MILLIS));
         Collections.shuffle(running, random);
         running.sort(Comparator.comparing(owners::contains));
         for (int i = 0; i < count && running.size() > MIRRORS && owners.add(running.getFirst()); i++) {
             ZoneSide owner = running.getFirst().program().zones();
             Collections.rotate(running, -1);
-            Shared zone =
-                    new Shared(List.copyOf(running.subList(0, MIRRORS)), new AtomicReference<>(""), time.nowMillis());
+            byte[] content = new byte[fileBytes];
+            new SplittableRandom(zones.size()).nextBytes(content);
+            Shared zone = new Shared(
+                    List.copyOf(running.subList(0, MIRRORS)), new AtomicReference<>(""), content, time.nowMillis());
             List<Ticket> tickets = zone.mirrors().stream()
                     .map(friend ->
                             friend.program().zones().roles().mirror().grants().invite(QUOTA_BYTES, ""))
@@ -75,20 +72,20 @@ final class ZoneUsers {
             zones.add(zone);
             owner.run(() -> {
                 tickets.forEach(owner.roles()::useMirror);
-                zone.link().set(share(owner.roles()));
+                zone.link().set(share(owner.roles(), content));
             });
         }
     }
 
     /** The link names no mirror, so readers depend on the directories. */
-    private static String share(NodeRoles owner) {
+    private static String share(NodeRoles owner, byte[] content) {
         try {
             Bytes32 zone = owner.owner()
                     .share(
                             new ShareRequest(Optional.empty(), Optional.empty(), Optional.of(MIRRORS), true, false),
                             sink -> sink.add(
-                                    new ZoneEntry("file", ZoneEntry.Kind.FILE, FILE_BYTES),
-                                    new ByteArrayInputStream(new byte[FILE_BYTES])));
+                                    new ZoneEntry("file", ZoneEntry.Kind.FILE, content.length),
+                                    new ByteArrayInputStream(content)));
             return ZoneLink.to(owner.owned().require(zone).address()).secretText();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -106,33 +103,29 @@ final class ZoneUsers {
             attempts.skip();
             return;
         }
-        String name = Objects.requireNonNull(
-                ready.get(random.nextInt(ready.size())).link().get());
+        Shared zone = ready.get(random.nextInt(ready.size()));
         SimulatedNode reader = running.get(random.nextInt(running.size()));
         Attempts.Attempt attempt = attempts.begin(reader, time);
         ZoneSide side = reader.program().zones();
-        side.run(() -> read(side, name).ifPresentOrElse(attempt::fail, attempt::succeed));
+        side.run(() -> read(side.roles(), zone).ifPresentOrElse(attempt::fail, attempt::succeed));
     }
 
-    /** Returns why it has failed. The zone has one chunk. */
-    private static Optional<String> read(ZoneSide reader, String name) {
+    /** Returns why it has failed. */
+    private static Optional<String> read(NodeRoles reader, Shared zone) {
         try {
-            ZoneResolver resolver = reader.roles().resolver();
-            FoundZone found = resolver.find(resolver.linkOf(name), false);
-            ChunkId id = new ChunkId(found.head().packs().getFirst(), 0);
-            for (Destination holder : found.holders()) {
-                if (reader.ask(
-                                                holder,
-                                                Isolation.PUBLIC,
-                                                new ZoneRequest.GetChunk(
-                                                        found.head().zone(), id))
-                                        .orElse(null)
-                                instanceof ZoneReply.Chunk(PackChunk chunk)
-                        && new ChunkVerifier().verifies(id, chunk)) {
-                    return Optional.empty();
-                }
-            }
-            return Optional.of("no mirror has served the zone");
+            ZoneLink link =
+                    reader.resolver().linkOf(Objects.requireNonNull(zone.link().get()));
+            ReadTable.Read read = reader.reads().open(reader.resolver().find(link, false), "", false);
+            ByteArrayOutputStream file = new ByteArrayOutputStream();
+            reader.reads()
+                    .download(
+                            read,
+                            files -> read.selection()
+                                    .orElseThrow()
+                                    .copy(files, 0, 0, (_, content) -> content.transferTo(file)));
+            return Arrays.equals(file.toByteArray(), zone.content())
+                    ? Optional.empty()
+                    : Optional.of("the file differs from the shared one");
         } catch (ZoneFailure e) {
             return Optional.of(e.sentence());
         }

@@ -11,7 +11,6 @@ import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
-import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -51,9 +50,8 @@ public class ZoneConfiguration {
                 channels.clock(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 gatewayRandom,
-                threads::execute,
-                metrics::count,
-                Intervals.SECOND);
+                threads,
+                metrics::count);
     }
 
     @Bean

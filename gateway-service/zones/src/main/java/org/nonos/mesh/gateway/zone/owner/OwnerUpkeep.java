@@ -22,7 +22,7 @@ public final class OwnerUpkeep {
     final SelfHosting hosting;
 
     private final Schedule schedule;
-    private final StatusTable statuses = new StatusTable();
+    private final StatusTable statuses;
 
     public OwnerUpkeep(
             ZoneContext context, ZoneNetwork network, OwnerStore store, TicketTable tickets, SelfHosting hosting) {
@@ -32,6 +32,7 @@ public final class OwnerUpkeep {
         this.tickets = tickets;
         this.hosting = hosting;
         this.schedule = new Schedule(context);
+        this.statuses = new StatusTable(context.executor());
     }
 
     /** Once, when the node starts. */

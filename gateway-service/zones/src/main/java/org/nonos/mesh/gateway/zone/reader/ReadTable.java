@@ -33,11 +33,6 @@ import org.nonos.mesh.zone.ZoneReader;
 public final class ReadTable {
     private static final int MAX_READS = 256;
 
-    /** Each holds up to 10 MiB. */
-    private static final int MAX_DOWNLOADS = 8;
-
-    private static final int MAX_WAITING = 256;
-
     /** Of all requests of browsers together: 32 MiB. */
     private static final int MAX_CHUNKS_AHEAD = 512;
 
@@ -77,7 +72,7 @@ public final class ReadTable {
     private final ChunkCache cache;
     private final DenyList denied;
     private final Map<String, Read> reads = Collections.synchronizedMap(new BoundedMap<>(MAX_READS));
-    private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS, true);
+    private final DownloadQueue downloads;
     private final Semaphore chunksAhead = new Semaphore(MAX_CHUNKS_AHEAD);
 
     public ReadTable(ZoneContext context, ZoneNetwork network, PackStore own, ChunkCache cache, DenyList denied) {
@@ -86,6 +81,7 @@ public final class ReadTable {
         this.own = own;
         this.cache = cache;
         this.denied = denied;
+        this.downloads = new DownloadQueue(context.executor());
     }
 
     /** @param whole first fetch all packs, so that no holder sees which part is read */
@@ -141,21 +137,12 @@ public final class ReadTable {
     }
 
     private void run(FoundZone zone, ChunkFetcher fetcher, boolean whole, Download download) {
-        if (downloads.getQueueLength() >= MAX_WAITING) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.NO_ROOM, MAX_WAITING + " downloads are waiting on this node; try again later.");
-        }
-        downloads.acquireUninterruptibly();
-        try {
-            withSource(zone, new ReadAhead(fetcher), source -> {
-                if (whole && !own.hasAll(zone.head())) {
-                    source.fetchAll();
-                }
-                download.run(new ZoneReader(zone.content().files().orElseThrow(Selection::noSuchFile), source));
-            });
-        } finally {
-            downloads.release();
-        }
+        downloads.run(() -> withSource(zone, new ReadAhead(fetcher), source -> {
+            if (whole && !own.hasAll(zone.head())) {
+                source.fetchAll();
+            }
+            download.run(new ZoneReader(zone.content().files().orElseThrow(Selection::noSuchFile), source));
+        }));
     }
 
     private void withSource(FoundZone zone, ReadAhead ahead, SourceUser work) {

@@ -1,15 +1,14 @@
 package org.nonos.mesh.gateway.zone.remote;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
-import org.jspecify.annotations.Nullable;
-import org.nonos.mesh.gateway.zone.Intervals;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -21,31 +20,18 @@ import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.zone.ZoneId;
 
 /**
- * Fetches and verifies chunks of one zone over several legs, each with a virtual thread that ends when it has no work. It
- * reports nobody to trust. Thread-safe; callers bound how much they request.
+ * Fetches and verifies chunks of one zone for callers that block. {@link FetchCore} decides, and this class carries out its effects
+ * with the context's executor. Thread-safe; callers bound how much they request.
  */
 public final class ChunkFetcher {
-    private static final int LEGS = 3;
-    private static final int MAX_LEGS = 6;
-    private static final int WINDOW = 16;
-
-    /** After so long another leg asks for a late chunk too, and a stalled fetch opens another leg. */
-    private static final long HEDGE_MILLIS = 2 * Intervals.SECOND;
-
-    private static final long IDLE_MILLIS = 5 * Intervals.SECOND;
-    private static final long TIMEOUT_MILLIS = Intervals.MINUTE;
-    private static final long POLL_MILLIS = 200;
-
-    /** A chunk that was requested. All who want it at the same time share one. */
+    /** A chunk that was requested. */
     public static final class Pending {
-        private final ChunkId id;
-        private @Nullable PackChunk chunk;
-        private int users;
-        private int legs;
-        private long askedAtMillis;
+        private final ChunkRequest request;
+        private final Mailbox<Optional<PackChunk>> result;
 
-        private Pending(ChunkId id) {
-            this.id = id;
+        private Pending(ChunkRequest request, Mailbox<Optional<PackChunk>> result) {
+            this.request = request;
+            this.result = result;
         }
     }
 
@@ -53,12 +39,12 @@ public final class ChunkFetcher {
     private final ZoneNetwork network;
     private final Isolation isolation;
     private final ZoneId zone;
-    private final HolderRanking holders;
+    private final FetchCore core;
     private final ChunkVerifier verifier = new ChunkVerifier();
-    private final SequencedMap<ChunkId, Pending> wanted = new LinkedHashMap<>();
-    private int legs;
-    private long fetchedBytes;
-    private long failures;
+    private final Map<ChunkRequest, Pending> unanswered = new ConcurrentHashMap<>();
+    private final Map<Long, ZoneConnection> connections = new ConcurrentHashMap<>();
+    private final AtomicLong requests = new AtomicLong();
+    private final AtomicLong fetchedBytes = new AtomicLong();
 
     /** @param holders best first */
     public ChunkFetcher(
@@ -67,151 +53,126 @@ public final class ChunkFetcher {
         this.network = network;
         this.isolation = isolation;
         this.zone = zone;
-        this.holders = new HolderRanking(context, holders);
+        this.core = new FetchCore(holders);
     }
 
-    public synchronized Pending request(ChunkId id) {
-        Pending pending = wanted.computeIfAbsent(id, Pending::new);
-        pending.users++;
-        if (wanted.size() % (WINDOW / 2) == 0) {
-            notifyAll();
-        }
+    public Pending request(ChunkId id) {
+        Pending pending = new Pending(
+                new ChunkRequest(requests.incrementAndGet(), id),
+                context.executor().newMailbox());
+        unanswered.put(pending.request, pending);
+        tell(new FetchInput.Request(pending.request));
         return pending;
     }
 
-    /** At most once for each request, and not after {@link #await}. */
-    public synchronized void cancel(Pending pending) {
-        if (--pending.users == 0) {
-            wanted.remove(pending.id, pending);
+    public void cancel(Pending pending) {
+        if (unanswered.remove(pending.request) != null) {
+            tell(new FetchInput.Cancel(pending.request));
         }
     }
 
-    /** @throws ZoneFailure to all who wait, when every holder has failed, or none has sent anything for a minute */
-    public synchronized PackChunk await(Pending pending) {
-        if (pending.chunk == null && pending.legs == 0) {
-            wanted.putFirst(pending.id, pending);
-            notifyAll();
+    /**
+     * At most once for each request, and not after {@link #cancel}.
+     *
+     * @throws ZoneFailure to all who wait, when every holder has failed, or none has sent anything for a minute
+     */
+    public PackChunk await(Pending pending) {
+        try {
+            tell(new FetchInput.Await(pending.request));
+            return pending.result
+                    .take()
+                    .orElseThrow(
+                            () -> new ZoneFailure(
+                                    ZoneFailure.Reason.UNREACHABLE,
+                                    "The link is valid, but no node that has its files could be reached; try again when its owner or a mirror is online."));
+        } finally {
+            cancel(pending);
         }
-        long failuresBefore = failures;
-        long progressAtMillis = context.steadyMillis();
-        for (long seenBytes = fetchedBytes; pending.chunk == null; pause()) {
-            if (seenBytes != fetchedBytes) {
-                seenBytes = fetchedBytes;
-                progressAtMillis = context.steadyMillis();
-            }
-            long stalledMillis = context.steadyMillis() - progressAtMillis;
-            if (failures == failuresBefore
-                    && (stalledMillis > TIMEOUT_MILLIS || (legs == 0 && holders.isExhausted()))) {
-                failures++;
-                holders.forgetFailures();
-                notifyAll();
-            }
-            if (failures != failuresBefore) {
-                cancel(pending);
-                throw new ZoneFailure(
-                        ZoneFailure.Reason.UNREACHABLE,
-                        "The link is valid, but no node that has its files could be reached; try again when its owner or a mirror is online.");
-            }
-            openLegs(Math.min(LEGS, Math.ceilDiv(wanted.size(), WINDOW)) + stalledMillis / HEDGE_MILLIS);
-        }
-        return pending.chunk;
     }
 
     /** What the legs have received, proofs included. */
-    public synchronized long fetchedBytes() {
-        return fetchedBytes;
+    public long fetchedBytes() {
+        return fetchedBytes.get();
     }
 
-    private void openLegs(long count) {
-        while (legs < Math.min(MAX_LEGS, count)) {
-            Optional<HolderRanking.Candidate> holder = holders.choose();
-            if (holder.isEmpty()) {
-                return;
+    /** Returns the next exchange of the leg that the input comes from. */
+    private Optional<FetchEffect.Exchange> tell(FetchInput input) {
+        List<FetchEffect> effects = new ArrayList<>();
+        synchronized (core) {
+            core.step(input, context.steadyMillis(), effects::add);
+        }
+        Optional<FetchEffect.Exchange> next = Optional.empty();
+        List<Runnable> blocking = new ArrayList<>();
+        for (FetchEffect effect : effects) {
+            switch (effect) {
+                case FetchEffect.Open open -> blocking.add(() -> open(open));
+                case FetchEffect.Resume(long leg) -> blocking.add(() -> runLeg(leg));
+                case FetchEffect.Close(long leg) -> blocking.add(() -> close(leg));
+                case FetchEffect.Exchange exchange -> next = Optional.of(exchange);
+                case FetchEffect.Complete(ChunkRequest request, Optional<PackChunk> chunk) ->
+                    Optional.ofNullable(unanswered.remove(request)).ifPresent(it -> it.result.put(chunk));
+                case FetchEffect.Wake(long dueMillis) ->
+                    context.executor()
+                            .afterMillis(
+                                    dueMillis - context.steadyMillis(), () -> tell(new FetchInput.Tick(dueMillis)));
             }
-            int number = holder.get().legs.nextClearBit(0);
-            holder.get().legs.set(number);
-            legs++;
-            Thread.ofVirtual().name("mesh-zone-leg").start(() -> runLeg(holder.get(), number));
         }
+        // Last, since the executor may run them on this thread.
+        blocking.forEach(context.executor()::execute);
+        return next;
     }
 
-    private void runLeg(HolderRanking.Candidate holder, int number) {
-        Deque<Pending> inFlight = new ArrayDeque<>();
-        boolean idle = false;
-        try (ZoneConnection connection = network.open(holder.destination, isolation.withLeg(number))) {
-            for (List<ZoneRequest> batch = take(inFlight); !inFlight.isEmpty(); batch = take(inFlight)) {
-                connection.send(batch);
-                if (!(connection.receive() instanceof ZoneReply.Chunk(PackChunk chunk))) {
-                    throw new IOException("the holder refused");
-                }
-                deliver(holder, inFlight, chunk, verifier.verifies(inFlight.element().id, chunk));
-            }
-            idle = true;
-        } catch (IOException e) {
-            // Other legs take over, and whoever waits learns when none is left.
-        } finally {
-            endLeg(holder, number, inFlight, idle);
-        }
-    }
-
-    /** Refills a leg's window once half of it is free. An idle leg waits a while for work. */
-    private synchronized List<ZoneRequest> take(Deque<Pending> inFlight) {
-        List<ZoneRequest> batch = new ArrayList<>();
-        long idleUntilMillis = context.steadyMillis() + IDLE_MILLIS;
-        while (inFlight.size() <= WINDOW / 2) {
-            long now = context.steadyMillis();
-            boolean mayHedge = inFlight.isEmpty();
-            for (Pending pending : wanted.values()) {
-                if (inFlight.size() < WINDOW
-                        && (pending.legs == 0 || (mayHedge && now - pending.askedAtMillis >= HEDGE_MILLIS))) {
-                    pending.legs++;
-                    pending.askedAtMillis = now;
-                    inFlight.add(pending);
-                    batch.add(new ZoneRequest.GetChunk(zone, pending.id));
-                }
-            }
-            if (!inFlight.isEmpty() || now >= idleUntilMillis) {
-                break;
-            }
-            pause();
-        }
-        return batch;
-    }
-
-    private synchronized void deliver(
-            HolderRanking.Candidate holder, Deque<Pending> inFlight, PackChunk chunk, boolean verified)
-            throws IOException {
-        if (!verified) {
-            holder.lied();
-            throw new IOException("the holder sent a false chunk");
-        }
-        Pending pending = inFlight.remove();
-        pending.chunk = chunk;
-        wanted.remove(pending.id, pending);
-        holder.delivered();
-        fetchedBytes += PackChunk.BYTES;
-        context.count(ZoneEvent.CHUNK_FETCHED);
-        notifyAll();
-    }
-
-    private synchronized void endLeg(
-            HolderRanking.Candidate holder, int number, Deque<Pending> inFlight, boolean idle) {
-        inFlight.forEach(pending -> pending.legs--);
-        holder.legs.clear(number);
-        legs--;
-        if (!idle) {
-            holders.failed(holder);
-        }
-        notifyAll();
-    }
-
-    /** Both callers loop. */
-    @SuppressWarnings("WaitNotInLoop")
-    private void pause() {
+    private void open(FetchEffect.Open open) {
         try {
-            wait(POLL_MILLIS);
-        } catch (InterruptedException e) {
-            throw ZoneFailure.interrupted();
+            connections.put(open.leg(), network.open(open.holder(), isolation.withLeg(open.circuit())));
+        } catch (IOException e) {
+            tell(lose(open.leg(), false));
+            return;
+        } catch (RuntimeException e) {
+            tell(lose(open.leg(), false));
+            throw e;
         }
+        runLeg(open.leg());
+    }
+
+    /** Returns when the leg is idle or lost. */
+    private void runLeg(long leg) {
+        Optional<FetchEffect.Exchange> next = tell(new FetchInput.Ready(leg));
+        while (next.isPresent()) {
+            next = tell(exchange(next.get()));
+        }
+    }
+
+    private FetchInput exchange(FetchEffect.Exchange exchange) {
+        long leg = exchange.leg();
+        ZoneConnection connection = Objects.requireNonNull(connections.get(leg));
+        try {
+            connection.send(exchange.batch().stream()
+                    .map(id -> new ZoneRequest.GetChunk(zone, id))
+                    .toList());
+            if (!(connection.receive() instanceof ZoneReply.Chunk(PackChunk chunk))) {
+                return lose(leg, false);
+            }
+            if (!verifier.verifies(exchange.expected(), chunk)) {
+                return lose(leg, true);
+            }
+            fetchedBytes.addAndGet(PackChunk.BYTES);
+            context.count(ZoneEvent.CHUNK_FETCHED);
+            return new FetchInput.Received(leg, chunk);
+        } catch (IOException e) {
+            return lose(leg, false);
+        } catch (RuntimeException e) {
+            tell(lose(leg, false));
+            throw e;
+        }
+    }
+
+    private FetchInput lose(long leg, boolean lied) {
+        close(leg);
+        return new FetchInput.Lost(leg, lied);
+    }
+
+    private void close(long leg) {
+        Optional.ofNullable(connections.remove(leg)).ifPresent(ZoneConnection::close);
     }
 }

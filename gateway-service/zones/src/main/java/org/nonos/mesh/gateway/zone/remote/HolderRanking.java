@@ -5,12 +5,13 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.Intervals;
 
 /** Chooses the holders for the legs of one fetch. What it learns of them ends with the fetch. Not thread-safe. */
 final class HolderRanking {
     private static final int MAX_FAILURES = 4;
     private static final int MAX_LEGS_EACH = 3;
+    private static final long FIRST_RETRY_MILLIS = Intervals.SECOND;
 
     /** A holder, and how it has served. */
     static final class Candidate {
@@ -39,20 +40,17 @@ final class HolderRanking {
         }
     }
 
-    private final ZoneContext context;
     private final List<Candidate> candidates = new ArrayList<>();
 
     /** @param holders best first; an owner that is not the first is used only when the others fail or stall */
-    HolderRanking(ZoneContext context, List<Destination> holders) {
-        this.context = context;
+    HolderRanking(List<Destination> holders) {
         for (Destination holder : holders) {
             candidates.add(new Candidate(
                     holder, holder instanceof Destination.Owner && !candidates.isEmpty() ? MAX_LEGS_EACH : 0));
         }
     }
 
-    Optional<Candidate> choose() {
-        long now = context.steadyMillis();
+    Optional<Candidate> choose(long now) {
         return candidates.stream()
                 .filter(it -> it.isUsable() && it.retryAtMillis <= now && it.legs.cardinality() < MAX_LEGS_EACH)
                 .min(Comparator.comparingInt(
@@ -60,11 +58,19 @@ final class HolderRanking {
     }
 
     /** Legs that fail together count once. */
-    void failed(Candidate candidate) {
-        long now = context.steadyMillis();
+    void failed(Candidate candidate, long now) {
         if (candidate.retryAtMillis <= now && candidate.isUsable()) {
-            candidate.retryAtMillis = now + (context.retryMillis() << candidate.failures++);
+            candidate.retryAtMillis = now + (FIRST_RETRY_MILLIS << candidate.failures++);
         }
+    }
+
+    /** When the next holder that has failed may be asked again; {@link Long#MAX_VALUE} if none is paused. */
+    long nextRetryMillis(long now) {
+        return candidates.stream()
+                .filter(it -> it.isUsable() && it.retryAtMillis > now)
+                .mapToLong(it -> it.retryAtMillis)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     boolean isExhausted() {

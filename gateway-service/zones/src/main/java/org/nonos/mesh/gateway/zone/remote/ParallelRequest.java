@@ -5,11 +5,9 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.ZoneContext;
-import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -24,14 +22,14 @@ final class ParallelRequest {
     private final Isolation isolation;
     private final ZoneRequest request;
     private final long startMillis;
-    private final BlockingQueue<Outcome> outcomes;
+    private final Mailbox<Outcome> outcomes;
     private final Set<NodeId> asked = new HashSet<>();
     private final Set<NodeId> awaited = new HashSet<>();
 
     ParallelRequest(ZoneContext context, ZoneNetwork network, Isolation isolation, ZoneRequest request) {
         this.context = context;
         this.network = network;
-        this.outcomes = network.newQueue();
+        this.outcomes = context.executor().newMailbox();
         this.isolation = isolation;
         this.request = request;
         this.startMillis = context.steadyMillis();
@@ -44,7 +42,7 @@ final class ParallelRequest {
                 awaited.add(node);
                 context.executor()
                         .execute(
-                                () -> outcomes.add(new Outcome(node, network.ask(as.apply(node), isolation, request))));
+                                () -> outcomes.put(new Outcome(node, network.ask(as.apply(node), isolation, request))));
             }
         }
     }
@@ -58,13 +56,8 @@ final class ParallelRequest {
         if (awaited.isEmpty()) {
             return Optional.empty();
         }
-        try {
-            Optional<Outcome> next = Optional.ofNullable(
-                    outcomes.poll(startMillis + timeoutMillis - context.steadyMillis(), TimeUnit.MILLISECONDS));
-            next.ifPresent(it -> awaited.remove(it.node()));
-            return next;
-        } catch (InterruptedException e) {
-            throw ZoneFailure.interrupted();
-        }
+        Optional<Outcome> next = outcomes.take(startMillis + timeoutMillis - context.steadyMillis());
+        next.ifPresent(it -> awaited.remove(it.node()));
+        return next;
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 
-/** The requesting end of a stream, for one thread. */
+/** The requesting end of a stream, for one thread at a time. */
 public interface ZoneConnection extends AutoCloseable {
 
     /** Does not wait for the replies. */

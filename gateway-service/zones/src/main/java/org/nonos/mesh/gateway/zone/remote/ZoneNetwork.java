@@ -2,8 +2,6 @@ package org.nonos.mesh.gateway.zone.remote;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 
@@ -14,11 +12,6 @@ public interface ZoneNetwork {
     ZoneRing ring();
 
     ZoneConnection open(Destination destination, Isolation isolation) throws IOException;
-
-    /** Where parallel requests leave their results. A simulation waits on it in virtual time. */
-    default <T> BlockingQueue<T> newQueue() {
-        return new LinkedBlockingQueue<>();
-    }
 
     /** One request on a stream of its own; empty without a well-formed reply. */
     default Optional<ZoneReply> ask(Destination destination, Isolation isolation, ZoneRequest request) {

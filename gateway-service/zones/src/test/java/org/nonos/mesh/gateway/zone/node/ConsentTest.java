@@ -71,7 +71,7 @@ class ConsentTest extends WithMesh {
         for (int day = 1; day <= 12; day++) {
             links.forEach(link -> upload(link, open));
             assertThat(links.stream().filter(open::holds)).hasSize(Math.min(day, 10));
-            mesh.clock.addAndGet(Intervals.DAY);
+            mesh.time.passMillis(Intervals.DAY);
         }
     }
 

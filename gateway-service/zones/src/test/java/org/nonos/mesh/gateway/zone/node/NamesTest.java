@@ -127,7 +127,7 @@ class NamesTest extends WithMesh {
         owner.roles.owned().forgetRoot(stolen.hash());
         assertThat(owner.folder().resolve("zone-keys/roots")).isEmptyDirectory();
         ZoneHead hostile = WorkingKey.decode(stolen.keyBytes())
-                .then(key -> key.withdraw(stolen.head(), mesh.clock.get(), mesh.random))
+                .then(key -> key.withdraw(stolen.head(), mesh.nowMillis(), mesh.random))
                 .asOptional()
                 .orElseThrow();
         Runnable thief = () -> mesh.nodes
@@ -192,7 +192,7 @@ class NamesTest extends WithMesh {
         assertThat(full.put(third, List.of())).isEqualTo(ZoneReply.Refusal.FULL);
         assertThat(full.find(third.zone().hash())).as("served from the cache").isPresent();
         OwnedZone updated = owner.owned(owner.share("blog", SECOND));
-        mesh.clock.addAndGet(7 * Intervals.DAY);
+        mesh.time.passMillis(7 * Intervals.DAY);
         assertThat(full.put(third, List.of())).isEqualTo(new ZoneReply.Done());
         assertThat(full.find(updated.hash()).orElseThrow().head()).isEqualTo(updated.head());
     }

@@ -3,16 +3,17 @@ package org.nonos.mesh.gateway.zone.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
@@ -82,6 +83,7 @@ class ReadingTest extends WithMesh {
     }
 
     @Test
+    @Tag("slow")
     void onePercentInsertedInto100MbMovesAndStoresUnderTwoPercent() {
         mirror.invite(owner, 200 * MB);
         byte[] first = mesh.bytes(100 * MB);
@@ -197,7 +199,7 @@ class ReadingTest extends WithMesh {
     void aMirrorThatTricklesItsAnswersIsGivenUp() {
         mirror.invite(owner, 10 * MB);
         mirror.tamper = reply -> {
-            mesh.clock.addAndGet(25 * Intervals.SECOND);
+            mesh.time.passMillis(25 * Intervals.SECOND);
             return reply;
         };
         assertThat(owner.status(owner.share("", mesh.bytes(MB))).state()).isEqualTo(ZoneStatus.State.LOCAL);
@@ -207,19 +209,17 @@ class ReadingTest extends WithMesh {
     void anotherLegTakesOverFromAMirrorThatStalls() {
         mirror.invite(owner, MB);
         String link = owner.share("", FIRST);
-        CompletableFuture<ZoneReply> never = new CompletableFuture<>();
+        List<Long> fetchedDuringStall = new ArrayList<>();
         mirror.tamper = reply -> {
             if (reply instanceof ZoneReply.Chunk) {
-                mesh.clock.addAndGet(3 * Intervals.SECOND);
-                return never.join();
+                mesh.time.passMillis(10 * Intervals.SECOND);
+                fetchedDuringStall.add(reader.count(ZoneEvent.CHUNK_FETCHED));
+                return null;
             }
             return reply;
         };
-        try {
-            assertThat(reader.get(link)).isEqualTo(FIRST);
-        } finally {
-            never.complete(null);
-        }
+        assertThat(reader.get(link)).isEqualTo(FIRST);
+        assertThat(fetchedDuringStall).containsOnly(1L);
     }
 
     @Test

@@ -24,7 +24,7 @@ class RepairTest extends WithMesh {
     void shareAndLeave() {
         mesh.addOpenMirrors(8, 100 * MB);
         link = owner.share("blog", FIRST);
-        open = mesh.ring(0).openMirrors(owner.owned(link).head().zone(), mesh.clock.get()).stream()
+        open = mesh.ring(0).openMirrors(owner.owned(link).head().zone(), mesh.nowMillis()).stream()
                 .map(mesh.nodes::get)
                 .toList();
         mesh.nodes.remove(owner.id);

@@ -79,12 +79,12 @@ class ServerLimitsTest extends WithMesh {
     @Test
     void madeUpHoldersDoNotDisplaceAKnownNode() {
         OwnedZone zone = owner.owned(owner.share("", FIRST));
-        Holder real = HolderRecords.sign(zone.head(), mesh.clock.get(), mirror.context.signer());
+        Holder real = HolderRecords.sign(zone.head(), mesh.nowMillis(), mirror.context.signer());
         HeadDirectory directory = reader.roles.directory();
         directory.put(
                 zone.head(),
                 Stream.generate(() ->
-                                HolderRecords.sign(zone.head(), mesh.clock.get(), new IdentityKey(mesh.bytes(32))))
+                                HolderRecords.sign(zone.head(), mesh.nowMillis(), new IdentityKey(mesh.bytes(32))))
                         .limit(32)
                         .toList());
         directory.put(zone.head(), List.of(real));

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,15 +18,18 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.VirtualTime;
 
 /** The zone roles of several nodes in virtual time. A request is a method call, so there are no circuits and no delays. */
-final class VirtualMesh implements AutoCloseable {
+public final class VirtualMesh {
+    private static final long START_MILLIS = 1_780_000_000_000L;
+
     static final Realm REALM = new Realm("zones");
 
     static final ZoneLimits LIMITS = new ZoneLimits(0, 4_096, 32, 64, true);
 
     final Random random;
-    final AtomicLong clock = new AtomicLong(1_780_000_000_000L);
+    final VirtualTime time = new VirtualTime();
     final Map<NodeId, VirtualNode> nodes = new LinkedHashMap<>();
 
     /** By link, which is slow to parse. */
@@ -34,14 +38,25 @@ final class VirtualMesh implements AutoCloseable {
     /** Empty for a mesh without disks, which also skips the codecs. */
     final Optional<Path> folder;
 
+    final Function<VirtualNode, ZoneStorage> storage;
+
     private volatile Map<Integer, ZoneRing> rings = Map.of();
 
-    VirtualMesh(Optional<Path> folder, long seed) {
+    public VirtualMesh(Path folder, long seed) {
+        this(Optional.of(folder), VirtualNode::openDisk, seed);
+    }
+
+    VirtualMesh(Supplier<ZoneStorage> memory, long seed) {
+        this(Optional.empty(), _ -> memory.get(), seed);
+    }
+
+    private VirtualMesh(Optional<Path> folder, Function<VirtualNode, ZoneStorage> storage, long seed) {
+        this.storage = storage;
         this.folder = folder;
         this.random = new Random(seed);
     }
 
-    VirtualNode add() {
+    public VirtualNode add() {
         return add(LIMITS);
     }
 
@@ -71,9 +86,9 @@ final class VirtualMesh implements AutoCloseable {
 
     /** A node stays listed for a day after it was last online, as its record does. */
     void discover() {
-        nodes.values().stream().filter(it -> it.online).forEach(it -> it.lastSeenMillis = clock.get());
+        nodes.values().stream().filter(it -> it.online).forEach(it -> it.lastSeenMillis = nowMillis());
         rings = nodes.values().stream()
-                .filter(it -> clock.get() - it.lastSeenMillis <= Intervals.DAY)
+                .filter(it -> nowMillis() - it.lastSeenMillis <= Intervals.DAY)
                 .collect(Collectors.groupingBy(
                         it -> it.partition,
                         Collectors.mapping(
@@ -82,8 +97,8 @@ final class VirtualMesh implements AutoCloseable {
     }
 
     /** One step. */
-    void advance(long millis) {
-        clock.addAndGet(millis);
+    public void advance(long millis) {
+        time.passMillis(millis);
         discover();
         nodes.values().stream().filter(it -> it.online).forEach(it -> it.roles.tick());
     }
@@ -92,9 +107,7 @@ final class VirtualMesh implements AutoCloseable {
         IntStream.range(0, steps).forEach(_ -> advance(millisEach));
     }
 
-    /** Lets idle legs time out. */
-    @Override
-    public void close() {
-        clock.addAndGet(Intervals.HOUR);
+    public long nowMillis() {
+        return START_MILLIS + time.nowMillis();
     }
 }

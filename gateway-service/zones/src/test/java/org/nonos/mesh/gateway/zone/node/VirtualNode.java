@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
+import org.nonos.mesh.gateway.zone.InlineExecutor;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.message.Ticket;
@@ -41,7 +42,7 @@ import org.nonos.mesh.zone.ZoneEntry;
 import org.nonos.mesh.zone.ZoneLink;
 
 /** One node of a {@link VirtualMesh}, with what a user does on it. */
-final class VirtualNode implements HiddenServices {
+public final class VirtualNode implements HiddenServices {
     private static final Set<String> WRITES = Set.of("put", "remove", "append", "commit", "retain", "close");
 
     /** The end of a process: nothing that it does afterwards reaches the disk. */
@@ -52,9 +53,9 @@ final class VirtualNode implements HiddenServices {
     final NodeId id;
     final Map<ServiceAddress, ZoneServer> services = new ConcurrentHashMap<>();
     final VirtualNetwork network;
-    NodeRoles roles;
+    public NodeRoles roles;
     ZoneContext context;
-    ZoneStorage storage;
+    public ZoneStorage storage;
     volatile boolean online;
     volatile int partition;
     volatile UnaryOperator<ZoneReply> tamper = UnaryOperator.identity();
@@ -73,7 +74,7 @@ final class VirtualNode implements HiddenServices {
         this.key = key;
         this.id = key.nodeId();
         this.limits = limits;
-        this.bornMillis = mesh.clock.get();
+        this.bornMillis = mesh.nowMillis();
         this.network = new VirtualNetwork(mesh, this);
     }
 
@@ -85,21 +86,19 @@ final class VirtualNode implements HiddenServices {
         context = new ZoneContext(
                 key,
                 VirtualMesh.REALM,
-                mesh.clock::get,
-                mesh.clock::get,
+                mesh::nowMillis,
+                mesh::nowMillis,
                 mesh.random,
-                Runnable::run,
-                event -> events.merge(event, 1L, Long::sum),
-                0);
-        storage = mesh.folder.isEmpty()
-                ? MemoryStorage.create()
-                : mortal(ZoneDisk.open(folder(), key, 0, 1L << 30, new SecureRandom(), () -> {})
-                        .storage());
+                new InlineExecutor(mesh.time),
+                event -> events.merge(event, 1L, Long::sum));
+        storage = mesh.storage.apply(this);
         roles = NodeRoles.open(context, network, this, storage, limits);
         roles.ownerUpkeep().start();
     }
 
-    private ZoneStorage mortal(ZoneStorage disk) {
+    ZoneStorage openDisk() {
+        ZoneStorage disk = ZoneDisk.open(folder(), key, 0, 1L << 30, new SecureRandom(), () -> {})
+                .storage();
         return new ZoneStorage(
                 mortal(RowTable.Source.class, disk.keys()),
                 mortal(RowTable.Source.class, disk.records()),
@@ -145,7 +144,7 @@ final class VirtualNode implements HiddenServices {
     }
 
     /** Returns the link of a folder with the one file {@code f}; an empty name makes a plain share. */
-    String share(String name, byte[] content) {
+    public String share(String name, byte[] content) {
         return share(name, new TreeMap<>(Map.of("f", content)));
     }
 

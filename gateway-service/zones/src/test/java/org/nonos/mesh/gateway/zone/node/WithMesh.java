@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -32,15 +30,10 @@ abstract class WithMesh {
 
     @BeforeEach
     void start() {
-        mesh = new VirtualMesh(Optional.of(temp), 1);
+        mesh = new VirtualMesh(temp, 1);
         owner = mesh.add();
         mirror = mesh.add();
         reader = mesh.add();
-    }
-
-    @AfterEach
-    void stop() {
-        mesh.close();
     }
 
     static void assertFails(ZoneFailure.Reason reason, Runnable work) {

@@ -1,23 +1,33 @@
-package org.nonos.mesh.gateway.zone.node;
+package org.nonos.mesh.simulator.mesh;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
+import org.nonos.mesh.gateway.zone.node.ZoneStorage;
 import org.nonos.mesh.gateway.zone.store.ChunkCache;
 import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** Tables and packs of one chunk each, in memory, for simulations. */
+/** Tables and packs in memory. Nothing is cached, so every read fetches. */
 public final class MemoryStorage implements RowTable.Source, PackStore {
-    private final Map<Bytes32, Map<Bytes32, PackChunk>> packs = new ConcurrentHashMap<>();
+    private record Pack(List<PackChunk> chunks, int length) {
+        boolean isComplete() {
+            return chunks.size() == length;
+        }
+    }
+
+    private final Map<Bytes32, Map<Bytes32, Pack>> packs = new ConcurrentHashMap<>();
 
     private final Map<String, RowTable<?>> tables = new ConcurrentHashMap<>();
 
@@ -79,42 +89,56 @@ public final class MemoryStorage implements RowTable.Source, PackStore {
         return (RowTable<V>) tables.computeIfAbsent(name, _ -> new MemoryTable<V>(new ConcurrentHashMap<>()));
     }
 
-    private Map<Bytes32, PackChunk> of(Bytes32 zone) {
+    private Optional<Pack> find(Bytes32 zone, Bytes32 pack) {
+        return Optional.ofNullable(of(zone).get(pack));
+    }
+
+    private Map<Bytes32, Pack> of(Bytes32 zone) {
         return packs.computeIfAbsent(zone, _ -> new ConcurrentHashMap<>());
     }
 
     @Override
     public boolean has(Bytes32 zone, Bytes32 pack) {
-        return of(zone).containsKey(pack);
+        return find(zone, pack).filter(Pack::isComplete).isPresent();
     }
 
     @Override
     public int storedChunks(Bytes32 zone, Bytes32 pack) {
-        return has(zone, pack) ? 1 : 0;
+        return find(zone, pack).map(it -> it.chunks().size()).orElse(0);
     }
 
     @Override
     public Optional<PackChunk> read(Bytes32 zone, ChunkId id) {
-        return Optional.ofNullable(of(zone).get(id.pack()));
+        return find(zone, id.pack())
+                .filter(it -> it.isComplete() && id.index() < it.length())
+                .map(it -> it.chunks().get(id.index()));
     }
 
     @Override
     public void append(Bytes32 zone, ChunkId id, PackChunk chunk, int packChunks) {
-        of(zone).put(id.pack(), chunk);
+        if (id.index() == storedChunks(zone, id.pack()) && id.index() < packChunks) {
+            of(zone).computeIfAbsent(id.pack(), _ -> new Pack(new ArrayList<>(), packChunks))
+                    .chunks()
+                    .add(chunk);
+        }
     }
 
     @Override
     public Draft newDraft(Bytes32 zone) {
-        ByteBuffer chunk = ByteBuffer.allocate(PackChunk.BYTES).position(PackChunk.PROOF_BYTES);
+        List<ByteBuffer> drafted = new ArrayList<>();
         return new Draft() {
             @Override
             public void append(byte[] content) {
-                chunk.put(content);
+                drafted.add(ByteBuffer.allocate(PackChunk.BYTES).put(PackChunk.PROOF_BYTES, content));
             }
 
             @Override
             public void commit(Bytes32 pack, IntFunction<byte[]> proofs) {
-                of(zone).put(pack, new PackChunk(chunk.put(0, proofs.apply(0)).array()));
+                List<PackChunk> chunks = IntStream.range(0, drafted.size())
+                        .mapToObj(i -> new PackChunk(
+                                drafted.get(i).put(0, proofs.apply(i)).array()))
+                        .toList();
+                of(zone).put(pack, new Pack(chunks, chunks.size()));
             }
 
             @Override
@@ -134,7 +158,11 @@ public final class MemoryStorage implements RowTable.Source, PackStore {
 
     @Override
     public long usedBytes() {
-        return packs.values().stream().mapToLong(Map::size).sum() * PackChunk.BYTES;
+        return packs.values().stream()
+                        .flatMap(it -> it.values().stream())
+                        .mapToLong(it -> it.chunks().size())
+                        .sum()
+                * PackChunk.BYTES;
     }
 
     @Override

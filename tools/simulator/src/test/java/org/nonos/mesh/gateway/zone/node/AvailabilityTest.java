@@ -5,19 +5,21 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.simulator.mesh.MemoryStorage;
 
 /**
  * Ninety days without the owner, in hourly steps. Directories and mirrors are home machines: online 70 % of the time, absent for 8
  * hours on average, and replaced by an empty newcomer after 120 days on average.
  */
+@Tag("slow")
 class AvailabilityTest {
     private static final int ZONES = Integer.getInteger("zone.count", 12);
     private static final int MACHINES = 4 * ZONES;
@@ -53,49 +55,47 @@ class AvailabilityTest {
     private static Outcome simulate(boolean repair) {
         ZoneLimits limits = new ZoneLimits(1L << 30, 4_096, 32, 64, repair);
         Random churn = new Random(SEED);
-        try (VirtualMesh mesh = new VirtualMesh(Optional.empty(), SEED)) {
-            List<VirtualNode> machines = Stream.generate(() -> mesh.add(limits))
-                    .limit(MACHINES)
-                    .collect(Collectors.toCollection(ArrayList::new));
-            machines.forEach(it -> it.online = churn.nextDouble() < ONLINE);
-            VirtualNode owner = mesh.add();
-            List<String> links = IntStream.range(0, ZONES)
-                    .mapToObj(i -> owner.share("zone" + i, mesh.bytes(100)))
-                    .toList();
-            mesh.nodes.remove(owner.id);
-            mesh.advance(Intervals.MINUTE);
-            List<List<VirtualNode>> placed = links.stream()
-                    .map(link -> machines.stream().filter(it -> it.holds(link)).toList())
-                    .toList();
-            assertThat(placed.stream().map(List::size)).as("placed copies").containsOnly(COPIES);
-            List<Long> survivors = new ArrayList<>();
+        VirtualMesh mesh = new VirtualMesh(MemoryStorage::create, SEED);
+        List<VirtualNode> machines = Stream.generate(() -> mesh.add(limits))
+                .limit(MACHINES)
+                .collect(Collectors.toCollection(ArrayList::new));
+        machines.forEach(it -> it.online = churn.nextDouble() < ONLINE);
+        VirtualNode owner = mesh.add();
+        List<String> links = IntStream.range(0, ZONES)
+                .mapToObj(i -> owner.share("zone" + i, mesh.bytes(100)))
+                .toList();
+        mesh.nodes.remove(owner.id);
+        mesh.advance(Intervals.MINUTE);
+        List<List<VirtualNode>> placed = links.stream()
+                .map(link -> machines.stream().filter(it -> it.holds(link)).toList())
+                .toList();
+        assertThat(placed.stream().map(List::size)).as("placed copies").containsOnly(COPIES);
+        List<Long> survivors = new ArrayList<>();
 
-            long readable = 0;
-            List<Long> copies = new ArrayList<>();
-            for (int hour = 1; hour < 90 * 24; hour++) {
-                machines.replaceAll(it -> {
-                    it.online ^= churn.nextDouble() < RETURNS_PER_HOUR * (it.online ? (1 - ONLINE) / ONLINE : 1);
-                    return churn.nextDouble() < DIES_PER_HOUR && mesh.nodes.remove(it.id) != null
-                            ? mesh.add(limits)
-                            : it;
-                });
-                mesh.advance(Intervals.HOUR);
-                if (hour >= 80 * 24) {
-                    // Not listed in the mesh, and without any memory: a first-time reader.
-                    owner.restart();
-                    links.forEach(link -> copies.add(
-                            machines.stream().filter(it -> it.holds(link)).count()));
-                    placed.forEach(first -> survivors.add(
-                            first.stream().filter(machines::contains).count()));
-                    readable +=
-                            links.stream().filter(link -> canRead(owner, link)).count();
-                }
+        long startMillis = mesh.nowMillis();
+        long readable = 0;
+        List<Long> copies = new ArrayList<>();
+        for (int hour = 1; hour < 90 * 24; hour++) {
+            machines.replaceAll(it -> {
+                it.online ^= churn.nextDouble() < RETURNS_PER_HOUR * (it.online ? (1 - ONLINE) / ONLINE : 1);
+                return churn.nextDouble() < DIES_PER_HOUR && mesh.nodes.remove(it.id) != null ? mesh.add(limits) : it;
+            });
+            // Reads that fail use up some of the hour.
+            mesh.advance(startMillis + hour * Intervals.HOUR - mesh.nowMillis());
+            if (hour >= 80 * 24) {
+                // Not listed in the mesh, and without any memory: a first-time reader.
+                owner.restart();
+                links.forEach(link -> copies.add(
+                        machines.stream().filter(it -> it.holds(link)).count()));
+                placed.forEach(first ->
+                        survivors.add(first.stream().filter(machines::contains).count()));
+                readable += links.stream().filter(link -> canRead(owner, link)).count();
             }
-            System.out.printf(
-                    "seed %d, repair %b: %d of %d reads succeed, with %.1f copies on average%n",
-                    SEED, repair, readable, copies.size(), mean(copies));
-            return new Outcome((double) readable / copies.size(), copies, survivors, deviation(placed));
         }
+        System.out.printf(
+                "seed %d, repair %b: %d of %d reads succeed, with %.1f copies on average%n",
+                SEED, repair, readable, copies.size(), mean(copies));
+        return new Outcome((double) readable / copies.size(), copies, survivors, deviation(placed));
     }
 
     /** Zones are not independent: a machine takes all its copies with it. */

@@ -1,0 +1,87 @@
+package org.nonos.mesh.gateway.zone.remote;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
+
+/** The chunks that a fetch still lacks, in the order in which legs ask for them. */
+final class WantedChunks {
+    /** After so long an idle leg asks for a late chunk too. */
+    private static final long HEDGE_MILLIS = 2 * Intervals.SECOND;
+
+    /** Shared by all who want the chunk at the same time. */
+    static final class Wanted {
+        final ChunkId id;
+        private final List<ChunkRequest> requests = new ArrayList<>();
+        private int legs;
+        private long askedAtMillis;
+
+        private Wanted(ChunkId id) {
+            this.id = id;
+        }
+
+        void legLost() {
+            legs--;
+        }
+
+        private long dueMillis() {
+            return legs == 0 ? Long.MIN_VALUE : askedAtMillis + HEDGE_MILLIS;
+        }
+    }
+
+    private final SequencedMap<ChunkId, Wanted> chunks = new LinkedHashMap<>();
+
+    void add(ChunkRequest request) {
+        chunks.computeIfAbsent(request.id(), Wanted::new).requests.add(request);
+    }
+
+    void cancel(ChunkRequest request) {
+        Wanted chunk = chunks.get(request.id());
+        if (chunk != null && chunk.requests.remove(request) && chunk.requests.isEmpty()) {
+            chunks.remove(chunk.id);
+        }
+    }
+
+    /** Puts the chunk first unless a leg has asked for it. False if the request has ended. */
+    boolean prioritise(ChunkRequest request) {
+        Wanted chunk = chunks.get(request.id());
+        if (chunk == null || !chunk.requests.contains(request)) {
+            return false;
+        }
+        if (chunk.legs == 0) {
+            chunks.putFirst(chunk.id, chunk);
+        }
+        return true;
+    }
+
+    /** Gives a leg chunks that no other has asked for; with {@code hedge}, also late ones. */
+    List<Wanted> assign(int max, boolean hedge, long nowMillis) {
+        List<Wanted> batch = chunks.values().stream()
+                .filter(it -> it.legs == 0 || (hedge && it.dueMillis() <= nowMillis))
+                .limit(max)
+                .toList();
+        for (Wanted chunk : batch) {
+            chunk.legs++;
+            chunk.askedAtMillis = nowMillis;
+        }
+        return batch;
+    }
+
+    /** Returns the requests that the chunk's arrival ends. */
+    List<ChunkRequest> arrived(ChunkId id) {
+        Wanted chunk = chunks.remove(id);
+        return chunk == null ? List.of() : chunk.requests;
+    }
+
+    /** From when an idle leg would find work; {@link Long#MAX_VALUE} if nothing is wanted. */
+    long dueMillis() {
+        return chunks.values().stream().mapToLong(Wanted::dueMillis).min().orElse(Long.MAX_VALUE);
+    }
+
+    int size() {
+        return chunks.size();
+    }
+}

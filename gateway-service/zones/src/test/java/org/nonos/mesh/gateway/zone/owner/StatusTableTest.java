@@ -1,0 +1,37 @@
+package org.nonos.mesh.gateway.zone.owner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.gateway.zone.InlineExecutor;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.simulation.VirtualTime;
+
+class StatusTableTest {
+    private static final Bytes32 ZONE = Bytes32.ZERO;
+    private static final ZoneStatus MIRRORED = new ZoneStatus(ZoneStatus.State.MIRRORED, 6, 0, 0, List.of(), false);
+
+    private final VirtualTime time = new VirtualTime();
+    private final StatusTable table = new StatusTable(new InlineExecutor(time));
+
+    @Test
+    void onlyThePlacingOfTheLastChangeEndsTheWait() {
+        StatusTable.Change replaced = table.current(ZONE);
+        table.begin(ZONE, ZoneStatus.placing(0, 0));
+        time.afterMillis(
+                10, () -> assertThat(table.report(ZONE, replaced, MIRRORED)).isFalse());
+        time.afterMillis(20, () -> table.report(ZONE, table.current(ZONE), ZoneStatus.placing(1, 2)));
+        time.afterMillis(30, () -> table.report(ZONE, table.current(ZONE), MIRRORED));
+        table.awaitPlaced(ZONE);
+        assertThat(time.nowMillis()).isEqualTo(30);
+    }
+
+    @Test
+    void nobodyWaitsForARemovedZone() {
+        table.begin(ZONE, ZoneStatus.placing(0, 0));
+        time.afterMillis(10, () -> table.remove(ZONE));
+        table.awaitPlaced(ZONE);
+        assertThat(time.nowMillis()).isEqualTo(10);
+    }
+}
