@@ -1,7 +1,6 @@
 package org.nonos.mesh.benchmarks.onion;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.nonos.mesh.benchmarks.Jars;
 import org.nonos.mesh.benchmarks.ProcessFigures;
 
 /**
@@ -29,8 +29,6 @@ final class TorNetwork implements OnionNetwork {
     private static final int MAX_ATTEMPTS = 5;
     private static final int AUTHORITIES = 3;
     private static final int RELAYS = 8;
-    private static final int OR_PORT = 15_000;
-    private static final int DIRECTORY_PORT = 17_000;
     private static final int CONTROL_PORT = 19_051;
     private static final int SOCKS_PORT = 19_050;
     private static final long START_SECONDS = 240;
@@ -85,14 +83,15 @@ final class TorNetwork implements OnionNetwork {
     }
 
     private void start() throws IOException, InterruptedException {
-        List<String> directory = new ArrayList<>();
-        for (int number = 1; number <= AUTHORITIES; number++) {
-            directory.add(makeAuthority(number));
-        }
         for (int number = 1; number <= AUTHORITIES + RELAYS; number++) {
-            run(number, directory);
+            String role = number <= AUTHORITIES ? "authority" : "relay";
+            if (launch(role, number, List.of(address(number))).waitFor() != 0) {
+                throw new IOException("cannot make " + name(number) + ": " + Files.readString(log(number)));
+            }
         }
-        run(0, directory);
+        for (int number = 0; number <= AUTHORITIES + RELAYS; number++) {
+            processes.put(name(number), launch("run", number, torrc(number)));
+        }
         await();
     }
 
@@ -104,75 +103,14 @@ final class TorNetwork implements OnionNetwork {
         return "127.0.0." + (40 + number);
     }
 
-    /** Makes an authority's keys and answers the line by which the others know it. */
-    private String makeAuthority(int number) throws IOException, InterruptedException {
-        Path folder = folder(number);
-        Path keys = privateFolder(folder.resolve("keys"));
-        Path certificate = keys.resolve("authority_certificate");
-        String where = address(number) + ":" + DIRECTORY_PORT;
-        run(
-                "benchmark\n",
-                "tor-gencert",
-                "--create-identity-key",
-                "-m",
-                "12",
-                "-a",
-                where,
-                "--passphrase-fd",
-                "0",
-                "-i",
-                keys.resolve("authority_identity_key").toString(),
-                "-s",
-                keys.resolve("authority_signing_key").toString(),
-                "-c",
-                certificate.toString());
-        String identity = Files.readAllLines(certificate).stream()
-                .filter(line -> line.startsWith("fingerprint "))
-                .map(line -> line.substring("fingerprint ".length()).strip())
-                .findFirst()
-                .orElseThrow();
-        String listed = run(
-                "",
-                "tor",
-                "--list-fingerprint",
-                "--quiet",
-                "--defaults-torrc",
-                emptyFile().toString(),
-                "-f",
-                emptyFile().toString(),
-                "--DataDirectory",
-                folder.toString(),
-                "--Nickname",
-                name(number),
-                "--ORPort",
-                address(number) + ":" + OR_PORT,
-                "--Address",
-                address(number),
-                "--DirAuthority",
-                "none 127.0.0.1:1 " + "f".repeat(40));
-        String fingerprint =
-                listed.strip().substring(listed.strip().indexOf(' ')).replace(" ", "");
-        return "DirAuthority %s orport=%d no-v2 v3ident=%s %s %s"
-                .formatted(name(number), OR_PORT, identity, where, fingerprint);
-    }
-
-    private void run(int number, List<String> directory) throws IOException {
+    private List<String> torrc(int number) {
         String address = address(number);
         List<String> lines = new ArrayList<>(List.of(
-                "TestingTorNetwork 1",
-                "AssumeReachable 1",
-                "AddressDisableIPv6 1",
-                "EnforceDistinctSubnets 0",
                 "PathsNeededToBuildCircuits 0.67",
                 "LearnCircuitBuildTimeout 0",
-                "ShutdownWaitLength 0",
                 "CookieAuthentication 1",
-                "Log notice stdout",
-                "Nickname " + name(number),
-                "DataDirectory " + folder(number),
                 "ControlPort " + address + ":" + CONTROL_PORT));
         lines.addAll(options);
-        lines.addAll(directory);
         if (number == 0) {
             lines.addAll(List.of(
                     "ClientOnly 1",
@@ -182,40 +120,26 @@ final class TorNetwork implements OnionNetwork {
                     "MaxCircuitDirtiness 7200",
                     "SocksPort " + address + ":" + SOCKS_PORT));
         } else {
-            lines.addAll(List.of(
-                    "SocksPort 0",
-                    "ORPort " + address + ":" + OR_PORT,
-                    "Address " + address,
-                    "OutboundBindAddress " + address,
-                    "ExitRelay 1",
-                    "ExitPolicyRejectPrivate 0",
-                    "ExitPolicy accept *:*"));
+            lines.addAll(List.of("ExitRelay 1", "ExitPolicyRejectPrivate 0", "ExitPolicy accept *:*"));
         }
         if (number >= 1 && number <= AUTHORITIES) {
-            lines.addAll(List.of(
-                    "ContactInfo benchmark@localhost",
-                    "DirPort " + address + ":" + DIRECTORY_PORT,
-                    "AuthoritativeDirectory 1",
-                    "V3AuthoritativeDirectory 1",
-                    "TestingV3AuthInitialVotingInterval 20",
-                    "TestingV3AuthInitialVoteDelay 4",
-                    "TestingV3AuthInitialDistDelay 4",
-                    "V3AuthVotingInterval 60",
-                    "V3AuthVoteDelay 5",
-                    "V3AuthDistDelay 5",
-                    "TestingAuthDirTimeToLearnReachability 0",
-                    "TestingDirAuthVoteExit *",
-                    "TestingDirAuthVoteGuard *",
-                    "ConsensusParams cc_alg=2"));
+            lines.addAll(List.of("TestingDirAuthVoteExit *", "ConsensusParams cc_alg=2"));
         }
-        Path torrc = folder(number).resolve("torrc");
-        Files.write(torrc, lines);
-        processes.put(
-                name(number),
-                new ProcessBuilder("tor", "--defaults-torrc", emptyFile().toString(), "-f", torrc.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder(number).resolve("log").toFile())
-                        .start());
+        return lines;
+    }
+
+    private Process launch(String action, int number, List<String> arguments) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of(Jars.privateTor().toString(), home.toString(), action, name(number)));
+        command.addAll(arguments);
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log(number).toFile())
+                .start();
+    }
+
+    private Path log(int number) {
+        return home.resolve(name(number) + ".log");
     }
 
     private void await() throws IOException, InterruptedException {
@@ -345,32 +269,8 @@ final class TorNetwork implements OnionNetwork {
         return ProcessFigures.cpuSeconds(process.pid());
     }
 
-    private Path folder(int number) throws IOException {
-        return privateFolder(home.resolve(name(number)));
-    }
-
-    private static Path privateFolder(Path folder) throws IOException {
-        return Files.createDirectories(
-                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    }
-
-    private Path emptyFile() throws IOException {
-        Path file = home.resolve("empty");
-        return Files.exists(file) ? file : Files.createFile(file);
-    }
-
-    private static String run(String input, String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try (OutputStream stdin = process.getOutputStream()) {
-            stdin.write(input.getBytes(StandardCharsets.US_ASCII));
-        }
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-        if (process.waitFor() != 0) {
-            throw new IOException(command[0] + " ended with " + process.exitValue());
-        }
-        return output;
+    private Path folder(int number) {
+        return home.resolve(name(number));
     }
 
     @Override
