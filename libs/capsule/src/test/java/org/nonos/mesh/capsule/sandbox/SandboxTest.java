@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -66,6 +67,16 @@ class SandboxTest {
                             .isInstanceOfSatisfying(
                                     SandboxMessage.Ended.class,
                                     ended -> assertThat(ended.trap()).contains("stack")));
+        }
+    }
+
+    @Test
+    void aConfinedRunnerOpensAZip(@TempDir Path scratch) throws Exception {
+        byte[] zip = TestModules.zip(Map.of("index.html", new byte[200_000]));
+        try (Sandbox sandbox = new Sandbox(new ChildProcesses(scratch).start())) {
+            assertThat(sandbox.open(zip.length, runner -> runner.write(zip), PATIENCE)
+                            .join())
+                    .isInstanceOf(SandboxMessage.Opened.class);
         }
     }
 

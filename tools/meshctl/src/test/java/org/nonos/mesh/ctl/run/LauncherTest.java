@@ -121,6 +121,11 @@ class LauncherTest {
     }
 
     @Test
+    void helpWithACommandIsThatCommandsHelp() throws Exception {
+        assertThat(run(Map.of(), "help", "mirror", "use")).endsWith("mirror", "use", "--help");
+    }
+
+    @Test
     void aNewVerbNeedsNoEditOfTheLauncher() throws Exception {
         assertThat(run(Map.of(), "new-verb")).endsWith("new-verb");
     }
