@@ -1,25 +1,23 @@
 package org.nonos.mesh.onion;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Assumptions;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Vectors that others published: read beside the repository, and skipped with a message where they are not. */
+/** Vectors that others published: read from the folder that CONTRIBUTING.md describes, and skipped if none is named. */
 public final class PublishedVectors {
 
-    private static final Path FOLDER = Path.of("../../../shared/vectors");
+    private static final String FOLDER =
+            System.getProperty("published.vectors", System.getenv().getOrDefault("PUBLISHED_VECTORS", ""));
 
     private PublishedVectors() {}
 
     public static JsonNode read(String name) {
-        Path file = FOLDER.resolve(name);
-        Assumptions.assumeTrue(
-                Files.isRegularFile(file),
-                () -> "skipped: the published vectors " + name + " are not beside the repository");
-        return new JsonMapper().readTree(file);
+        Assumptions.assumeFalse(FOLDER.isEmpty(), "skipped: neither published.vectors nor PUBLISHED_VECTORS is set");
+        // A relative name starts at the top of the repository, not in this module.
+        return new JsonMapper().readTree(Path.of("../..").resolve(FOLDER).resolve(name));
     }
 
     public static byte[] hex(JsonNode node) {
