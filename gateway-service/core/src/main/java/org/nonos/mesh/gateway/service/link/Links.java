@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.link;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -105,6 +106,11 @@ public final class Links implements AutoCloseable {
                         ProbeBudget.GAP_MILLIS,
                         ProbeBudget.GAP_MILLIS,
                         TimeUnit.MILLISECONDS);
+    }
+
+    /** For tests in virtual time: takes a channel as if the listener had admitted it. */
+    void accept(Channel channel, Runnable release) {
+        sockets.assemble(channel, release, new LinkHandler(node, table, dialer, Opening.ACCEPTED));
     }
 
     /** The port that the listener has. */

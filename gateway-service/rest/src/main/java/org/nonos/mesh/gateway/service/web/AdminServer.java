@@ -49,7 +49,7 @@ public final class AdminServer implements WebServerFactoryCustomizer<NettyReacti
     }
 
     /** Closes a connection whose next request does not get as far as the end of its headers in time. */
-    private static final class HeaderTimeout extends ChannelDuplexHandler {
+    static final class HeaderTimeout extends ChannelDuplexHandler {
 
         private final Duration timeout;
         private @Nullable Future<?> closing;
