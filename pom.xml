@@ -105,15 +105,20 @@
     <!-- For the JVMs of tests. GHASH is inside the JDK; the runnable jars open it in their manifests. -->
     <mesh.jvm.flags>"@${maven.multiModuleProjectDirectory}/docker/access-options" --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED</mesh.jvm.flags>
     <argLine/>
-    <!-- Tests that need containers or network namespaces; the profile "containers" runs them too. -->
-    <mesh.excluded-tags>containers</mesh.excluded-tags>
+    <!-- The tiers of CONTRIBUTING.md: the tags that unit tests leave out, and a JUnit tag expression for acceptance tests. -->
+    <mesh.test.excluded-tags>slow</mesh.test.excluded-tags>
+    <mesh.it.tags>main-job</mesh.it.tags>
+    <it.prepare>false</it.prepare>
     <mesh.error-prone.checks>-Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EffectivelyPrivate:OFF</mesh.error-prone.checks>
     <!-- Unit tests are compiled as a node is: C2 alone uses the CPU's AES and SHA instructions, and these options keep it cheap. -->
-    <mesh.test.jit>-XX:+UnlockDiagnosticVMOptions "@${maven.multiModuleProjectDirectory}/docker/compiler-options"</mesh.test.jit>
+    <mesh.node.jit>-XX:+UnlockDiagnosticVMOptions "@${maven.multiModuleProjectDirectory}/docker/compiler-options"</mesh.node.jit>
+    <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
     <mesh.test-jar.phase>package</mesh.test-jar.phase>
     <!-- Looked for in the toolchain. -->
     <mesh.java>java</mesh.java>
     <mesh.prepare-beans.phase>package</mesh.prepare-beans.phase>
+    <!-- Only images and benchmarks start the six services' jars, so a build for the other tests saves their Spring AOT. -->
+    <mesh.prepare-beans.skip>true</mesh.prepare-beans.skip>
     <!-- Coverage reports slow the tests down; -Djacoco.skip=false makes them. -->
     <jacoco.skip>true</jacoco.skip>
   </properties>
@@ -459,6 +464,7 @@
                 <goal>exec</goal>
               </goals>
               <configuration>
+                <skip>${mesh.prepare-beans.skip}</skip>
                 <executable>${mesh.java}</executable>
                 <arguments>
                   <argument>@${project.basedir}/../docker/access-options</argument>
@@ -543,6 +549,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>@{argLine} ${mesh.jvm.flags} -XX:+UseSerialGC ${mesh.test.jit} -Xmx1g</argLine>
+          <excludedGroups>${mesh.test.excluded-tags}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <!-- A test that hangs ends as a failure that names it, with a thread dump. -->
           <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
@@ -555,7 +562,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${mesh.jvm.flags} -XX:+UseSerialGC -Xmx1g</argLine>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${mesh.it.timeout.seconds}</forkedProcessTimeoutInSeconds>
           <properties>
@@ -732,9 +738,51 @@
       </build>
     </profile>
     <profile>
+      <!-- A unit test that is asked for by name runs whatever its tag. -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <mesh.test.excluded-tags>nothing</mesh.test.excluded-tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Every test that runs on loopback. -->
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <mesh.test.excluded-tags>nothing</mesh.test.excluded-tags>
+        <mesh.it.tags>!containers</mesh.it.tags>
+        <it.prepare>true</it.prepare>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Every test, also those that need containers or network namespaces. -->
       <id>containers</id>
       <properties>
-        <mesh.excluded-tags>nothing</mesh.excluded-tags>
+        <mesh.test.excluded-tags>nothing</mesh.test.excluded-tags>
+        <mesh.it.tags>any() | none()</mesh.it.tags>
+        <it.prepare>true</it.prepare>
+        <mesh.prepare-beans.skip>false</mesh.prepare-beans.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- "mvn -DskipTests package" makes the jars for the images. -->
+      <id>service-jars</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <mesh.prepare-beans.skip>false</mesh.prepare-beans.skip>
       </properties>
     </profile>
     <profile>

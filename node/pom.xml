@@ -12,6 +12,10 @@
   <artifactId>mesh-node</artifactId>
   <name>Node: all six layers in one JVM</name>
 
+  <properties>
+    <mesh.prepare-beans.skip>false</mesh.prepare-beans.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

@@ -13,7 +13,7 @@
   <name>Architecture and acceptance tests</name>
 
   <properties>
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
+    <mesh.test.jit>-XX:TieredStopAtLevel=1</mesh.test.jit>
   </properties>
 
   <dependencies>
@@ -88,12 +88,14 @@
 
   <build>
     <plugins>
-      <!-- Tests named *IT start whole nodes from the jars that the package phase has made. -->
+      <!-- Tests named *IT start whole nodes, in their own JVM or from the jars that the package phase has made. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <excludedGroups>${mesh.excluded-tags}</excludedGroups>
+          <groups>${mesh.it.tags}</groups>
+          <!-- A dozen nodes share this JVM. Each would otherwise have its own heap, and its own carriers for virtual threads. -->
+          <argLine>@{argLine} ${mesh.jvm.flags} ${mesh.node.jit} -XX:+UseParallelGC -Xms1g -Xmx3g -Djdk.virtualThreadScheduler.parallelism=16</argLine>
           <!-- Reports name a script's scenarios instead of numbering them. -->
           <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
             <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
@@ -106,6 +108,7 @@
             <junit.jupiter.execution.parallel.config.fixed.parallelism>64</junit.jupiter.execution.parallel.config.fixed.parallelism>
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
             <junit.jupiter.extensions.autodetection.include>org.nonos.*</junit.jupiter.extensions.autodetection.include>
+            <it.prepare>${it.prepare}</it.prepare>
             <mesh.node-jar>${project.basedir}/../node/target/mesh-node-${project.version}-exec.jar</mesh.node-jar>
           </systemPropertyVariables>
           <environmentVariables>

@@ -79,7 +79,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>without-c2</excludedGroups>
+              <excludedGroups>without-c2,${mesh.test.excluded-tags}</excludedGroups>
             </configuration>
           </execution>
           <execution>

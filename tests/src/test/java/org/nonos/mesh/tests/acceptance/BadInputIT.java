@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.peer.PeerApi;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.protocol.discovery.Beacon;
 import org.nonos.mesh.protocol.discovery.NeighbourDigest;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
@@ -39,9 +39,13 @@ class BadInputIT {
 
     private static final long SEED = new Random().nextLong();
     private static final long MAX_GROWTH_BYTES = 24L << 20;
+    private static final Duration COUNTED_WITHIN = Duration.ofSeconds(15);
+
+    /** HandshakeTimeoutTest and HeaderTimeoutTest have the exact deadlines, here 2 and 15 s. */
+    private static final Duration CLOSED_WITHIN = Duration.ofSeconds(40);
 
     private static TestMesh mesh;
-    private static DemoNode node;
+    private static TestNode node;
     private static Figures figures;
     private static RawHttp http;
     private static long heapAtStart;
@@ -51,17 +55,20 @@ class BadInputIT {
     @BeforeAll
     static void start() throws IOException {
         System.out.println("bad input seed " + SEED);
-        mesh = TestMesh.start(1, number -> List.of("--mesh.gateway.limits.handshake-timeout-millis=2000"));
+        mesh = TestMesh.of(1)
+                .allProcesses()
+                .settings("--mesh.gateway.limits.handshake-timeout-millis=2000")
+                .start();
         node = mesh.node(1);
         http = new RawHttp(node);
-        figures = new Figures(node);
-        heapAtStart = figures.liveHeapBytes();
+        figures = new Figures(node.client());
+        heapAtStart = figures.liveHeapBytes(node.process().pid());
     }
 
     @AfterAll
     static void stop() throws IOException {
         if (mesh != null) {
-            String log = TestMesh.log(node);
+            String log = node.process().log();
             mesh.close();
             assertThat(log).doesNotContain("\tat ");
         }
@@ -86,7 +93,7 @@ class BadInputIT {
             }
             sendAndLeave(garbage);
         }
-        await("counted").atMost(TestMesh.LIMIT).until(() -> figures.refused("gateway") >= before + 20);
+        await("counted").atMost(COUNTED_WITHIN).until(() -> figures.refused("gateway") >= before + 20);
     }
 
     @Test
@@ -105,8 +112,8 @@ class BadInputIT {
         // Unlike isReady, this allows a busy machine more than two seconds.
         assertThat(http.raw("GET /readyz HTTP/1.1\r\nHost: 127.0.0.1\r\n").status())
                 .isEqualTo(200);
+        long deadline = System.nanoTime() + CLOSED_WITHIN.toNanos();
         aRequestThatDripsIsTimedOut();
-        long deadline = System.nanoTime() + TestMesh.LIMIT.toNanos();
         for (Socket socket : silent) {
             socket.setSoTimeout((int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));
             assertThat(isClosedByTheNode(socket))
@@ -124,7 +131,7 @@ class BadInputIT {
                     ("GET /api/v1/status HTTP/1.1\r\nHost: 127.0.0.1\r\nX-Slow: ").getBytes(StandardCharsets.US_ASCII);
             socket.getOutputStream().write(head);
             boolean closed = false;
-            while (!closed && System.nanoTime() - begun < TestMesh.LIMIT.toNanos()) {
+            while (!closed && System.nanoTime() - begun < CLOSED_WITHIN.toNanos()) {
                 TimeUnit.MILLISECONDS.sleep(500);
                 try {
                     socket.getOutputStream().write('x');
@@ -253,13 +260,13 @@ class BadInputIT {
             TimeUnit.MILLISECONDS.sleep(20);
         }
         await("counted")
-                .atMost(TestMesh.LIMIT)
+                .atMost(COUNTED_WITHIN)
                 .until(() -> figures.refused("discovery") + figures.refused("gateway") >= before + 40);
         assertThat(node.client().list(PeerApi.list()).toList()).isEmpty();
 
         sendDatagram(good);
         await("a true beacon is heard")
-                .atMost(TestMesh.LIMIT)
+                .atMost(COUNTED_WITHIN)
                 .until(() -> node.client().list(PeerApi.list()).toList().size() == 1);
     }
 
@@ -275,14 +282,14 @@ class BadInputIT {
             }
         }
         await("counted")
-                .atMost(TestMesh.LIMIT)
+                .atMost(COUNTED_WITHIN)
                 .until(() -> figures.refused("discovery") + figures.refused("gateway") >= before + 1_000);
     }
 
     @Test
     @Order(9)
     void afterAllOfItMemoryHasNotGrown() throws IOException {
-        assertThat(figures.liveHeapBytes() - heapAtStart)
+        assertThat(figures.liveHeapBytes(node.process().pid()) - heapAtStart)
                 .as("growth of the live heap")
                 .isLessThan(MAX_GROWTH_BYTES);
         assertThat(figures.value("mesh_gateway_connections"))

@@ -6,13 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -46,7 +44,6 @@ final class Browser implements AutoCloseable {
     // The driver hands out each log entry once.
     private final List<String> requested = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();
-    private final Set<String> busyUrls = new HashSet<>();
 
     private Browser(ChromeDriver driver) {
         this.driver = driver;
@@ -224,13 +221,10 @@ final class Browser implements AutoCloseable {
         return List.copyOf(requested);
     }
 
-    /** Script errors, refused resources and the like; but not a 503 with Retry-After, which a healthy node sends on a busy machine. */
+    /** Script errors, refused resources and the like. */
     List<String> complaints() {
         driver.manage().logs().get(LogType.BROWSER).forEach(entry -> complaints.add(entry.getMessage()));
-        readNetworkLog();
-        return complaints.stream()
-                .filter(text -> !(text.contains("status of 503") && busyUrls.contains(text.split(" ")[0])))
-                .toList();
+        return List.copyOf(complaints);
     }
 
     private void readNetworkLog() {
@@ -238,9 +232,6 @@ final class Browser implements AutoCloseable {
             JsonNode event = JSON.readTree(entry.getMessage()).required("message");
             if (event.required("method").asString().equals("Network.requestWillBeSent")) {
                 requested.add(event.requiredAt("/params/request/url").asString());
-            } else if (event.at("/params/response/headers").propertyNames().stream()
-                    .anyMatch("Retry-After"::equalsIgnoreCase)) {
-                busyUrls.add(event.requiredAt("/params/response/url").asString());
             }
         }
     }

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.PublishedJson;
-import org.nonos.mesh.ctl.demo.DemoNode;
 
 /** Ranges of a public capsule over REST, on two real nodes. */
 class CapsuleRangesIT {
@@ -23,10 +22,10 @@ class CapsuleRangesIT {
     void aRangeIsReadWithoutHoldingTheCapsule() throws Exception {
         byte[] content = new byte[5_000_000];
         new Random(1).nextBytes(content);
-        try (TestMesh nodes = TestMesh.start(2)) {
+        try (TestMesh nodes = TestMesh.of(2).start()) {
             nodes.awaitLinked();
-            DemoNode holder = nodes.node(1);
-            DemoNode reader = nodes.node(2);
+            TestNode holder = nodes.node(1);
+            TestNode reader = nodes.node(2);
             PublishedJson published = TestMesh.publishCapsule(holder, content, "ranged");
             String id = published.capsule().capsuleId();
             String path = "capsules/" + id + "/content";
@@ -55,7 +54,7 @@ class CapsuleRangesIT {
     }
 
     /** Status, Content-Range and body. */
-    private static String get(DemoNode node, String tokenFile, String path, String range)
+    private static String get(TestNode node, String tokenFile, String path, String range)
             throws IOException, InterruptedException {
         String token = Files.readString(node.folder().resolve("gateway").resolve(tokenFile))
                 .strip();

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.admin.capsule.TransferJson;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.OnionAddress;
 import tools.jackson.databind.JsonNode;
@@ -22,14 +21,17 @@ import tools.jackson.databind.JsonNode;
 @Uses(Uses.Resource.SHARED_MESH)
 class CaptureIT {
 
+    /** The node whose log is read. */
+    static final int SERVER = 2;
+
     @TempDir
     Path folder;
 
     @Test
     void nothingOfAFetchIsInClearAndTheServerDoesNotLearnWhoAsked(TestMesh mesh) throws Exception {
         Capture.missing().ifPresent(why -> Assumptions.abort("The capture test is skipped: " + why + "."));
-        DemoNode server = mesh.node(2);
-        DemoNode fetcher = mesh.node(4);
+        TestNode server = mesh.node(SERVER);
+        TestNode fetcher = mesh.node(4);
         long seed = new Random().nextLong();
         System.out.println("capture seed " + seed);
         byte[] bytes = new byte[600_000];
@@ -42,7 +44,7 @@ class CaptureIT {
         PublishedJson published = TestMesh.publishCapsule(server, bytes, name);
         String id = published.capsule().capsuleId();
         mesh.awaitEverywhere(id, published.receipt().receiptId());
-        int logBefore = TestMesh.log(server).length();
+        int logBefore = server.process().log().length();
         TransferJson transfer = TestMesh.fetch(fetcher, id);
         Capture.Traffic traffic = capture.stop(mesh.linkPorts().getFirst());
 
@@ -50,7 +52,7 @@ class CaptureIT {
         assertThat(transfer.path()).hasSize(3);
         assertThat(TestMesh.content(fetcher, id)).isEqualTo(bytes);
         assertNothingInClear(mesh, traffic, control, bytes, name, id);
-        assertServerIsBlind(server, fetcher, id, TestMesh.log(server).substring(logBefore));
+        assertServerIsBlind(server, fetcher, id, server.process().log().substring(logBefore));
     }
 
     private static void assertNothingInClear(
@@ -74,7 +76,7 @@ class CaptureIT {
             assertThat(Needles.holds(id, hay)).as("id in hexadecimal digits").isFalse();
             assertThat(Needles.holds(HexFormat.of().parseHex(id), hay)).as("id").isFalse();
         }
-        for (DemoNode node : mesh.nodes()) {
+        for (TestNode node : mesh.nodes()) {
             String address = TestMesh.address(node);
             NodeId nodeId =
                     OnionAddress.parse(address).asOptional().orElseThrow().nodeId();
@@ -86,7 +88,7 @@ class CaptureIT {
     }
 
     /** Holders announce themselves to all by design; who asked whom and when must not show. */
-    private static void assertServerIsBlind(DemoNode server, DemoNode fetcher, String id, String logSince)
+    private static void assertServerIsBlind(TestNode server, TestNode fetcher, String id, String logSince)
             throws IOException {
         String asker = TestMesh.address(fetcher);
         String askerKey = HexFormat.of()

@@ -13,8 +13,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +24,7 @@ import org.nonos.mesh.admin.ceremony.NewCeremonyJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.admin.trust.TrustApi;
+import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.CeremonyDemo;
 import org.nonos.mesh.ctl.demo.DemoMesh;
 import org.nonos.mesh.ctl.demo.DemoNode;
@@ -40,10 +41,10 @@ class CeremonyIT {
     /** Following a ceremony costs each node half a CPU-minute, so only one does; CeremonyServiceTest has several. */
     @Test
     void aNodeMakesAKeyAndItsPeerVerifiesWithIt() throws IOException {
-        QuickStarts.prepare();
-        try (DemoMesh mesh = new DemoMesh(folder, 2, false, number -> CeremonyDemo.settings(DEPTH))) {
-            DemoNode maker = mesh.node(1);
-            DemoNode peer = mesh.node(2);
+        try (TestMesh mesh =
+                TestMesh.of(2).settings(_ -> CeremonyDemo.settings(DEPTH)).stopped()) {
+            TestNode maker = mesh.node(1);
+            TestNode peer = mesh.node(2);
             maker.start();
             soon("ready").until(maker::isReady);
             NewCeremonyJson plan = new NewCeremonyJson("receipt-" + DEPTH, List.of(TestMesh.address(maker)), null);
@@ -61,8 +62,8 @@ class CeremonyIT {
             Files.copy(maker.folder().resolve(key), peer.folder().resolve(key));
             peer.start();
             soon("ready").until(peer::isReady);
-            for (DemoNode node : mesh.nodes()) {
-                soon("the key in use").until(() -> new Figures(node).value("mesh_state_ceremony_keys") == 1);
+            for (TestNode node : mesh.nodes()) {
+                soon("the key in use").until(() -> new Figures(node.client()).value("mesh_state_ceremony_keys") == 1);
                 soon("a ring of both")
                         .until(() -> node.client().send(TrustApi.rings()).items().stream()
                                 .anyMatch(ring -> ring.chosen() && ring.members() == 2));
@@ -81,13 +82,12 @@ class CeremonyIT {
 
             assertThat(made.system()).isEqualTo(SYSTEM);
             assertThat(made.encoded()).contains(keyId);
-            soon("verified by both").untilAsserted(() -> assertAllVerified(mesh));
+            soon("verified by both")
+                    .untilAsserted(() -> assertAllVerified(mesh.nodes().stream().map(TestNode::client)));
         }
     }
 
-    /** Needs no container; the tag leaves its two CPU-minutes to CI. */
     @Test
-    @Tag("containers")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void threeNodesMakeAKeyAndProveWithIt() throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("capsule.txt"), "proved with a key of three\n");
@@ -98,16 +98,16 @@ class CeremonyIT {
 
             System.out.println(said.toString(StandardCharsets.UTF_8));
             assertThat(held).as("every step of the demo held").isTrue();
-            assertAllVerified(mesh);
+            assertAllVerified(mesh.nodes().stream().map(DemoNode::client));
         }
     }
 
-    private static void assertAllVerified(DemoMesh mesh) throws IOException {
-        for (DemoNode node : mesh.nodes()) {
+    private static void assertAllVerified(Stream<NodeClient> nodes) throws IOException {
+        for (NodeClient node : nodes.toList()) {
             Figures figures = new Figures(node);
             assertThat(figures.value("mesh_state_ceremony_keys")).isEqualTo(1);
             assertThat(figures.verified(SYSTEM)).isPositive();
-            assertThat(node.client().list(ReceiptApi.list()))
+            assertThat(node.list(ReceiptApi.list()))
                     .filteredOn(receipt -> receipt.system().equals(SYSTEM))
                     .isNotEmpty()
                     .allMatch(receipt -> receipt.prover().isEmpty());

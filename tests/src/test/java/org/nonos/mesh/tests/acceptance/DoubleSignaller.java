@@ -10,7 +10,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.nonos.mesh.admin.node.NodeApi;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.ProverKey;
@@ -44,12 +43,12 @@ final class DoubleSignaller {
     }
 
     /** @param workFolder an empty one, for copies of the keys: a running node has its own locked */
-    static DoubleSignaller as(DemoNode offender, List<DemoNode> nodes, Path workFolder) throws IOException {
+    static DoubleSignaller as(TestNode offender, List<TestNode> nodes, Path workFolder) throws IOException {
         RealmTag realm =
                 RealmTag.of(new Realm(offender.client().send(NodeApi.status()).realm()));
-        Map<DemoNode, ProverKey> keys = new HashMap<>();
+        Map<TestNode, ProverKey> keys = new HashMap<>();
         Map<PublicBytes, NodeId> owners = new HashMap<>();
-        for (DemoNode node : nodes) {
+        for (TestNode node : nodes) {
             try (IdentityCustody custody = custody(node, workFolder.resolve("node-" + node.number()))) {
                 ProverKey key = ProverKey.derive(custody.key().deriveSecret("proof-key"), realm);
                 keys.put(node, key);
@@ -62,7 +61,7 @@ final class DoubleSignaller {
         return new DoubleSignaller(keys.get(offender), ring, new Triptych(rings, TriptychLimits.DEFAULTS));
     }
 
-    private static IdentityCustody custody(DemoNode node, Path copy) throws IOException {
+    private static IdentityCustody custody(TestNode node, Path copy) throws IOException {
         Files.createDirectory(copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         for (String file : List.of(IdentityCustody.KEY_FILE, "passphrase")) {
             Files.copy(

@@ -11,7 +11,6 @@ import org.nonos.mesh.admin.fee.AccountJson;
 import org.nonos.mesh.admin.fee.BillJson;
 import org.nonos.mesh.admin.fee.FeeApi;
 import org.nonos.mesh.admin.fee.FeesJson;
-import org.nonos.mesh.ctl.demo.DemoNode;
 
 /** What nodes show of their accounts. */
 final class FeeBooks {
@@ -22,7 +21,7 @@ final class FeeBooks {
     private FeeBooks() {}
 
     /** Until the node's claims have fallen below its net earnings by its paid bills, each counted once, and by no others. */
-    static void awaitPaidBillsTakenOff(DemoNode creditor) {
+    static void awaitPaidBillsTakenOff(TestNode creditor) {
         soon("paid bills taken off the debt").untilAsserted(() -> {
             FeesJson fees = fees(creditor);
             long paid = fees.bills().stream()
@@ -53,25 +52,25 @@ final class FeeBooks {
         return fees.balance() + fees.total().spentOnProofs() - fees.total().proofs();
     }
 
-    static long spent(DemoNode node) {
+    static long spent(TestNode node) {
         return fees(node).total().spentOnCircuits();
     }
 
-    static AccountJson account(DemoNode at, String peer) {
+    static AccountJson account(TestNode at, String peer) {
         return fees(at).accounts().stream()
                 .filter(it -> it.peer().equals(peer))
                 .findFirst()
                 .orElse(new AccountJson(peer, 0, 0, 0, 0, 0, false));
     }
 
-    static BillJson bill(DemoNode at, String id) {
+    static BillJson bill(TestNode at, String id) {
         return fees(at).bills().stream()
                 .filter(it -> it.billId().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("node " + at.number() + " has no bill " + id));
     }
 
-    static FeesJson fees(DemoNode node) {
+    static FeesJson fees(TestNode node) {
         return node.client().send(FeeApi.statement());
     }
 

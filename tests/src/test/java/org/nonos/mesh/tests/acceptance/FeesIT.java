@@ -38,7 +38,6 @@ import org.nonos.mesh.admin.fee.FeeApi;
 import org.nonos.mesh.admin.fee.FeesJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.demo.DemoNode;
 
 /**
  * What fees need real processes for: wallets, the command line, the page, kill -9. The payer fetches from each of the other two
@@ -64,17 +63,18 @@ class FeesIT {
     private static WalletTap payeesWallet;
     private static TestMesh mesh;
     private static Future<Typed> walletTests;
-    private static DemoNode neighbour;
+    private static TestNode neighbour;
 
-    private static DemoNode payee;
-    private static DemoNode payer;
+    private static TestNode payee;
+    private static TestNode payer;
     private static String neighboursCapsule;
     private static String payeesCapsule;
 
     @BeforeAll
     static void start() throws Exception {
         startWallets();
-        mesh = closedAtTheEnd(TestMesh.start(3, FeesIT::settings));
+        mesh = closedAtTheEnd(
+                TestMesh.of(3).processes(2, 3).settings(FeesIT::settings).start());
         neighbour = mesh.node(1);
         payee = mesh.node(2);
         payer = mesh.node(3);
@@ -136,8 +136,7 @@ class FeesIT {
     @Order(1)
     void aFetchSpendsNoMoreThanItMayAndEndsFree() throws IOException {
 
-        Typed fetched =
-                Typed.mesh(payer.folder(), "capsule", "fetch", payeesCapsule, "--legs=1", "--fare=3", "--at-most=3k");
+        Typed fetched = payer.mesh("capsule", "fetch", payeesCapsule, "--legs=1", "--fare=3", "--at-most=3k");
 
         assertThat(fetched.done()).contains("verified", "circuits: ");
         assertThat(fetched.err()).contains("few others pay fare 3");
@@ -151,9 +150,7 @@ class FeesIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void aNodeWithoutFeesFetchesAndServesAsFreeTraffic() throws IOException {
-        neighbour.stop();
-        neighbour.start("--mesh.trust.fees.enabled=false");
-        soon("back").until(neighbour::isReady);
+        neighbour.restart("--mesh.trust.fees.enabled=false");
         mesh.awaitLinked();
         soon("word of it")
                 .until(() -> payee.client().send(FeeApi.market()).toString().contains("would leave you"));
@@ -179,16 +176,15 @@ class FeesIT {
         Settlement first = new Settlement();
         String readOnly = "--token-file=" + payer.folder().resolve("gateway/read-token");
         String url = "--url=" + payer.client().url();
-        assertThat(Typed.mesh(folder, "ctl", "fees", url, readOnly).done()).contains("mesh fees pay " + first.id);
-        assertThat(Typed.mesh(folder, "ctl", "fees", "pay", first.id, url, readOnly)
-                        .status())
+        assertThat(Typed.mesh(folder, "fees", url, readOnly).done()).contains("mesh fees pay " + first.id);
+        assertThat(Typed.mesh(folder, "fees", "pay", first.id, url, readOnly).status())
                 .isEqualTo(ExitCode.DENIED);
         assertThat(payersWallet.answers("/pay", first.id)).isEmpty();
         assertThat(payer.client().get("settings").toString())
                 .contains("settlement.desk")
                 .doesNotContain(WalletTap.SECRET);
 
-        Typed.mesh(payer.folder(), "ctl", "fees", "pay", first.id).done();
+        payer.process().launcher("ctl", "fees", "pay", first.id).done();
         first.awaitPaidOnce();
 
         Settlement second = new Settlement();
@@ -234,19 +230,19 @@ class FeesIT {
         Semaphore killed = new Semaphore(0);
         payersWallet.atNext("/pay", token -> {
             billed.acquire();
-            payer.kill();
+            payer.process().kill();
             killed.release();
             return token;
         });
         payeesWallet.atNext("/check", yes -> {
-            payee.kill();
+            payee.process().kill();
             killed.release();
             return yes;
         });
 
         bill.pay();
         billed.release();
-        for (DemoNode node : List.of(payer, payee)) {
+        for (TestNode node : List.of(payer, payee)) {
             assertThat(killed.tryAcquire(2, TimeUnit.MINUTES)).isTrue();
             node.start();
             soon("back").until(node::isReady);
@@ -358,7 +354,7 @@ class FeesIT {
 
     /** Until each node has credit from the others, and the payer knows the link between those. */
     private static void awaitCreditAndPaths() {
-        for (DemoNode node : mesh.nodes()) {
+        for (TestNode node : mesh.nodes()) {
             soon("credit")
                     .untilAsserted(() -> assertThat(fees(node).accounts().stream())
                             .filteredOn(account -> account.creditGot() >= FIRST_CREDIT_UNITS)
@@ -371,13 +367,13 @@ class FeesIT {
     }
 
     /** The payer fetches through the creditor, which then has a cheque that is worth a bill. */
-    private static void owe(DemoNode creditor, String capsule) {
+    private static void owe(TestNode creditor, String capsule) {
         long before = debtTo(creditor);
         assertThat(fetch(payer, capsule, 3).fare()).startsWith("fare 3");
         soon("the cheque").until(() -> debtTo(creditor) >= before + 2_048);
     }
 
-    private static long debtTo(DemoNode creditor) {
+    private static long debtTo(TestNode creditor) {
         return account(creditor, payer).balance();
     }
 
@@ -385,7 +381,7 @@ class FeesIT {
         return account(payer, payee).uncovered() + account(payee, payer).uncovered();
     }
 
-    private static void assertTakenOff(DemoNode creditor, BillJson bill) {
+    private static void assertTakenOff(TestNode creditor, BillJson bill) {
         assertThat(bill.units()).isGreaterThanOrEqualTo(1_024);
         FeeBooks.awaitPaidBillsTakenOff(creditor);
         assertThat(debtTo(creditor))
@@ -393,7 +389,7 @@ class FeesIT {
                 .isGreaterThanOrEqualTo(-FeeBooks.MAX_LOST_UNITS);
     }
 
-    private static String published(DemoNode publisher) {
+    private static String published(TestNode publisher) {
         byte[] bytes = new byte[DEBT_BYTES];
         new Random(publisher.number()).nextBytes(bytes);
         String id =
@@ -405,7 +401,7 @@ class FeesIT {
     }
 
     /** Keeps no copy. */
-    private static TransferJson fetch(DemoNode node, String capsule, int fare) {
+    private static TransferJson fetch(TestNode node, String capsule, int fare) {
         String id = node.client()
                 .send(CapsuleApi.fetch(capsule, new FetchOptions(1, "frugal", true, fare, null)))
                 .transferId();
@@ -416,13 +412,13 @@ class FeesIT {
         return ended;
     }
 
-    private static BillJson awaitBill(DemoNode node, String id, String state) {
+    private static BillJson awaitBill(TestNode node, String id, String state) {
         soon("the bill at node " + node.number())
                 .untilAsserted(() -> assertThat(bill(node, id).state()).isEqualTo(state));
         return bill(node, id);
     }
 
-    private static AccountJson account(DemoNode node, DemoNode peer) {
+    private static AccountJson account(TestNode node, TestNode peer) {
         return FeeBooks.account(node, address(peer));
     }
 }

@@ -7,15 +7,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.TreeSet;
-import org.nonos.mesh.ctl.demo.DemoNode;
+import org.nonos.mesh.ctl.client.NodeClient;
 
 /** What a running node says of itself in its metrics. */
 public final class Figures {
 
-    private final DemoNode node;
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeClient node;
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    public Figures(DemoNode node) {
+    public Figures(NodeClient node) {
         this.node = node;
     }
 
@@ -60,18 +60,18 @@ public final class Figures {
     }
 
     /** Bytes on the heap that a full collection leaves. */
-    long liveHeapBytes() throws IOException {
-        run("GC.run");
+    long liveHeapBytes(long pid) throws IOException {
+        run(pid, "GC.run");
         return (long) scrape().lines()
                 .filter(line -> line.startsWith("jvm_memory_used_bytes{") && line.contains("area=\"heap\""))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
     }
 
-    private void run(String command) throws IOException {
+    private void run(long pid, String command) throws IOException {
         Process jcmd = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                        String.valueOf(node.pid()),
+                        String.valueOf(pid),
                         command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -81,8 +81,8 @@ public final class Figures {
 
     public String scrape() throws IOException {
         try {
-            return http.send(
-                            HttpRequest.newBuilder(URI.create(node.client().url() + "actuator/prometheus"))
+            return HTTP.send(
+                            HttpRequest.newBuilder(URI.create(node.url() + "actuator/prometheus"))
                                     .build(),
                             HttpResponse.BodyHandlers.ofString())
                     .body();

@@ -28,10 +28,9 @@ import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import tools.jackson.databind.JsonNode;
 
-/** The main job, once through: five processes, none configured with an address of another. */
+/** The main job, once through: five nodes, none configured with an address of another. */
 @Uses(Uses.Resource.SHARED_MESH)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FiveNodesIT {
@@ -48,7 +47,7 @@ class FiveNodesIT {
         Set<String> all = new HashSet<>();
         mesh.nodes().forEach(node -> all.add(TestMesh.address(node)));
         assertThat(all).hasSize(SharedMesh.NODES);
-        for (DemoNode node : mesh.nodes()) {
+        for (TestNode node : mesh.nodes()) {
             Set<String> others = new HashSet<>(all);
             others.remove(TestMesh.address(node));
             assertThat(TestMesh.linkedPeers(node)).isEqualTo(others);
@@ -70,7 +69,7 @@ class FiveNodesIT {
 
         mesh.awaitEverywhere(capsuleId, receiptId);
 
-        for (DemoNode node : mesh.nodes()) {
+        for (TestNode node : mesh.nodes()) {
             CapsuleJson capsule = node.client().send(CapsuleApi.show(capsuleId));
             assertThat(capsule.held()).isEqualTo(node.number() == 1);
             assertThat(capsule.length()).isEqualTo(CAPSULE_BYTES);
@@ -93,7 +92,7 @@ class FiveNodesIT {
                 mesh.node(2).client().send(EventApi.send(new NewOperatorEventJson(null, "back at noon", null)));
         assertThat(sent.issuer()).isEqualTo(TestMesh.address(mesh.node(2)));
         String id = sent.eventId();
-        for (DemoNode node : mesh.nodes()) {
+        for (TestNode node : mesh.nodes()) {
             await("the event at node " + node.number())
                     .atMost(TestMesh.LIMIT)
                     .until(() -> node.client()
@@ -105,7 +104,7 @@ class FiveNodesIT {
     @Test
     @Order(3)
     void anotherFetchesItOverThreeHopsAndItsBytesAreEqual(TestMesh mesh) throws IOException {
-        DemoNode fetcher = mesh.node(5);
+        TestNode fetcher = mesh.node(5);
 
         TransferJson transfer = TestMesh.fetch(fetcher, capsuleId);
 
@@ -129,7 +128,7 @@ class FiveNodesIT {
     @Order(4)
     void theFiveRootsAgree(TestMesh mesh) {
         mesh.awaitAgreement();
-        for (DemoNode node : mesh.nodes()) {
+        for (TestNode node : mesh.nodes()) {
             assertThat(node.client().send(NodeApi.roots()).manifests()).isPositive();
             assertThat(node.client().send(NodeApi.roots()).receipts()).isPositive();
         }
@@ -139,7 +138,7 @@ class FiveNodesIT {
     @Test
     @Order(5)
     void answersHaveTheFieldsThatTheToolsShow(TestMesh mesh) {
-        DemoNode node = mesh.node(5);
+        TestNode node = mesh.node(5);
         JsonNode status = await("all layers up")
                 .atMost(TestMesh.LIMIT)
                 .until(
@@ -222,8 +221,8 @@ class FiveNodesIT {
             documented.add(cell.group(1));
         }
         TreeSet<String> shown = new TreeSet<>();
-        for (DemoNode node : mesh.nodes()) {
-            shown.addAll(new Figures(node).meshMetrics());
+        for (TestNode node : mesh.nodes()) {
+            shown.addAll(new Figures(node.client()).meshMetrics());
         }
         assertThat(documented).containsAll(shown);
         // A reason for failed builds appears with the first failure.

@@ -27,8 +27,8 @@ class GetIT {
                         "cd \"$0\" && mkdir empty && seq 100000 >\"$(printf 'gr\\303\\266\\303\\237e')\"",
                         folder)
                 .done();
-        try (TestMesh mesh = TestMesh.start(1)) {
-            Typed shared = Typed.mesh(mesh.node(1).folder(), "share", folder, "--invite");
+        try (TestMesh mesh = TestMesh.of(1).start()) {
+            Typed shared = mesh.node(1).mesh("share", folder, "--invite");
             String link = shared.done();
             assertThat(shared.err()).contains("only while this node runs", "reveals this node's id");
 

@@ -17,7 +17,6 @@ import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.admin.peer.InvitedJson;
 import org.nonos.mesh.admin.peer.PeerApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.run.FreePorts;
 
 /** Two nodes that cannot hear each other's beacons meet by an invitation, as over the internet. */
@@ -29,8 +28,9 @@ class JoinIT {
     @BeforeAll
     static void start() throws IOException {
         int elsewhere = FreePorts.udp();
-        mesh = TestMesh.start(
-                2, number -> number == 1 ? List.of() : List.of("--mesh.gateway.beacon-port=" + elsewhere));
+        mesh = TestMesh.of(2)
+                .settings(number -> number == 1 ? List.of() : List.of("--mesh.gateway.beacon-port=" + elsewhere))
+                .start();
         awaitDiscovery();
     }
 
@@ -56,7 +56,7 @@ class JoinIT {
     @Test
     @Order(1)
     void withoutAnInvitationTheyDoNotMeet() {
-        for (DemoNode node : mesh.nodes()) {
+        for (TestNode node : mesh.nodes()) {
             assertThat(node.client().list(PeerApi.list()).toList()).isEmpty();
         }
     }

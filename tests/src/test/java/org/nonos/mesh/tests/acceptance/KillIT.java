@@ -35,12 +35,11 @@ import org.nonos.mesh.admin.trust.ExplanationJson;
 import org.nonos.mesh.admin.trust.TrustApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.LayerUnavailable;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
- * Nodes are killed with SIGKILL while all of them publish. {@code -Dmesh.kills=20} kills more often than the suite
+ * Nodes are killed with SIGKILL, and recover, while all of them publish. {@code -Dmesh.kills=20} kills more often than the suite
  * does; {@code -Dmesh.seed=N} repeats a run's choices.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -52,10 +51,15 @@ class KillIT {
     private static final int MAX_CAPSULE_BYTES = 200_000;
     private static final long PUBLISH_PAUSE_MILLIS = 400;
 
+    /** Publications that a victim misses at least, and has to catch up on. */
+    private static final int BACKLOG = 8;
+
+    private static final int LAST_BACKLOG = 200;
+
     private static TestMesh mesh;
 
     /** A publication that the node has answered with 201. */
-    private record Acknowledged(DemoNode node, String capsuleId, String receiptId, Bytes32 hash) {}
+    private record Acknowledged(TestNode node, String capsuleId, String receiptId, Bytes32 hash) {}
 
     private final Queue<Acknowledged> acknowledged = new ConcurrentLinkedQueue<>();
     private final AtomicInteger publications = new AtomicInteger();
@@ -63,7 +67,7 @@ class KillIT {
     @BeforeAll
     static void start() throws IOException {
         System.out.println("kills " + KILLS + ", seed " + SEED);
-        mesh = TestMesh.start(NODES);
+        mesh = TestMesh.of(NODES).allProcesses().start();
         mesh.awaitLinked();
     }
 
@@ -80,18 +84,11 @@ class KillIT {
     void nothingAcknowledgedIsEverLost() throws Exception {
         Random random = new Random(SEED);
         for (int kill = 1; kill <= KILLS; kill++) {
-            DemoNode victim = mesh.node(1 + random.nextInt(NODES));
-            killWhileAllPublish(victim, 300 + random.nextInt(1_200));
-            // What the victim misses, and has to catch up on.
-            mesh.nodes().stream().filter(node -> node != victim).forEach(this::publish);
-            victim.start();
-            await("node " + victim.number() + " publishes as early as it can")
-                    .atMost(TestMesh.LIMIT)
-                    .until(() -> publish(victim));
-            await("node " + victim.number() + " back").atMost(TestMesh.LIMIT).until(victim::isReady);
+            TestNode victim = mesh.node(1 + random.nextInt(NODES));
+            killAndRestartUnderLoad(victim, 300 + random.nextInt(1_200), kill == KILLS ? LAST_BACKLOG : BACKLOG);
         }
         System.out.println(acknowledged.size() + " publications acknowledged");
-        assertThat(acknowledged).hasSizeGreaterThan(KILLS);
+        assertThat(acknowledged).hasSizeGreaterThan((KILLS - 1) * BACKLOG + LAST_BACKLOG);
 
         for (Acknowledged one : acknowledged) {
             // A layer may be late on a busy machine; what it then says must be right at once.
@@ -101,7 +98,7 @@ class KillIT {
                     .until(() -> isHeld(one));
         }
         mesh.awaitAgreement();
-        for (DemoNode node : mesh.nodes()) {
+        for (TestNode node : mesh.nodes()) {
             Set<String> manifests = TestMesh.capsuleIds(node);
             Set<String> receipts = TestMesh.receiptIds(node);
             assertThat(acknowledged).allSatisfy(one -> {
@@ -116,13 +113,13 @@ class KillIT {
     @Order(2)
     void whoSaysTwoThingsInOneSlotIsConvictedByEveryOtherNode(@TempDir Path work) throws Exception {
         mesh.awaitLinked();
-        DemoNode offender = mesh.node(NODES);
-        List<DemoNode> honest = mesh.nodes().subList(0, NODES - 1);
+        TestNode offender = mesh.node(NODES);
+        List<TestNode> honest = mesh.nodes().subList(0, NODES - 1);
         DoubleSignaller key = DoubleSignaller.as(offender, mesh.nodes(), work);
         await("all prove with the ring of all")
                 .atMost(TestMesh.LIMIT)
                 .until(() -> mesh.nodes().stream().allMatch(node -> rings(node).contains(key.ringRoot())));
-        for (DemoNode node : honest) {
+        for (TestNode node : honest) {
             assertThat(verdict(node, offender)).isNotEqualTo("distrusted");
         }
         // Before the mesh began, so that the offender's node has not used the slot itself.
@@ -132,7 +129,7 @@ class KillIT {
         mesh.awaitReceipt(first);
         bring(mesh.node(2), key.receipt(cycle, 0, "02"));
 
-        for (DemoNode node : honest) {
+        for (TestNode node : honest) {
             await("node " + node.number() + " convicts")
                     .atMost(TestMesh.LIMIT)
                     .until(() -> verdict(node, offender).equals("distrusted"));
@@ -142,12 +139,14 @@ class KillIT {
             assertThat(why.reasons().toString()).contains("double-signalled");
             await("node " + node.number() + " has the record by gossip")
                     .atMost(TestMesh.LIMIT)
-                    .until(() -> new Figures(node).value("mesh_gossip_items_accepted_total", "kind=\"slashing\"") > 0);
+                    .until(() ->
+                            new Figures(node.client()).value("mesh_gossip_items_accepted_total", "kind=\"slashing\"")
+                                    > 0);
         }
     }
 
     /** @return the receipt's id, or nothing where it lost the slot to the other one */
-    private static String bring(DemoNode node, String encoded) {
+    private static String bring(TestNode node, String encoded) {
 
         try {
             return node.client().send(ReceiptApi.importReceipt(encoded)).receiptId();
@@ -157,13 +156,13 @@ class KillIT {
         }
     }
 
-    private static Set<String> rings(DemoNode node) {
+    private static Set<String> rings(TestNode node) {
         Set<String> roots = new HashSet<>();
         node.client().send(TrustApi.rings()).items().forEach(ring -> roots.add(ring.root()));
         return roots;
     }
 
-    private static String verdict(DemoNode node, DemoNode subject) {
+    private static String verdict(TestNode node, TestNode subject) {
         return node.client().send(TrustApi.explain(TestMesh.address(subject))).verdict();
     }
 
@@ -178,35 +177,49 @@ class KillIT {
         return true;
     }
 
-    /** The victim publishes without a pause, so that the signal meets a publication under way. */
-    private void killWhileAllPublish(DemoNode victim, int afterMillis) throws Exception {
-        await("a publication to lose").atMost(TestMesh.LIMIT).until(() -> publish(victim));
-        AtomicBoolean over = new AtomicBoolean();
-        List<Future<?>> publishers = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (DemoNode node : mesh.nodes()) {
-                publishers.add(threads.submit(() -> {
-                    while (!over.get()) {
-                        publish(node);
-                        TimeUnit.MILLISECONDS.sleep(node == victim ? 0 : PUBLISH_PAUSE_MILLIS);
-                    }
-                    return null;
-                }));
-            }
-            try {
+    private void killAndRestartUnderLoad(TestNode victim, int afterMillis, int backlog) throws Exception {
+        List<TestNode> others =
+                mesh.nodes().stream().filter(node -> node != victim).toList();
+        await("a publication to lose").until(() -> publish(victim));
+        try (AutoCloseable _ = publishing(others, PUBLISH_PAUSE_MILLIS)) {
+            // Without a pause, so that the signal meets a publication under way.
+            try (AutoCloseable _ = publishing(List.of(victim), 0)) {
                 TimeUnit.MILLISECONDS.sleep(afterMillis);
-                victim.kill();
-            } finally {
-                over.set(true);
+                victim.process().kill();
             }
-        }
-        for (Future<?> publisher : publishers) {
-            publisher.get();
+            int atKill = acknowledged.size();
+            await("a backlog of " + backlog).until(() -> acknowledged.size() >= atKill + backlog);
+            victim.start();
+            await("node " + victim.number() + " publishes as early as it can").until(() -> publish(victim));
+            victim.awaitReady();
         }
     }
 
+    /** These nodes publish until the result is closed. */
+    private AutoCloseable publishing(List<TestNode> nodes, long pauseMillis) {
+        AtomicBoolean over = new AtomicBoolean();
+        List<Future<?>> publishers = new ArrayList<>();
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        for (TestNode node : nodes) {
+            publishers.add(threads.submit(() -> {
+                while (!over.get()) {
+                    publish(node);
+                    TimeUnit.MILLISECONDS.sleep(pauseMillis);
+                }
+                return null;
+            }));
+        }
+        return () -> {
+            over.set(true);
+            threads.close();
+            for (Future<?> publisher : publishers) {
+                publisher.get();
+            }
+        };
+    }
+
     /** Whether the node acknowledged it; otherwise it does not count. */
-    private boolean publish(DemoNode node) {
+    private boolean publish(TestNode node) {
         int number = publications.incrementAndGet();
         Random random = new Random(SEED + number);
         byte[] bytes = new byte[1 + random.nextInt(MAX_CAPSULE_BYTES)];

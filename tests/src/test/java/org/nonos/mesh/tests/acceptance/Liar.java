@@ -9,7 +9,6 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.OptionalInt;
 import org.nonos.mesh.admin.node.NodeApi;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.ReceiptKind;
@@ -28,7 +27,7 @@ final class Liar {
     private Liar() {}
 
     /** A named receipt, in hexadecimal. */
-    static String executed(DemoNode node, String capsule, Path scratch) throws IOException {
+    static String executed(TestNode node, String capsule, Path scratch) throws IOException {
         SecureRandom random = new SecureRandom();
         Path copy = Files.createTempDirectory(scratch, "key");
         try (DirectoryStream<Path> files =

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.admin.expose.ExposeApi;
 import org.nonos.mesh.admin.expose.ServiceJson;
-import org.nonos.mesh.ctl.demo.DemoNode;
 
 /**
  * A node of today starts on the data folder of an earlier release, and a newcomer joins it. The mesh that the data comes
@@ -61,8 +60,11 @@ class OldDataIT {
 
     @BeforeParameterizedClassInvocation
     static void start(int format) throws IOException {
-        mesh = TestMesh.start(
-                2, _ -> List.of("--mesh.realm=format-1"), folder -> unpack("/data/format-" + format + ".zip", folder));
+        mesh = TestMesh.of(2)
+                .settings("--mesh.realm=format-1")
+                .beforeStart(it ->
+                        unpack("/data/format-" + format + ".zip", it.node(1).folder()))
+                .start();
     }
 
     @AfterParameterizedClassInvocation
@@ -92,7 +94,7 @@ class OldDataIT {
 
     @Test
     void theNodeIsWhoItWasAndHasAllThatItHad() throws IOException {
-        DemoNode node = mesh.node(1);
+        TestNode node = mesh.node(1);
         assertThat(TestMesh.address(node)).isEqualTo(ADDRESS);
         assertThat(TestMesh.capsuleIds(node)).contains(OWN, FETCHED);
         assertThat(TestMesh.content(node, OWN)).isEqualTo(OWN_CONTENT);
@@ -104,7 +106,7 @@ class OldDataIT {
 
     @Test
     void whoJoinsTodayFetchesWhatWasPublishedThen() throws IOException {
-        DemoNode newcomer = mesh.node(2);
+        TestNode newcomer = mesh.node(2);
         for (String capsule : List.of(OWN, FETCHED)) {
             await("the manifest")
                     .atMost(TestMesh.LIMIT)

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.capsule.TestModules;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.kit.store.DataFolder;
 
@@ -34,15 +33,18 @@ import org.nonos.mesh.kit.store.DataFolder;
 @UsesBrowser
 class OperatingIT {
     private static TestMesh nodes;
-    private static DemoNode first;
-    private static DemoNode second;
+    private static TestNode first;
+    private static TestNode second;
 
     @TempDir
     Path folder;
 
     @BeforeAll
     static void begin() throws IOException {
-        nodes = TestMesh.start(2, number -> number == 2 ? List.of("--mesh.state.storage.quota-bytes=1 MB") : List.of());
+        nodes = TestMesh.of(2)
+                .processes(1)
+                .settings(number -> number == 2 ? List.of("--mesh.state.storage.quota-bytes=1 MB") : List.of())
+                .start();
         nodes.awaitLinked();
         first = nodes.node(1);
         second = nodes.node(2);
@@ -54,14 +56,14 @@ class OperatingIT {
         nodes.close();
     }
 
-    private static String publish(DemoNode node, int bytes, String name) throws IOException {
+    private static String publish(TestNode node, int bytes, String name) throws IOException {
         PublishedJson published = TestMesh.publishCapsule(node, new byte[bytes], name);
         String id = published.capsule().capsuleId();
         nodes.awaitEverywhere(id, published.receipt().receiptId());
         return id;
     }
 
-    private static boolean holds(DemoNode node, String id) {
+    private static boolean holds(TestNode node, String id) {
         return node.client().send(CapsuleApi.show(id)).held();
     }
 
@@ -77,8 +79,8 @@ class OperatingIT {
         assertThat(TestMesh.fetch(second, publish(first, 700_000, "too large")).failure())
                 .contains("quota of 1.0 MB");
         assertThat(ids).map(id -> holds(second, id)).containsExactly(true, true, false, true, true);
-        assertThat(mesh(second.folder(), "capsule", "remove", ids.get(1)).err()).contains("unpin it first");
-        mesh(second.folder(), "capsule", "unpin", ids.get(1)).done();
+        assertThat(second.mesh("capsule", "remove", ids.get(1)).err()).contains("unpin it first");
+        second.mesh("capsule", "unpin", ids.get(1)).done();
         ids.forEach(id -> second.client().send(CapsuleApi.remove(id)));
         assertThat(second.client().send(CapsuleApi.storage()).usedBytes()).isZero();
         assertThat(second.folder().resolve("state/content/" + ids.get(1).substring(0, 2) + "/" + ids.get(1)))
@@ -91,8 +93,7 @@ class OperatingIT {
         for (int i = 0; i < 5; i++) {
             String id = publish(first, 400_000, "one of five " + i);
             fetches.add(() -> {
-                mesh(second.folder(), "capsule", "fetch", id, "-o", folder.resolve(id))
-                        .done();
+                second.mesh("capsule", "fetch", id, "-o", folder.resolve(id)).done();
                 return id;
             });
         }
@@ -112,8 +113,7 @@ class OperatingIT {
                                 .send(CapsuleApi.show(id))
                                 .holders()
                                 .isEmpty()));
-        assertThat(mesh(second.folder(), "capsule", "fetch", ids.getFirst()).err())
-                .contains("no known holder has it");
+        assertThat(second.mesh("capsule", "fetch", ids.getFirst()).err()).contains("no known holder has it");
     }
 
     @Test
@@ -123,11 +123,9 @@ class OperatingIT {
             // Reading would find this, and end with another message.
             sparse.write(Files.readAllBytes(first.folder().resolve("gateway/identity.key")));
             sparse.setLength(2_000_000);
-            assertThat(mesh(second.folder(), "capsule", "publish", folder).err())
-                    .contains("quota of 1.0 MB");
+            assertThat(second.mesh("capsule", "publish", folder).err()).contains("quota of 1.0 MB");
             sparse.setLength(2L << 30);
-            assertThat(mesh(second.folder(), "capsule", "publish", folder).err())
-                    .contains("max-capsule-bytes");
+            assertThat(second.mesh("capsule", "publish", folder).err()).contains("max-capsule-bytes");
         }
     }
 
@@ -142,21 +140,19 @@ class OperatingIT {
             Files.writeString(sent.resolve("small" + i), "file " + i);
         }
         Typed.other("chmod", "+x", sent.resolve("small7")).done();
-        String id = mesh(first.folder(), "capsule", "publish", sent).id();
-        mesh(second.folder(), "capsule", "fetch", id, "-o", folder.resolve("back"))
-                .done();
+        String id = first.mesh("capsule", "publish", sent).id();
+        second.mesh("capsule", "fetch", id, "-o", folder.resolve("back")).done();
         Typed.other("diff", "-r", sent, folder.resolve("back")).done();
         assertThat(folder.resolve("back/small7")).isExecutable();
         assertThat(TestMesh.content(
                         first,
-                        mesh(first.folder(), "capsule", "publish", folder.resolve("back"))
-                                .id()))
+                        first.mesh("capsule", "publish", folder.resolve("back")).id()))
                 .isEqualTo(TestMesh.content(first, id));
         String hostile = TestMesh.publishCapsule(
                         first, TestModules.zip(Map.of("../outside", new byte[1])), "x.folder.zip")
                 .capsule()
                 .capsuleId();
-        assertThat(mesh(first.folder(), "capsule", "fetch", hostile, "-o", folder.resolve("x"))
+        assertThat(first.mesh("capsule", "fetch", hostile, "-o", folder.resolve("x"))
                         .err())
                 .contains("lies outside");
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("sent", "back");
@@ -168,15 +164,13 @@ class OperatingIT {
         String address = TestMesh.address(first);
         String before = publish(first, 100_000, "before " + save);
         Object[] restore = (bring + " " + folder.resolve("saved")).split(" ");
-        mesh(first.folder(), (Object[]) (save + " " + folder.resolve("saved")).split(" "))
-                .done();
+        first.mesh((Object[]) (save + " " + folder.resolve("saved")).split(" ")).done();
         publish(first, 100, "after " + save);
-        assertThat(mesh(first.folder(), restore).err()).contains("not empty");
+        assertThat(first.mesh(restore).err()).contains("not empty");
         first.stop();
         Files.move(first.folder(), folder.resolve("lost"));
-        mesh(first.folder(), restore).done();
-        first.start();
-        await().atMost(TestMesh.LIMIT).until(first::isReady);
+        first.mesh(restore).done();
+        first.restart();
         nodes.awaitLinked();
         nodes.awaitAgreement();
         assertThat(TestMesh.address(first)).isEqualTo(address);
@@ -190,15 +184,15 @@ class OperatingIT {
     @Test
     void aBanEndsTheLinkUntilItIsLifted() throws Exception {
         String other = TestMesh.address(second);
-        mesh(first.folder(), "peers", "ban", other).done();
+        first.mesh("peers", "ban", other).done();
         await().until(() -> TestMesh.linkedPeers(first).isEmpty());
         String endpoint = "127.0.0.1:" + nodes.linkPorts().get(1);
-        assertThat(mesh(first.folder(), "peers", "add", other, endpoint).err()).contains("banned");
+        assertThat(first.mesh("peers", "add", other, endpoint).err()).contains("banned");
         assertThat(first.folder().resolve("gateway/bans")).hasContent(other);
-        mesh(first.folder(), "config", "log", "DEBUG", "--layer", "gateway").done();
-        mesh(first.folder(), "peers", "unban", other).done();
-        mesh(first.folder(), "peers", "add", other, endpoint).done();
-        assertThat(TestMesh.log(first)).containsPattern("\\d{4}-\\d\\d-\\d\\dT.* DEBUG LinkTable");
+        first.mesh("config", "log", "DEBUG", "--layer", "gateway").done();
+        first.mesh("peers", "unban", other).done();
+        first.mesh("peers", "add", other, endpoint).done();
+        assertThat(first.process().log()).containsPattern("\\d{4}-\\d\\d-\\d\\dT.* DEBUG LinkTable");
     }
 
     @Test
@@ -220,7 +214,7 @@ class OperatingIT {
 
     @Test
     void settingsAreCheckedWithoutAStartAndANewerFolderIsRefused() throws Exception {
-        mesh(first.folder(), "config", "check").done();
+        first.mesh("config", "check").done();
         Files.writeString(folder.resolve("mesh.properties"), "mesh.gateway.link-port=70000");
         assertThat(mesh(folder, "config", "check"))
                 .matches(it -> it.status() == 78 && it.err().contains("link-port"));

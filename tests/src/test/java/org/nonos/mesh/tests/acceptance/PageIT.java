@@ -21,7 +21,6 @@ import org.nonos.mesh.admin.ceremony.NewCeremonyJson;
 import org.nonos.mesh.admin.event.EventApi;
 import org.nonos.mesh.admin.event.NewOperatorEventJson;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.demo.DemoNode;
 
 /** The web page in a real browser, while a capsule is on its way. */
 @Uses(Uses.Resource.SHARED_MESH)
@@ -38,7 +37,7 @@ class PageIT {
     void itShowsTheMeshAndTheCapsulesWay(TestMesh mesh) throws Exception {
         String program = Browser.program().orElse("");
         Assumptions.assumeFalse(program.isEmpty(), "The page test is skipped: there is no Chromium with chromedriver.");
-        DemoNode fetcher = mesh.node(3);
+        TestNode fetcher = mesh.node(3);
         String id = published(mesh, fetcher);
         try (Browser browser = Browser.start(program, profile)) {
             browser.open(fetcher.client().loginUrl() + "#operator");
@@ -148,7 +147,7 @@ class PageIT {
     }
 
     /** By the keyboard alone, in both schemes. */
-    private static void showsACeremony(Browser browser, TestMesh mesh, DemoNode starter) throws IOException {
+    private static void showsACeremony(Browser browser, TestMesh mesh, TestNode starter) throws IOException {
         String waitsFor = TestMesh.address(mesh.node(2));
         starter.client()
                 .send(CeremonyApi.start(
@@ -224,7 +223,7 @@ class PageIT {
         }
     }
 
-    private static String published(TestMesh mesh, DemoNode fetcher) throws IOException {
+    private static String published(TestMesh mesh, TestNode fetcher) throws IOException {
         byte[] bytes = new byte[CAPSULE_BYTES];
         new Random(3).nextBytes(bytes);
         PublishedJson published = TestMesh.publishCapsule(mesh.node(1), bytes, "on-its-way");
@@ -237,7 +236,7 @@ class PageIT {
 
     static void shows(Browser browser, String script, String wanted) {
         await(script)
-                .atMost(TestMesh.LIMIT)
+                .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> assertThat(browser.evaluate("String(" + script + ")"))
                         .as(() -> "with " + browser.complaints())

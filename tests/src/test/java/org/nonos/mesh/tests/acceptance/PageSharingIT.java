@@ -33,7 +33,6 @@ import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.ZoneLink;
 import tools.jackson.databind.json.JsonMapper;
@@ -69,8 +68,8 @@ class PageSharingIT {
     static Path work;
 
     private TestMesh mesh;
-    private DemoNode owner;
-    private DemoNode friend;
+    private TestNode owner;
+    private TestNode friend;
     private Browser browser;
     private PageUser user;
     private String link;
@@ -78,7 +77,7 @@ class PageSharingIT {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.NEVER) Path profile) throws IOException {
         Assumptions.assumeTrue(Browser.program().isPresent(), "skipped without Chromium and chromedriver");
-        mesh = TestMesh.start(2);
+        mesh = TestMesh.of(2).start();
         mesh.awaitLinked();
         owner = mesh.node(1);
         friend = mesh.node(2);
@@ -96,7 +95,7 @@ class PageSharingIT {
         }
     }
 
-    private void visit(DemoNode node) {
+    private void visit(TestNode node) {
         browser.open(node.client().loginUrl());
         user.sees("#share-panel", "Drop files");
     }
@@ -246,7 +245,7 @@ class PageSharingIT {
     @Order(5)
     void theFourFailuresReadDifferently() throws IOException {
         Path file = Files.writeString(work.resolve("brief"), "brief");
-        String expired = Typed.mesh(owner.folder(), "share", file).done();
+        String expired = owner.mesh("share", file).done();
         ZoneJson ending = owner.client()
                 .send(ZoneApi.renew(owner.client().send(ZoneApi.find(expired)).zoneId(), 1L));
         await("it expires").atMost(TestMesh.LIMIT).until(() -> System.currentTimeMillis() > ending.expiresAtMillis());
@@ -284,8 +283,7 @@ class PageSharingIT {
                 .forEach(name -> files.put(name, "x"));
         Path folder = write("project", files);
         List<String> expected = JsonMapper.shared()
-                .readTree(Typed.mesh(owner.folder(), "share", folder, "--dry-run", "--json")
-                        .done())
+                .readTree(owner.mesh("share", folder, "--dry-run", "--json").done())
                 .required("files")
                 .findValuesAsString("path");
         visit(owner);

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.capsule.TestModules;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.file.Backup;
 
 /** The node itself refuses what must not be published, whoever uploads it. */
@@ -37,7 +36,7 @@ class PublishingIT {
     @TempDir
     Path folder;
 
-    private final DemoNode node;
+    private final TestNode node;
     private final Path other;
     private final RawHttp http;
 

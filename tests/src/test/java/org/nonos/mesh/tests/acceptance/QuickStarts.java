@@ -8,12 +8,15 @@ import java.nio.charset.StandardCharsets;
 /** Has the launcher prepare the node as it does for people, which more than halves each of the suite's many starts. */
 final class QuickStarts {
 
+    /** Preparing costs more than it saves for the few starts of plain {@code mvn verify}. */
+    private static final boolean WANTED = Boolean.parseBoolean(System.getProperty("it.prepare", "true"));
+
     private static boolean prepared;
 
     private QuickStarts() {}
 
     static synchronized void prepare() throws IOException {
-        if (prepared) {
+        if (prepared || !WANTED) {
             return;
         }
         ProcessBuilder launcher = new ProcessBuilder("../mesh", "prepare").redirectErrorStream(true);

@@ -9,7 +9,6 @@ import org.nonos.mesh.admin.node.FindingJson;
 import org.nonos.mesh.admin.node.LayerJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.peer.PeerApi;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.run.FreePorts;
 
 /** A node of an earlier release whose realm has typographic quotes in its name, and a new node that it invites. */
@@ -20,9 +19,12 @@ class QuotedRealmIT {
         List<List<String>> settings = List.of(
                 List.of("--mesh.realm=“home”"),
                 List.of("--mesh.realm=\"“home”\"", "--mesh.gateway.beacon-port=" + FreePorts.udp()));
-        try (TestMesh mesh = TestMesh.start(
-                2, number -> settings.get(number - 1), folder -> OldDataIT.unpack("/data/format-3.zip", folder))) {
-            DemoNode old = mesh.node(1);
+        try (TestMesh mesh = TestMesh.of(2)
+                .settings(number -> settings.get(number - 1))
+                .beforeStart(
+                        it -> OldDataIT.unpack("/data/format-3.zip", it.node(1).folder()))
+                .start()) {
+            TestNode old = mesh.node(1);
             assertThat(old.client().send(NodeApi.status()).realm()).isEqualTo("“home”");
             assertThat(TestMesh.fullStatus(old.client()).layers())
                     .flatExtracting(LayerJson::findings)

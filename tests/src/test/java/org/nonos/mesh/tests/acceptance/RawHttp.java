@@ -8,7 +8,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Locale;
-import org.nonos.mesh.ctl.demo.DemoNode;
 
 /** HTTP written by hand, because a proper client would refuse to send what these tests send. */
 final class RawHttp {
@@ -18,7 +17,7 @@ final class RawHttp {
     private final URI base;
     private final String token;
 
-    RawHttp(DemoNode node) throws IOException {
+    RawHttp(TestNode node) throws IOException {
         base = node.client().url();
         token = Files.readString(node.folder().resolve("gateway").resolve("admin-token"))
                 .strip();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.nonos.mesh.capsule.TestModules.start;
-import static org.nonos.mesh.tests.acceptance.Typed.mesh;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -44,22 +43,21 @@ import org.nonos.mesh.admin.run.RunningReport;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.ctl.publish.RunInputs;
 
 /** Capsules that run, on two real nodes and by the commands that people type. */
 @UsesBrowser
 class RunningIT {
     private static TestMesh nodes;
-    private static DemoNode first;
-    private static DemoNode second;
+    private static TestNode first;
+    private static TestNode second;
 
     @TempDir
     Path folder;
 
     @BeforeAll
     static void begin() throws IOException {
-        nodes = TestMesh.start(2);
+        nodes = TestMesh.of(2).allProcesses().start();
         nodes.awaitLinked();
         first = nodes.node(1);
         second = nodes.node(2);
@@ -91,7 +89,7 @@ class RunningIT {
     void aCFileRunsElsewhereAndItsReceiptIsChecked() throws Exception {
         String program = publish(TestModules.compiled(Path.of("../examples/hello.c")), "hello.wasm");
         Path input = Files.write(folder.resolve("input"), new byte[70_000]);
-        Typed ran = mesh(second.folder(), "capsule", "run", program, "--input", input, "--receipt", "--", "-a, b+c");
+        Typed ran = second.mesh("capsule", "run", program, "--input", input, "--receipt", "--", "-a, b+c");
         assertThat(ran.done()).isEqualTo("hello, -a, b+c: 70000 bytes of input");
         assertThat(second.client().send(CapsuleApi.show(program)).holders().toString())
                 .doesNotContain(TestMesh.address(second));
@@ -103,7 +101,7 @@ class RunningIT {
             assertThatThrownBy(() -> attest(id)).hasMessageContaining("only a run record that it has run");
         }
         first.client().send(RunApi.stopCapsule(record));
-        assertThat(mesh(first.folder(), "capsule", "check", ran.id()).done()).startsWith("same");
+        assertThat(first.mesh("capsule", "check", ran.id()).done()).startsWith("same");
         attest(record);
     }
 
@@ -125,8 +123,7 @@ class RunningIT {
         Path output = folder.resolve("result");
         assertThat(first.client().send(RunApi.preparation(program)).stage()).isEqualTo("none");
 
-        Typed ran = mesh(
-                first.folder(),
+        Typed ran = first.mesh(
                 "capsule",
                 "run",
                 program,
@@ -365,7 +362,7 @@ class RunningIT {
         String site = publish(TestModules.zip(Map.of("index.html", "unwanted".getBytes(UTF_8))), "unwanted.zip");
         String viewed = "http://" + site + ".capsule.mesh/";
         answers(viewed, "unwanted");
-        mesh(second.folder(), "capsule", "start", site).done();
+        second.mesh("capsule", "start", site).done();
 
         second.client().send(MirrorApi.deny(List.of(site)));
 
@@ -381,8 +378,7 @@ class RunningIT {
         }
         await().atMost(TestMesh.LIMIT)
                 .untilAsserted(
-                        () -> assertThat(mesh(second.folder(), "capsule", "ps").done())
-                                .doesNotContain(site));
+                        () -> assertThat(second.mesh("capsule", "ps").done()).doesNotContain(site));
 
         second.client().send(MirrorApi.allow(List.of(site)));
         assertThat(curl(viewed)).isEqualTo("unwanted");
@@ -410,12 +406,10 @@ class RunningIT {
         Path web = Files.createDirectory(folder.resolve("web"));
         Files.write(web.resolve("main.wasm"), TestModules.compiled(Path.of("../examples/web/main.c")));
         Files.copy(Path.of("../examples/web/capsule.json"), web.resolve("capsule.json"));
-        String program = mesh(first.folder(), "capsule", "publish", web).id();
-        String site =
-                mesh(first.folder(), "capsule", "publish", "../examples/site").id();
-        String siteUrl = mesh(first.folder(), "capsule", "start", site).done();
-        String webUrl =
-                mesh(first.folder(), "capsule", "start", program, "--public").done();
+        String program = first.mesh("capsule", "publish", web).id();
+        String site = first.mesh("capsule", "publish", "../examples/site").id();
+        String siteUrl = first.mesh("capsule", "start", site).done();
+        String webUrl = first.mesh("capsule", "start", program, "--public").done();
         answers(siteUrl, "Nobody");
         try (Browser browser = Browser.start(
                 Browser.program().get(),
@@ -438,18 +432,16 @@ class RunningIT {
                 .endsWith("posted")
                 .doesNotContain("secret");
         assertThat(curl(webUrl, "-i", "-H", "Host: localhost")).startsWith("HTTP/1.1 421");
-        assertThat(mesh(first.folder(), "capsule", "logs", program).done()).contains("POST /");
+        assertThat(first.mesh("capsule", "logs", program).done()).contains("POST /");
         survivesKills(webUrl);
         String large = "large".repeat(200_000);
         String next = publish(
                 TestModules.zip(Map.of("index.html", "next".getBytes(UTF_8), "sub/index.html", large.getBytes(UTF_8))),
                 "site.folder.zip");
-        assertThat(mesh(first.folder(), "capsule", "start", next).done()).isEqualTo(siteUrl);
+        assertThat(first.mesh("capsule", "start", next).done()).isEqualTo(siteUrl);
         answers(siteUrl, "next");
         assertThat(curl(siteUrl + "sub", "-L").equals(large)).isTrue();
-        assertThat(mesh(first.folder(), "capsule", "ps").done())
-                .contains(next, program)
-                .doesNotContain(site);
+        assertThat(first.mesh("capsule", "ps").done()).contains(next, program).doesNotContain(site);
         List.of(next, program).forEach(id -> first.client().send(RunApi.stopCapsule(id)));
         awaitRunning(0);
     }
@@ -459,12 +451,12 @@ class RunningIT {
         Thread.startVirtualThread(load);
         answers(url, "PATH_INFO");
         List<ProcessHandle> runners =
-                ProcessHandle.of(first.pid()).orElseThrow().children().toList();
+                ProcessHandle.of(first.process().pid()).orElseThrow().children().toList();
         assertThat(runners).isNotEmpty().allMatch(ProcessHandle::destroyForcibly);
         load.get();
         await().until(() -> runners.stream().noneMatch(ProcessHandle::isAlive));
         assertThat(curl(url + "next")).contains("PATH_INFO=/next");
-        first.kill();
+        first.process().kill();
         first.start();
         answers(url + "restarted", "PATH_INFO=/restarted");
     }

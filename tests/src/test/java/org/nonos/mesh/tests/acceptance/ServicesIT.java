@@ -23,7 +23,6 @@ import org.nonos.mesh.admin.expose.ExposeApi;
 import org.nonos.mesh.admin.expose.NewServiceJson;
 import org.nonos.mesh.admin.expose.ServiceJson;
 import org.nonos.mesh.admin.peer.PeerApi;
-import org.nonos.mesh.ctl.demo.DemoNode;
 
 /** A web server behind one node is read from another through SOCKS5: under the node's address, and under one of its own. */
 @Uses(Uses.Resource.SHARED_MESH)
@@ -49,16 +48,16 @@ class ServicesIT {
         server.stop(0);
     }
 
-    private static ServiceJson expose(DemoNode node, boolean atNode) {
+    private static ServiceJson expose(TestNode node, boolean atNode) {
         return node.client()
                 .send(ExposeApi.add(new NewServiceJson(server.getAddress().getPort(), null, atNode, null)));
     }
 
-    private static String socks(DemoNode node) {
+    private static String socks(TestNode node) {
         return node.client().send(ExposeApi.list()).socks();
     }
 
-    private static byte[] curl(DemoNode from, String url) throws IOException, InterruptedException {
+    private static byte[] curl(TestNode from, String url) throws IOException, InterruptedException {
         Process curl = new ProcessBuilder("curl", "-s", "--max-time", "60", "--socks5-hostname", socks(from), url)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -93,7 +92,7 @@ class ServicesIT {
         String address = added.address();
         assertThat(address).endsWith("c.mesh").isNotEqualTo(TestMesh.address(mesh.node(3)));
         await("it can be reached")
-                .atMost(TestMesh.LIMIT)
+                .atMost(2, TimeUnit.MINUTES)
                 .until(() -> mesh.node(3).client().send(ExposeApi.list()).items().stream()
                         .anyMatch(service -> service.address().equals(address)
                                 && service.introductionPoints() == 3
@@ -111,7 +110,7 @@ class ServicesIT {
     }
 
     /** By Java's own SOCKS client, which leaves the name to the proxy. */
-    private static byte[] get(DemoNode from, String address) throws IOException {
+    private static byte[] get(TestNode from, String address) throws IOException {
         String[] socks = socks(from).split(":");
         Proxy proxy = new Proxy(Proxy.Type.SOCKS, new InetSocketAddress(socks[0], Integer.parseInt(socks[1])));
         try (Socket socket = new Socket(proxy)) {

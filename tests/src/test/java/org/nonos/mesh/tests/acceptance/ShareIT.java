@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -31,7 +32,6 @@ import org.nonos.mesh.admin.zone.MirroredZoneJson;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.zone.disk.FileTables;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
@@ -52,10 +52,10 @@ class ShareIT {
 
     private final byte[] photo = new byte[300_000];
     private TestMesh mesh;
-    private DemoNode owner;
-    private DemoNode mirror;
-    private DemoNode friend;
-    private DemoNode bystander;
+    private TestNode owner;
+    private TestNode mirror;
+    private TestNode friend;
+    private TestNode bystander;
     private Path folder;
     private String link;
     private List<NodeId> ownerAndFriend;
@@ -69,8 +69,10 @@ class ShareIT {
         Files.createFile(folder.resolve("nothing"));
         assertThat(Files.writeString(folder.resolve("run"), MARKER).toFile().setExecutable(true))
                 .isTrue();
-        mesh = TestMesh.start(
-                4, _ -> List.of("--logging.level.org.nonos=debug", "--logging.level.org.springframework.web=debug"));
+        mesh = TestMesh.of(4)
+                .allProcesses()
+                .settings("--logging.level.org.nonos=debug", "--logging.level.org.springframework.web=debug")
+                .start();
         mesh.awaitLinked();
         owner = mesh.node(1);
         mirror = mesh.node(2);
@@ -86,27 +88,23 @@ class ShareIT {
         mesh.close();
     }
 
-    private static Typed typed(DemoNode node, Object... words) throws IOException {
-        return Typed.mesh(node.folder(), words);
-    }
-
     @Test
     @Order(1)
+    @Tag("main-job")
     void aFriendGetsTheFolderByNameAfterItsOwnerWasKilled() throws Exception {
-        typed(
-                        owner,
+        owner.mesh(
                         "mirror",
                         "use",
-                        typed(mirror, "mirror", "invite", "--quota", "5M").done())
+                        mirror.mesh("mirror", "invite", "--quota", "5M").done())
                 .done();
         // Uncompressed, so that only encryption hides the marker.
-        Typed shared = typed(owner, "share", folder, "--as", "photos", "--fresh");
-        owner.kill();
+        Typed shared = owner.process().launcher("share", folder, "--as", "photos", "--fresh");
+        owner.process().kill();
         link = shared.done();
         assertThat(shared.err()).contains("1 copy");
 
-        typed(friend, "name", "add", "alice", "Look: <" + link + ">.").done();
-        typed(friend, "get", "alice", "-o", work.resolve("got")).done();
+        friend.mesh("name", "add", "alice", "Look: <" + link + ">.").done();
+        friend.process().launcher("get", "alice", "-o", work.resolve("got")).done();
         Typed.other("diff", "-r", folder, work.resolve("got")).done();
         assertThat(work.resolve("got/run")).isExecutable();
     }
@@ -127,30 +125,30 @@ class ShareIT {
     @Test
     @Order(3)
     void anOldBackupOfTheKeysContinuesTheZoneAndAKilledMirrorKeepsIt() throws Exception {
-        typed(owner, "identity", "export", work.resolve("keys")).done();
+        owner.mesh("identity", "export", work.resolve("keys")).done();
         restart(owner);
         owner.client().send(ZoneApi.setLabel("photos", "again", link));
-        owner.kill();
+        owner.process().kill();
         Files.move(owner.folder(), work.resolve("lost"));
-        typed(owner, "restore", work.resolve("keys")).done();
+        owner.mesh("restore", work.resolve("keys")).done();
         Files.copy(work.resolve("lost/gateway/admin-token"), owner.folder().resolve("gateway/admin-token"));
         restart(owner);
         Files.writeString(folder.resolve("new"), MARKER);
-        assertThat(typed(owner, "share", folder, "--as", "photos").done()).isEqualTo(link);
+        assertThat(owner.mesh("share", folder, "--as", "photos").done()).isEqualTo(link);
         assertThat(owner.client().send(ZoneApi.show("photos")).addedBytes()).isLessThan(photo.length / 2);
-        mirror.kill();
+        mirror.process().kill();
         restart(mirror);
         assertThat(mirror.client().list(MirrorApi.zones()))
                 .extracting(MirroredZoneJson::version, MirroredZoneJson::state)
                 .containsExactly(tuple("1.3", "complete"));
-        typed(friend, "follow", "again.alice", "--once", "-o", work.resolve("copy"))
+        friend.mesh("follow", "again.alice", "--once", "-o", work.resolve("copy"))
                 .done();
         assertThat(work.resolve("copy/new")).hasContent(MARKER);
     }
 
-    private void restart(DemoNode node) throws IOException {
+    private void restart(TestNode node) throws IOException {
         node.start();
-        await("ready").atMost(TestMesh.LIMIT).until(node::isReady);
+        node.awaitReady();
         mesh.awaitLinked();
     }
 
@@ -170,7 +168,7 @@ class ShareIT {
         assertThat(curl(friend, "admin-token", paths)).contains(address);
         assertThat(Needles.holdsRunOf(photo, files(work.resolve("got")))).isTrue();
 
-        for (DemoNode node : mesh.nodes()) {
+        for (TestNode node : mesh.nodes()) {
             List<byte[]> all = files(node.folder());
             all.add(curl(node, List.of(owner, friend).contains(node) ? "read-token" : "admin-token", paths)
                     .getBytes(UTF_8));
@@ -190,7 +188,7 @@ class ShareIT {
     @Order(5)
     void mirrorAndDirectoryHoldNoIdOfOwnerOrReader() throws IOException {
         List<byte[]> all = files(mirror.folder().resolve("gateway/zones/mirrored-packs"));
-        for (DemoNode node : List.of(mirror, bystander)) {
+        for (TestNode node : List.of(mirror, bystander)) {
             Path copy = work.resolve("gateway" + node.number());
             // A file that the running node renames meanwhile makes cp complain.
             Typed.other("cp", "-a", node.folder().resolve("gateway"), copy);
@@ -218,11 +216,11 @@ class ShareIT {
     @Test
     @Order(6)
     void fourKindsOfBadLinkGetFourMessages() throws IOException {
-        String brief = typed(owner, "share", folder.resolve("run")).done();
+        String brief = owner.mesh("share", folder.resolve("run")).done();
         long end = owner.client()
                 .send(ZoneApi.renew(owner.client().send(ZoneApi.find(brief)).zoneId(), 1L))
                 .expiresAtMillis();
-        typed(owner, "withdraw", link).done();
+        owner.mesh("withdraw", link).done();
         await("expired").until(() -> System.currentTimeMillis() > end);
         Map<String, String> messages = Map.of(
                 link.substring(0, 20) + link.substring(21),
@@ -234,7 +232,7 @@ class ShareIT {
                 ZoneLink.to(RootKey.generate(new Random(2)).address()).secretText(),
                 "could be reached");
         for (Map.Entry<String, String> each : messages.entrySet()) {
-            Typed got = typed(friend, "get", each.getKey(), "-o", work.resolve("never"));
+            Typed got = friend.mesh("get", each.getKey(), "-o", work.resolve("never"));
             assertThat(got.status()).isNotZero();
             assertThat(messages.values())
                     .as(got.err())
@@ -247,7 +245,7 @@ class ShareIT {
                         .isEmptyDirectory());
     }
 
-    private static String curl(DemoNode node, String tokenFile, List<String> paths) throws IOException {
+    private static String curl(TestNode node, String tokenFile, List<String> paths) throws IOException {
         String token = Files.readString(node.folder().resolve("gateway").resolve(tokenFile))
                 .strip();
         return Typed.other(Stream.concat(

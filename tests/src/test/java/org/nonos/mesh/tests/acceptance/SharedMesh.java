@@ -50,9 +50,11 @@ final class SharedMesh implements ParameterResolver, AfterTestExecutionCallback 
     private static TestMesh started() {
         try {
             // Groth16 makes a start much slower, so only the two nodes of PageIT's ceremony have it.
-            TestMesh mesh = TestMesh.start(
-                    NODES,
-                    number -> number == 2 || number == 3 ? List.of("--mesh.proof.groth16.enabled=true") : List.of());
+            TestMesh mesh = TestMesh.of(NODES)
+                    .processes(CaptureIT.SERVER)
+                    .settings(number ->
+                            number == 2 || number == 3 ? List.of("--mesh.proof.groth16.enabled=true") : List.of())
+                    .start();
             mesh.awaitLinked();
             return mesh;
         } catch (IOException e) {

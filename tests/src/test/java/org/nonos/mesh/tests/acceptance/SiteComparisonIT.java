@@ -43,7 +43,7 @@ class SiteComparisonIT {
 
     @BeforeAll
     void start() throws IOException {
-        mesh = TestMesh.start(1);
+        mesh = TestMesh.of(1).start();
         visitor = new SiteVisitor(mesh.node(1));
     }
 

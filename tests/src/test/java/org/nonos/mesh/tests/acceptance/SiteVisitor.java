@@ -8,13 +8,12 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.expose.ExposeApi;
 import org.nonos.mesh.admin.zone.SiteApi;
-import org.nonos.mesh.ctl.demo.DemoNode;
 
 /** Somebody at a node's machine, with curl and a browser. */
-record SiteVisitor(DemoNode node) {
+record SiteVisitor(TestNode node) {
 
-    Typed typed(Object... words) throws IOException {
-        return Typed.mesh(node.folder(), words);
+    Typed typed(Object... words) {
+        return node.mesh(words);
     }
 
     String socks() {

@@ -72,8 +72,7 @@ class SitesIT {
         Files.copy(Path.of("src/test/resources/minute.webm"), folder.resolve("minute.webm"));
         startWebServer();
         sshPort = FreePorts.tcp();
-        // 200 rendezvous take a while beside other tests.
-        mesh = TestMesh.start(3, _ -> List.of("--mesh.gateway.service-limits.reach-millis=200000"));
+        mesh = TestMesh.of(3).processes(1, 3).start();
         mesh.awaitLinked();
         SiteVisitor alice = new SiteVisitor(mesh.node(1));
         host = new SiteVisitor(mesh.node(2));
@@ -87,7 +86,7 @@ class SitesIT {
         alice.typed("zone", "set", "site", "app", expose(web.getAddress().getPort(), 80))
                 .done();
         aliceLink = alice.typed("share", folder, "--as", "site").done();
-        alice.node().kill();
+        alice.node().process().kill();
         reader.typed("name", "add", "alice", aliceLink).done();
         reader.typed("share", site("mallory", "Mallory"), "--as", "mallory").done();
     }
@@ -121,7 +120,7 @@ class SitesIT {
         web.stop(0);
         try (TestMesh nodes = mesh) {
             nodes.tellLogs();
-            assertThat(TestMesh.log(reader.node()))
+            assertThat(reader.node().process().log())
                     .doesNotContain(aliceLink.substring(5, 25), "alice", "ERROR", "Exception");
         }
     }
@@ -242,8 +241,13 @@ class SitesIT {
                 .startsWith("HTTP/1.1 502")
                 .contains("port 81");
         assertThat(reader.curl("-i", "http://app.alice.mesh:81/")).startsWith("HTTP/1.1 502");
-        assertThat(reader.typed("connect", "alice.mesh", 22).err()).contains("labels before it: app, git");
-        assertThat(reader.typed("connect", "git.alice.mesh", 23).err()).contains("port 23");
+        assertThat(reader.node().process().launcher("connect", "alice.mesh", 22).err())
+                .contains("labels before it: app, git");
+        assertThat(reader.node()
+                        .process()
+                        .launcher("connect", "git.alice.mesh", 23)
+                        .err())
+                .contains("port 23");
     }
 
     @Test
@@ -278,7 +282,9 @@ class SitesIT {
                     work.resolve("config"),
                     "BatchMode yes\nStrictHostKeyChecking no\nUserKnownHostsFile /dev/null\nIdentityFile " + key);
             String login = System.getProperty("user.name") + "@git.alice.mesh";
-            Typed ran = reader.typed("ssh", "-F", config, login, "echo", "--help", "--json", "; exit 7");
+            Typed ran = reader.node()
+                    .process()
+                    .launcher("ssh", "-F", config, login, "echo", "--help", "--json", "; exit 7");
             assertThat(ran.status() + " " + ran.out()).as(ran.err()).isEqualTo("7 --help --json\n");
             String ssh = "'%s' ssh --data '%s' -F '%s'"
                     .formatted(

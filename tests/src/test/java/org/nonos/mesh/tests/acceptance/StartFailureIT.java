@@ -22,7 +22,7 @@ import org.nonos.mesh.ctl.run.NodeProcess;
 /** A start that cannot succeed ends with status 78 and one sentence that says what is wrong. */
 class StartFailureIT {
 
-    private static final long LIMIT_SECONDS = TestMesh.LIMIT.toSeconds();
+    private static final long LIMIT_SECONDS = 60;
 
     @TempDir
     Path home;
@@ -87,11 +87,14 @@ class StartFailureIT {
     void aDataFolderThatAnotherNodeHoldsAndAPassphraseFileThatOpensNothing() throws Exception {
         Path right = secret("right", "a passphrase to seal the key with");
         Path wrong = secret("wrong", "another passphrase altogether");
-        try (TestMesh mesh = TestMesh.start(1, _ -> List.of("--mesh.gateway.passphrase-file=" + right))) {
+        try (TestMesh mesh = TestMesh.of(1)
+                .allProcesses()
+                .settings("--mesh.gateway.passphrase-file=" + right)
+                .start()) {
             data = mesh.node(1).folder();
             assertRefused(start(), data.toString(), "in use by another node", "mesh.data-dir");
-            await().atMost(TestMesh.LIMIT).until(mesh.node(1)::isReady);
-            mesh.node(1).kill();
+            await().atMost(LIMIT_SECONDS, TimeUnit.SECONDS).until(mesh.node(1)::isReady);
+            mesh.node(1).process().kill();
 
             Ended ended = start("--mesh.gateway.passphrase-file=" + wrong);
             assertRefused(ended, "passphrase");
@@ -117,7 +120,7 @@ class StartFailureIT {
     private void stopOnceItSays(String words, Process process) throws Exception {
         try {
             Path out = home.resolve("out");
-            await().atMost(TestMesh.LIMIT)
+            await().atMost(LIMIT_SECONDS, TimeUnit.SECONDS)
                     .until(() -> !process.isAlive() || Files.readString(out).contains(words));
             assertThat(out).content().contains(words);
 
@@ -153,7 +156,6 @@ class StartFailureIT {
     }
 
     private Process process(String... settings) throws IOException {
-        QuickStarts.prepare();
         List<String> command = new ArrayList<>(NodeProcess.command());
         command.addAll(List.of(
                 "--mesh.data-dir=" + data,

@@ -4,15 +4,12 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.IntFunction;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
@@ -27,74 +24,39 @@ import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.receipt.ReceiptApi;
 import org.nonos.mesh.admin.receipt.ReceiptJson;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.demo.DemoMesh;
-import org.nonos.mesh.ctl.demo.DemoNode;
-import org.nonos.mesh.ctl.run.FreePorts;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.springframework.util.FileSystemUtils;
 
-/** Node processes on loopback, and what a test asks of them. Data folders go when the mesh is closed. */
+/** Nodes on loopback in a realm of their own, and what a test asks of them. Data folders go when the mesh is closed. */
 public final class TestMesh implements AutoCloseable {
 
     public static final Duration LIMIT = Duration.ofMinutes(4);
     private static final int LOG_LINES = 60;
     static final Duration POLL = Duration.ofMillis(250);
 
-    private final DemoMesh mesh;
-    private final List<Integer> linkPorts = new ArrayList<>();
+    private final Path home;
+    private final List<TestNode> nodes;
+    private final List<Integer> linkPorts;
     private final int beaconPort;
 
-    private TestMesh(int size, IntFunction<List<String>> more) throws IOException {
-        beaconPort = FreePorts.udp();
-        for (int number = 1; number <= size; number++) {
-            linkPorts.add(FreePorts.tcp());
-        }
-        mesh = new DemoMesh(Files.createTempDirectory("mesh-acceptance-"), size, true, number -> {
-            List<String> arguments = new ArrayList<>(more.apply(number));
-            if (arguments.stream().noneMatch(given -> given.startsWith("--mesh.gateway.beacon-port="))) {
-                arguments.add("--mesh.gateway.beacon-port=" + beaconPort);
-            }
-            arguments.add("--mesh.gateway.link-port=" + linkPorts.get(number - 1));
-            return arguments;
-        });
+    TestMesh(Path home, List<TestNode> nodes, List<Integer> linkPorts, int beaconPort) {
+        this.home = home;
+        this.nodes = nodes;
+        this.linkPorts = linkPorts;
+        this.beaconPort = beaconPort;
     }
 
-    /** Starts the nodes and returns when all are ready. */
-    static TestMesh start(int size, IntFunction<List<String>> more) throws IOException {
-        return start(size, more, folder -> {});
+    public static MeshBuilder of(int size) {
+        return new MeshBuilder(size);
     }
 
-    /** @param first sees the folder of node 1 before it starts */
-    static TestMesh start(int size, IntFunction<List<String>> more, Consumer<Path> first) throws IOException {
-        QuickStarts.prepare();
-        TestMesh started = new TestMesh(size, more);
-        try {
-            first.accept(started.node(1).folder());
-            for (DemoNode node : started.nodes()) {
-                node.start();
-            }
-            await("all nodes ready")
-                    .atMost(LIMIT)
-                    .pollInterval(POLL)
-                    .until(() -> started.nodes().stream().allMatch(DemoNode::isReady));
-            return started;
-        } catch (RuntimeException e) {
-            started.tellLogs();
-            started.close();
-            throw e;
-        }
-    }
-
-    static TestMesh start(int size) throws IOException {
-        return start(size, number -> List.of());
-    }
-
-    public List<DemoNode> nodes() {
-        return mesh.nodes();
+    public List<TestNode> nodes() {
+        return nodes;
     }
 
     /** @param number from 1 */
-    public DemoNode node(int number) {
-        return mesh.node(number);
+    public TestNode node(int number) {
+        return nodes.get(number - 1);
     }
 
     List<Integer> linkPorts() {
@@ -106,7 +68,7 @@ public final class TestMesh implements AutoCloseable {
     }
 
     /** Returns once every node is linked to every other. */
-    void awaitLinked() {
+    public void awaitLinked() {
         int others = nodes().size() - 1;
         await("every node linked to every other")
                 .atMost(LIMIT)
@@ -114,7 +76,7 @@ public final class TestMesh implements AutoCloseable {
                 .until(() -> nodes().stream().allMatch(node -> linkedPeers(node).size() == others));
     }
 
-    /** The status once it has all layers up. It leaves out a layer that takes 800 ms to answer, as any may on a busy machine. */
+    /** The status once it has all layers up. */
     public static StatusJson fullStatus(NodeClient client) {
         return await("all layers up")
                 .atMost(LIMIT)
@@ -136,7 +98,7 @@ public final class TestMesh implements AutoCloseable {
         }
     }
 
-    private static void tellState(DemoNode node) {
+    private static void tellState(TestNode node) {
         System.out.println("--- node " + node.number() + ", linked to " + linkedPeers(node) + ", "
                 + capsuleIds(node).size() + " manifests, "
                 + receiptIds(node).size() + " receipts");
@@ -150,11 +112,11 @@ public final class TestMesh implements AutoCloseable {
         return roots;
     }
 
-    public static String address(DemoNode node) {
+    public static String address(TestNode node) {
         return node.client().send(NodeApi.status()).onionAddress();
     }
 
-    static Set<String> linkedPeers(DemoNode node) {
+    static Set<String> linkedPeers(TestNode node) {
         return node.client()
                 .list(PeerApi.list())
                 .filter(PeerJson::linked)
@@ -162,7 +124,7 @@ public final class TestMesh implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    public static PublishedJson publishCapsule(DemoNode node, byte[] bytes, String name) {
+    public static PublishedJson publishCapsule(TestNode node, byte[] bytes, String name) {
         return publishCapsule(node.client(), bytes, name);
     }
 
@@ -170,16 +132,16 @@ public final class TestMesh implements AutoCloseable {
         return client.send(CapsuleApi.publish(bytes, name, "1").repeatable());
     }
 
-    static Set<String> capsuleIds(DemoNode node) {
+    static Set<String> capsuleIds(TestNode node) {
         return node.client().list(CapsuleApi.list()).map(CapsuleJson::capsuleId).collect(Collectors.toSet());
     }
 
-    static Set<String> receiptIds(DemoNode node) {
+    static Set<String> receiptIds(TestNode node) {
         return node.client().list(ReceiptApi.list()).map(ReceiptJson::receiptId).collect(Collectors.toSet());
     }
 
     public void awaitEverywhere(String capsuleId, String receiptId) {
-        for (DemoNode node : nodes()) {
+        for (TestNode node : nodes()) {
             await("manifest and receipt at node " + node.number())
                     .atMost(LIMIT)
                     .pollInterval(POLL)
@@ -196,7 +158,7 @@ public final class TestMesh implements AutoCloseable {
     }
 
     /** Fetches and returns the transfer as it ended. */
-    public static TransferJson fetch(DemoNode node, String capsuleId) {
+    public static TransferJson fetch(TestNode node, String capsuleId) {
         return fetch(node.client(), capsuleId);
     }
 
@@ -211,28 +173,29 @@ public final class TestMesh implements AutoCloseable {
                         transfer -> !transfer.state().equals("running"));
     }
 
-    static byte[] content(DemoNode node, String capsuleId) throws IOException {
+    static byte[] content(TestNode node, String capsuleId) throws IOException {
         try (InputStream content = node.client().content(capsuleId)) {
             return content.readAllBytes();
         }
     }
 
-    static String log(DemoNode node) throws IOException {
-        Path log = node.folder().resolve("node.log");
-        return Files.exists(log) ? Files.readString(log) : "";
-    }
-
-    /** What the nodes said last, for the report of a failed test. */
-    void tellLogs() throws IOException {
-        for (DemoNode node : nodes()) {
-            System.out.println("--- log of node " + node.number());
-            List<String> lines = log(node).lines().toList();
-            lines.stream().skip(Math.max(0, lines.size() - LOG_LINES)).forEach(System.out::println);
+    /** What the processes said last, for the report of a failed test. */
+    void tellLogs() {
+        for (TestNode node : nodes) {
+            if (node instanceof ProcessNode process) {
+                System.out.println("--- log of node " + node.number());
+                List<String> lines = process.log().lines().toList();
+                lines.stream().skip(Math.max(0, lines.size() - LOG_LINES)).forEach(System.out::println);
+            }
         }
     }
 
     @Override
     public void close() {
-        mesh.close();
+        nodes.stream()
+                .map(node -> CompletableFuture.runAsync(node::stop, Thread.ofPlatform()::start))
+                .toList()
+                .forEach(CompletableFuture::join);
+        FileSystemUtils.deleteRecursively(home.toFile());
     }
 }

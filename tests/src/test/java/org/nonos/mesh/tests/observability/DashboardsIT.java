@@ -15,9 +15,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.PublishedJson;
-import org.nonos.mesh.ctl.demo.DemoNode;
 import org.nonos.mesh.tests.acceptance.Figures;
 import org.nonos.mesh.tests.acceptance.TestMesh;
+import org.nonos.mesh.tests.acceptance.TestNode;
 import org.nonos.mesh.tests.acceptance.Uses;
 import org.nonos.mesh.tests.observability.Observability.Query;
 
@@ -101,8 +101,8 @@ class DashboardsIT {
     void noMetricNamesAPeer(TestMesh mesh) throws IOException {
         List<String> addresses = mesh.nodes().stream().map(TestMesh::address).toList();
         assertThat(addresses).doesNotContain("");
-        for (DemoNode node : mesh.nodes()) {
-            assertThat(new Figures(node).scrape()).contains("mesh_").doesNotContain(addresses);
+        for (TestNode node : mesh.nodes()) {
+            assertThat(new Figures(node.client()).scrape()).contains("mesh_").doesNotContain(addresses);
         }
     }
 }
