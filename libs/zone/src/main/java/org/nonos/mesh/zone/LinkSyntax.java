@@ -24,6 +24,8 @@ final class LinkSyntax {
     private static final Pattern MIN = Pattern.compile("([0-9]{1,10})\\.([0-9]{1,10})(?![0-9])");
     private static final Pattern NODE = Pattern.compile("(?i)[0-9a-f]{64}|[a-z2-7]{56}");
 
+    private static final Pattern CONTACTS = Pattern.compile("(?i)[^?]*+\\?[^+]*+(?=\\+[a-z2-7]{16})");
+
     private final List<NodeId> mirrors;
     private ZoneVersion min;
     private Optional<String> invitation = Optional.empty();
@@ -42,13 +44,24 @@ final class LinkSyntax {
                 .forEach(node ->
                         parameters.add("at=" + node.onionAddress().text().replace(OnionAddress.SUFFIX, "")));
         link.invitation().ifPresent(uri -> parameters.add("invite=" + uri.substring(Invitation.PREFIX.length())));
+        String path = link.path().isEmpty() ? "" : "/" + escape(link.path());
+        String contacts = ContactText.format(link.contacts());
+        // Readers of 0.2.0 stop at the contacts, and must see the parameters.
         return "mesh:" + link.address().secretText()
-                + (link.path().isEmpty() ? "" : "/" + escape(link.path()))
-                + (parameters.isEmpty() ? "" : "?" + String.join("&", parameters));
+                + (parameters.isEmpty() ? contacts + path : path + "?" + String.join("&", parameters) + contacts);
     }
 
     /** Adds the path and parameters that follow an address or a petname to those of {@code base}. */
     static Decoded<ZoneLink> parse(ZoneLink base, String tail) {
+        Matcher before = CONTACTS.matcher(tail);
+        return before.lookingAt()
+                ? ContactText.read(tail, before.end())
+                        .then(it -> parseWithoutContacts(
+                                base.plus(it.contacts()), before.group() + tail.substring(it.end())))
+                : parseWithoutContacts(base, tail);
+    }
+
+    private static Decoded<ZoneLink> parseWithoutContacts(ZoneLink base, String tail) {
         String[] parts = tail.split("\\?", 2);
         LinkSyntax read = new LinkSyntax(base);
         for (String parameter : parts.length == 2 ? List.of(parts[1].split("&(amp;)?", -1)) : List.<String>of()) {
@@ -59,7 +72,12 @@ final class LinkSyntax {
         }
         return path(base.path(), parts[0])
                 .then(path -> Decoded.ok(new ZoneLink(
-                        base.address(), path, read.min, read.mirrors, read.invitation.or(base::invitation))));
+                        base.address(),
+                        path,
+                        read.min,
+                        read.mirrors,
+                        read.invitation.or(base::invitation),
+                        base.contacts())));
     }
 
     private static Decoded<String> path(String base, String escaped) {

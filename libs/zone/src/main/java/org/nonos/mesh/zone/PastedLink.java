@@ -56,12 +56,18 @@ final class PastedLink {
             int limit = i + 1 < valid.size()
                     ? Math.max(found.end(), valid.get(i + 1).start())
                     : text.length();
-            String tail = tail(text, found, limit);
-            links.add(ZoneAddress.parse(found.digits()).then(address -> LinkSyntax.parse(ZoneLink.to(address), tail)));
+            links.add(ZoneAddress.parse(found.digits()).then(address -> link(address, text, found, limit)));
         }
         return links.size() == 1
                 ? links.iterator().next()
                 : Decoded.refused("several-links", "the text has several links; give one of them");
+    }
+
+    private static Decoded<ZoneLink> link(ZoneAddress address, String text, Candidate found, int limit) {
+        return ContactText.read(text.substring(0, limit), found.end())
+                .then(it -> LinkSyntax.parse(
+                        ZoneLink.to(address).plus(it.contacts()),
+                        tail(text, new Candidate(found.start(), it.end(), found.digits()), limit)));
     }
 
     private static String normalize(String pasted) {
@@ -153,6 +159,9 @@ final class PastedLink {
         }
         if (OnionAddress.parse(digits).isOk() || ServiceAddress.parse(digits).isOk()) {
             return otherKind("the address of a node or service");
+        }
+        if (candidates.isEmpty() && text.contains(Ticket.PREFIX)) {
+            return otherKind("a ticket, for mesh mirror use");
         }
         if (candidates.isEmpty()) {
             return text.contains(Invitation.PREFIX)

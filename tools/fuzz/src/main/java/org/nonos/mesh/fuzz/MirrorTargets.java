@@ -15,7 +15,6 @@ import org.nonos.mesh.gateway.zone.message.HolderRecords;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.message.ReplyCodec;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
-import org.nonos.mesh.gateway.zone.message.Ticket;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.remote.BytePipe;
@@ -31,6 +30,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.HeadSettings;
 import org.nonos.mesh.zone.PackSink;
 import org.nonos.mesh.zone.RootKey;
+import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
 
@@ -83,7 +83,9 @@ final class MirrorTargets {
                 Target.<Ticket>of("zone-ticket", 512, bytes -> Ticket.parse(Samples.text(bytes)), "Ticket.parse")
                         .holding(Oracle.settles(it -> Samples.text(it.secretText())))
                         .within(Bound.TEXT)
-                        .seededWith(Samples.text(TICKET.secretText())));
+                        .seededWith(
+                                Samples.text(TICKET.secretText()),
+                                Samples.text(TICKET.with(ZoneTargets.CONTACT).secretText())));
     }
 
     private static Target<?> requests(ZoneHead head, List<Holder> holders) {

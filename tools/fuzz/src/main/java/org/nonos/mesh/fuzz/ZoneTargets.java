@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.discovery.Contact;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.Invitation;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.zone.HeadSettings;
@@ -32,6 +35,15 @@ final class ZoneTargets {
     private static final RootKey ROOT = RootKey.generate(new Random(1));
     private static final ZoneAddress ADDRESS = ROOT.address();
 
+    static final Contact CONTACT = new Contact(
+            Samples.OTHER,
+            1,
+            Optional.of(Samples.hash(2)),
+            List.of(
+                    new Endpoint("a.example", 1),
+                    new Endpoint("192.0.2.1", 2),
+                    new OverlayEndpoint(OverlayEndpoint.Network.TOR, Samples.hash(3), 3).endpoint()));
+
     private ZoneTargets() {}
 
     static List<Target<?>> all() {
@@ -53,13 +65,22 @@ final class ZoneTargets {
                                 "ZoneLink.parse",
                                 "PastedLink.find",
                                 "ZoneAddress.parse",
-                                "LinkSyntax.parse")
+                                "LinkSyntax.parse",
+                                "ContactText.read")
                         .holding(Oracle.settles(it -> Samples.text(it.secretText())))
                         .within(PASTED)
                         .seededWith(
                                 Samples.text(invited),
+                                Samples.text(link.plus(List.of(CONTACT)).secretText()),
+                                Samples.text(ZoneLink.to(ADDRESS)
+                                                .plus(List.of(CONTACT))
+                                                .secretText() + "/a"),
                                 Samples.text(ADDRESS.secretText() + "/a (1).txt"),
                                 Samples.text("See <" + link.secretText().replaceAll(".{50}", "$0\r\n> ") + ">.")),
+                Target.<Contact>of("zone-contact", 256, Contact::decode, "Contact.decode", "Endpoint.read")
+                        .holding(Oracle.canonical(Contact::encode))
+                        .within(PASTED)
+                        .seededWith(CONTACT.encode()),
                 Target.<Resolution>of(
                                 "zone-name",
                                 1_024,

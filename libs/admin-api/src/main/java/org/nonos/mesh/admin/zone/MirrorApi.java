@@ -21,6 +21,11 @@ public final class MirrorApi {
                 .query("note", note, "");
     }
 
+    /** @param address where others reach the node, as {@code HOST[:PORT]}, several with commas; empty: where it believes */
+    public static Call<TicketJson> invite(long quotaBytes, String note, String address) {
+        return invite(quotaBytes, note).query("address", address, "");
+    }
+
     /** Changes a grant's quota; that of {@link #OPEN} opens the mirror to strangers. */
     public static Call<GrantJson> setQuota(String grantId, long quotaBytes) {
         return Call.put(GrantJson.class, "mirror/grants/{id}", grantId).query("quotaBytes", quotaBytes);
@@ -65,7 +70,9 @@ public final class MirrorApi {
 
     /** Stores this node's zones on the ticket's mirror, those that exist too. */
     public static Call<MirrorJson> use(String ticket) {
-        return Call.post(MirrorJson.class, "mirrors").json(new TicketJson(ticket, null));
+        return Call.post(MirrorJson.class, "mirrors")
+                .json(new TicketJson(ticket, null))
+                .timeout(Call.LONG_TIMEOUT);
     }
 
     /** The mirrors whose tickets the node has. */

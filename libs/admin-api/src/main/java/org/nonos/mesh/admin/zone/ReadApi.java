@@ -24,6 +24,14 @@ public final class ReadApi {
                 .repeatable();
     }
 
+    /** Dials the link's contacts, which learn the node's identity and address. Meant for a temporary node. */
+    public static Call<NoContent> join(String link) {
+        return Call.post(NoContent.class, "reads/join")
+                .json(new TargetJson(link))
+                .timeout(Call.LONG_TIMEOUT)
+                .repeatable();
+    }
+
     /** Progress, and why a download broke off. */
     public static Call<ReadJson> show(String readId) {
         return Call.get(ReadJson.class, "reads/{id}", readId);

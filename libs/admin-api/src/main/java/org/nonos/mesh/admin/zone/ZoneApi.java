@@ -1,5 +1,8 @@
 package org.nonos.mesh.admin.zone;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +12,9 @@ import org.nonos.mesh.admin.PagedList;
 
 /** The owner's calls. The parameter {@code zone} is a zone's name or its {@link ZoneJson#zoneId}. All need the admin token. */
 public final class ZoneApi {
+    /** A header, since URLs end up in logs. */
+    public static final String TITLE_HEADER = "Mesh-Title";
+
     private static final Duration UPLOAD_TIMEOUT = Duration.ofDays(1);
 
     private ZoneApi() {}
@@ -24,6 +30,16 @@ public final class ZoneApi {
                 .query("background", options.background(), false)
                 .bytes(tar)
                 .timeout(UPLOAD_TIMEOUT);
+    }
+
+    /** @param title what the node's own list calls the files */
+    public static Call<ZoneJson> share(HttpRequest.BodyPublisher tar, ShareOptions options, String title) {
+        return share(tar, options).header(TITLE_HEADER, URLEncoder.encode(title, UTF_8));
+    }
+
+    /** The zone with a link that leads strangers through the node's peers, or to the node, which it then reveals. */
+    public static Call<ZoneJson> invite(String zone) {
+        return Call.post(ZoneJson.class, "zones/{zone}/invite", zone).repeatable();
     }
 
     /** The zones that the node owns. */

@@ -20,6 +20,11 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param directories how many nodes took the head
  * @param sentBytes of {@code totalBytes}, to the mirror that is being uploaded to
  * @param warnings sentences, such as why a mirror refused
+ * @param bareLink the link without contacts, which names no address
+ * @param reach from where {@code link} can be read: internet, ipv6, overlay, local, or mesh (by its nodes only)
+ * @param anonymity a sentence on who sees the owner and the readers
+ * @param title what the files were called; empty if unknown
+ * @param checkedAtMillis when {@code mirrors} was last checked; 0 if unknown
  */
 public record ZoneJson(
         String zoneId,
@@ -39,7 +44,59 @@ public record ZoneJson(
         long totalBytes,
         boolean hasRootKey,
         Map<String, String> labels,
-        List<String> warnings) {
+        List<String> warnings,
+        String bareLink,
+        String reach,
+        String anonymity,
+        String title,
+        long checkedAtMillis) {
+
+    /** With the fields of release 0.2.0. */
+    public ZoneJson(
+            String zoneId,
+            @Nullable String name,
+            String link,
+            String version,
+            String state,
+            long expiresAtMillis,
+            int entries,
+            long bytes,
+            long addedBytes,
+            long retainedBytes,
+            int wantedCopies,
+            List<String> mirrors,
+            int directories,
+            long sentBytes,
+            long totalBytes,
+            boolean hasRootKey,
+            Map<String, String> labels,
+            List<String> warnings) {
+        this(
+                zoneId,
+                name,
+                link,
+                version,
+                state,
+                expiresAtMillis,
+                entries,
+                bytes,
+                addedBytes,
+                retainedBytes,
+                wantedCopies,
+                mirrors,
+                directories,
+                sentBytes,
+                totalBytes,
+                hasRootKey,
+                labels,
+                warnings,
+                link,
+                "",
+                "",
+                "",
+                0);
+    }
+
     @Override
     public String toString() {
         return "ZoneJson[" + state + "]";

@@ -61,7 +61,12 @@ public record Endpoint(String host, int port) {
     /** From the value of a TLV. */
     public static Decoded<Endpoint> decode(byte[] value) {
         ByteReader in = new ByteReader(value);
-        int kind = in.u8();
+        Decoded<Endpoint> endpoint = read(in.u8(), in);
+        return in.finish(() -> endpoint).then(it -> it);
+    }
+
+    /** What follows the kind; more may follow it. */
+    static Decoded<Endpoint> read(int kind, ByteReader in) {
         byte[] host = switch (kind) {
             case SOURCE -> new byte[0];
             case NAME -> in.bytes(in.u8());
@@ -76,8 +81,7 @@ public record Endpoint(String host, int port) {
         if (port == 0) {
             in.fail("bad-endpoint", "port 0");
         }
-        return in.finish(() -> host)
-                .then(bytes -> hostText(kind, bytes))
+        return (in.failed() ? in.finish(() -> "") : hostText(kind, host))
                 .then(text -> Decoded.ok(new Endpoint(text, port)));
     }
 

@@ -1,5 +1,6 @@
 package org.nonos.mesh.protocol.discovery;
 
+import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.identity.Base32;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -46,6 +47,11 @@ public record Invitation(NodeRecord record, long expiresAtMillis, Optional<Bridg
 
     public Invitation with(Bridge own) {
         return new Invitation(record, expiresAtMillis, Optional.of(own), keyHash);
+    }
+
+    /** Where the inviter is dialled: at its bridge, if it has one. */
+    public List<Endpoint> endpoints() {
+        return bridge.map(it -> List.of(it.endpoint())).orElse(record.facts().endpoints());
     }
 
     /** The text to pass on. */

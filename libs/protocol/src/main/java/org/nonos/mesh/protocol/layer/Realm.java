@@ -25,6 +25,11 @@ public record Realm(String name) {
         }
     }
 
+    /** The realm with that tag, whatever its name. */
+    public static Realm ofTag(long tag) {
+        return new Realm(TAG_PREFIX + HexFormat.of().toHexDigits(tag));
+    }
+
     public byte[] tag() {
         if (name.startsWith(TAG_PREFIX) && BY_TAG.matcher(name).matches()) {
             return HexFormat.of().parseHex(name, TAG_PREFIX.length(), name.length());

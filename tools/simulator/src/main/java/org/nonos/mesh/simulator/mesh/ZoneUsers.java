@@ -17,12 +17,12 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.message.Ticket;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.simulation.VirtualTime;
+import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.nonos.mesh.zone.ZoneLink;
 

@@ -59,7 +59,7 @@ final class ZoneSites {
     }
 
     static ZoneLink rootOf(ZoneLink link) {
-        return new ZoneLink(link.address(), "", link.min(), link.mirrors(), Optional.empty());
+        return new ZoneLink(link.address(), "", link.min(), link.mirrors(), Optional.empty(), link.contacts());
     }
 
     /** A label may have been set a moment ago, so a name that fails is looked up afresh the next time. */

@@ -28,8 +28,10 @@ import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.remote.ZoneRing;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** Carries the stream service {@code zone} over circuits, in both directions. */
 final class CircuitNetwork implements ZoneNetwork, StreamServices {
@@ -39,14 +41,21 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
     private final SharedCircuits circuits;
     private final OnionServices hidden;
     private final RingSource rings;
+    private final ContactDialer dialer;
     private final ScheduledExecutorService timer;
     private final CompletableFuture<NodeRoles> roles = new CompletableFuture<>();
     private final Map<Isolation, List<NodeId>> relays = new BoundedMap<>(MAX_SCOPES);
 
-    CircuitNetwork(SharedCircuits circuits, OnionServices hidden, RingSource rings, ScheduledExecutorService timer) {
+    CircuitNetwork(
+            SharedCircuits circuits,
+            OnionServices hidden,
+            RingSource rings,
+            ContactDialer dialer,
+            ScheduledExecutorService timer) {
         this.circuits = circuits;
         this.hidden = hidden;
         this.rings = rings;
+        this.dialer = dialer;
         this.timer = timer;
     }
 
@@ -66,6 +75,16 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
     @Override
     public ZoneRing ring() {
         return rings.get();
+    }
+
+    @Override
+    public Map<NodeId, LinkEnd> dial(List<Contact> contacts) {
+        return dialer.dialAll(contacts);
+    }
+
+    @Override
+    public boolean isHidden() {
+        return dialer.isHidden();
     }
 
     @Override

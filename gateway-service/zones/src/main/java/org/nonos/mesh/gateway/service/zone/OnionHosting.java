@@ -1,7 +1,6 @@
 package org.nonos.mesh.gateway.service.zone;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
 import org.nonos.mesh.gateway.service.expose.OnionServices;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.zone.owner.HiddenServices;
@@ -11,7 +10,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** The hidden services at which this node serves its own zones. */
 record OnionHosting(OnionServices services, CircuitNetwork network, Links links) implements HiddenServices {
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static String idOf(Bytes32 zone) {
         return "zone/" + zone.hex();
@@ -34,15 +33,7 @@ record OnionHosting(OnionServices services, CircuitNetwork network, Links links)
 
     @Override
     public boolean awaitReachable(Bytes32 zone) {
-        long deadline = TimedPipe.deadlineNanos();
-        while (!links.all().isEmpty()
-                && System.nanoTime() - deadline < 0
-                && !Thread.currentThread().isInterrupted()) {
-            if (services.isReachable(idOf(zone))) {
-                return true;
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        return false;
+        Conditions.await(TIMEOUT, () -> links.all().isEmpty() || services.isReachable(idOf(zone)));
+        return !links.all().isEmpty() && services.isReachable(idOf(zone));
     }
 }

@@ -14,7 +14,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.layer.Realm;
 
-/** Asks routing for directories and open mirrors, at most once a second. */
+/** Asks routing for directories and open mirrors, and keeps the answer for a second. */
 final class RingSource {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -40,9 +40,18 @@ final class RingSource {
             } catch (StatusRuntimeException e) {
                 // While routing is down, its last answer stands.
             }
-            freshUntilNanos = System.nanoTime() + FRESH_NANOS;
+            // A node that has just started learns of the first others at any moment.
+            freshUntilNanos = System.nanoTime() + (view.getNodesCount() > 1 ? FRESH_NANOS : 0);
         }
         return ring;
+    }
+
+    /** Asks routing again unless the last answer has the node. */
+    synchronized boolean knows(NodeId node) {
+        if (!ring.knows(node)) {
+            freshUntilNanos = System.nanoTime();
+        }
+        return get().knows(node);
     }
 
     private void update(ZoneNodesView next) {

@@ -4,11 +4,15 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.nonos.mesh.gateway.identity.HybridIdentity;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.expose.OnionServices;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.feature.InvitationFilter;
 import org.nonos.mesh.gateway.service.forwarding.GatewayOutside;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
+import org.nonos.mesh.gateway.service.key.PinStore;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -18,6 +22,7 @@ import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
@@ -67,13 +72,33 @@ public class ZoneConfiguration {
     }
 
     @Bean
+    RingSource gatewayZoneRings(LocalChannels channels, MeshProperties mesh) {
+        return new RingSource(channels, mesh.meshRealm());
+    }
+
+    @Bean
+    ContactDialer gatewayContactDialer(Links links, PinStore pins, RingSource rings, ZoneThreads threads) {
+        return new ContactDialer(links, pins.table(), rings, threads::execute);
+    }
+
+    @Bean
+    KnownContacts gatewayKnownContacts(
+            Links links,
+            HybridIdentity identity,
+            LayerCalls layers,
+            InvitationFilter invitations,
+            MeshProperties mesh) {
+        return new KnownContacts(links, identity, layers, invitations, NodeFacts.tagOf(mesh.meshRealm()));
+    }
+
+    @Bean
     CircuitNetwork gatewayZoneNetwork(
             SharedCircuits circuits,
             OnionServices hidden,
-            LocalChannels channels,
-            MeshProperties mesh,
+            RingSource rings,
+            ContactDialer dialer,
             ZoneThreads threads) {
-        return new CircuitNetwork(circuits, hidden, new RingSource(channels, mesh.meshRealm()), threads.timer);
+        return new CircuitNetwork(circuits, hidden, rings, dialer, threads.timer);
     }
 
     @Bean

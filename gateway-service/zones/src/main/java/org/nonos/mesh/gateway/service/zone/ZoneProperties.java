@@ -4,6 +4,7 @@ import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.gateway.zone.node.ZoneLimits;
 import org.nonos.mesh.protocol.backup.BackupRules;
+import org.nonos.mesh.zone.DialPolicy;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -17,6 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxSelfHosted own zones without a mirror; each takes three circuits
  * @param maxReaders streams that fetch from this mirror at a time
  * @param repair whether a mirror audits the others and uploads copies to replace them
+ * @param dialLinks whether {@code mesh get} and {@code mesh follow} dial the addresses in a link
  */
 @ConfigurationProperties("mesh.gateway.zones")
 public record ZoneProperties(
@@ -26,7 +28,8 @@ public record ZoneProperties(
         @DefaultValue("4096") int maxHeads,
         @DefaultValue("32") int maxSelfHosted,
         @DefaultValue("64") int maxReaders,
-        @DefaultValue("true") boolean repair)
+        @DefaultValue("true") boolean repair,
+        @DefaultValue("ask") DialPolicy dialLinks)
         implements FeatureSettings {
     private static final int MAX_COUNT = 1_000_000;
 

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.message.Ticket;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Ticket;
 
 /** The operator's consent. Without a grant, a node mirrors nothing. Of a ticket only the hash is stored. */
 public final class GrantTable {

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.directory.HeadDirectory;
-import org.nonos.mesh.gateway.zone.message.Ticket;
 import org.nonos.mesh.gateway.zone.mirror.Auditor;
 import org.nonos.mesh.gateway.zone.mirror.GrantTable;
 import org.nonos.mesh.gateway.zone.mirror.MirrorResponder;
@@ -28,6 +27,7 @@ import org.nonos.mesh.gateway.zone.remote.ZoneServer;
 import org.nonos.mesh.gateway.zone.store.DenyList;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneLink;
 
 /** Directory, mirror, owner and reader of one node, and the rules that span them. */

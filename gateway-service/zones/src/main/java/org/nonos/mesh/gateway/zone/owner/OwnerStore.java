@@ -32,6 +32,7 @@ public final class OwnerStore {
     private final ZoneContext context;
     private final RowTable<OwnedZone> table;
     private final RowTable<RootKey> roots;
+    private final RowTable<ZoneNotes> notes;
     private final PackStore packs;
     private final Map<String, Bytes32> byName = new ConcurrentHashMap<>();
     private final Map<Bytes32, String> writing = new HashMap<>();
@@ -44,6 +45,7 @@ public final class OwnerStore {
                 new RowFormat<>(
                         (key, out) -> out.bytes(key.encodeSecret()),
                         in -> RowFormat.stored(RootKey.decode(in.bytes(in.remaining())))));
+        this.notes = tables.open("notes", ZoneNotes.FORMAT);
         this.packs = packs;
         table.values().forEach(this::index);
         packs.zones().stream().filter(zone -> !table.keys().contains(zone)).forEach(this::deleteUnused);
@@ -79,6 +81,18 @@ public final class OwnerStore {
 
     public PackStore packs() {
         return packs;
+    }
+
+    public ZoneNotes notesOf(Bytes32 zone) {
+        return notes.get(zone).orElse(ZoneNotes.NONE);
+    }
+
+    synchronized void annotate(Bytes32 zone, UnaryOperator<ZoneNotes> change) {
+        try {
+            notes.put(zone, change.apply(notesOf(zone)));
+        } catch (ZoneFailure e) {
+            // A full disk must not fail a change that is stored already.
+        }
     }
 
     public boolean hasRoot(Bytes32 zone) {
@@ -165,6 +179,7 @@ public final class OwnerStore {
     /** Only for a plain share. */
     synchronized void remove(Bytes32 zone) {
         roots.remove(zone);
+        notes.remove(zone);
         table.remove(zone);
         deleteUnused(zone);
     }

@@ -42,6 +42,7 @@ public final class OwnerUpkeep {
                     hosting.review(owned);
                     statuses.begin(zone, ZoneStatus.of(owned, hosting.serves(zone), context.nowMillis(), 0, List.of()));
                 }));
+        context.executor().execute(tickets::connect);
         visitAllWithin(30 * Intervals.SECOND);
     }
 
@@ -53,6 +54,10 @@ public final class OwnerUpkeep {
 
     public StatusTable statuses() {
         return statuses;
+    }
+
+    public Exposure exposure() {
+        return Exposure.of(network);
     }
 
     public void tick() {
@@ -87,6 +92,7 @@ public final class OwnerUpkeep {
             }
         });
         try {
+            tickets.connect();
             boolean finished = visit.run(justChanged);
             return Math.min(schedule.delayAfter(zone, finished, visit.usualDelayMillis()), visit.latestDelayMillis());
         } finally {

@@ -72,9 +72,12 @@ final class OwnerVisit {
                             : "Neither this node nor a mirror that answers has the files; share them again.");
         } else if (justChanged
                 && state == ZoneStatus.State.LOCAL
+                && owner.network.ring().directories(owned.head().zone()).size() > 1
                 && !owner.hosting.services().awaitReachable(zone)) {
-            warn(
-                    "No other node can reach this one yet; the link works once one has joined, for example through --invite.");
+            warn("No other node can reach this one yet; the link works once one can.");
+        }
+        if (isLive()) {
+            owner.store.annotate(zone, it -> new ZoneNotes(it.title(), context.nowMillis()));
         }
         return finished;
     }

@@ -1,13 +1,14 @@
 package org.nonos.mesh.gateway.zone.owner;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.message.Fields;
-import org.nonos.mesh.gateway.zone.message.Ticket;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.remote.Destination;
@@ -15,10 +16,17 @@ import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.discovery.Contact;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
+import org.nonos.mesh.protocol.discovery.Reach;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.HeadSettings;
+import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneId;
+import org.nonos.mesh.zone.ZoneLink;
 
 /** The mirrors that have invited this node, and the order in which an owner asks mirrors. */
 public final class TicketTable {
@@ -59,10 +67,12 @@ public final class TicketTable {
                     ZoneFailure.Reason.CONFLICT,
                     "This node uses " + HeadSettings.MAX_MIRRORS + " mirrors; drop one with mesh mirror forget.");
         }
-        Optional<ZoneReply> reply = network.ask(
-                new Destination.Mirror(ticket.mirror()),
-                Isolation.of("ticket", key),
-                new ZoneRequest.CheckTicket(ticket.secret()));
+        Optional<ZoneReply> reply = ticket.contact().map(this::join).orElse(true)
+                ? network.ask(
+                        new Destination.Mirror(ticket.mirror()),
+                        Isolation.of("ticket", key),
+                        new ZoneRequest.CheckTicket(ticket.secret()))
+                : Optional.empty();
         if (reply.equals(Optional.of(ZoneReply.Refusal.NO_CONSENT))) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_TICKET,
@@ -72,6 +82,53 @@ public final class TicketTable {
                 ticket, reply.filter(ZoneReply.Quota.class::isInstance).map(ZoneReply.Quota.class::cast));
         table.put(key, held);
         return held;
+    }
+
+    /** Returns whether the mirror can be asked now. */
+    private boolean join(Contact mirror) {
+        if (mirror.realmTag() != NodeFacts.tagOf(context.realm())) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_TICKET,
+                    "The mirror is in another realm than this node; use the ticket with a new folder (--data), or start this node with mesh.realm="
+                            + Realm.ofTag(mirror.realmTag()).name() + ".");
+        }
+        LinkEnd failure = dial(List.of(mirror)).get(mirror.node());
+        if (failure == LinkEnd.PINNED_KEY_CHANGED || failure == LinkEnd.PINNED_KEY_MISSING) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_TICKET,
+                    "The ticket names another post-quantum key than its mirror has shown, so one of the two is forged; ask for a new ticket.");
+        }
+        return failure == null || network.ring().knows(mirror.node());
+    }
+
+    /** Enters the meshes of all mirrors; blocks until each has answered or failed. */
+    void connect() {
+        dial(contacts().toList());
+    }
+
+    /** Where circuits reach a mirror and hide this node from it, a dial would only give the node away. */
+    private Map<NodeId, LinkEnd> dial(List<Contact> mirrors) {
+        return network.dial(mirrors.stream()
+                .filter(it -> network.ring().isSmall() || !network.ring().knows(it.node()))
+                .toList());
+    }
+
+    /** Of the invited mirrors that the zone's head names, in a stable order. Where not all fit into a link, those that have the files. */
+    public List<Contact> contactsFor(OwnedZone zone) {
+        return contacts()
+                .filter(it -> zone.head().mirrors().contains(it.node()))
+                .sorted(Comparator.comparing((Contact it) -> !zone.holders().contains(it.node()))
+                        .thenComparing(it -> Reach.of(it.endpoints()), Comparator.reverseOrder())
+                        .thenComparing(Contact::node))
+                .limit(ZoneLink.MAX_CONTACTS)
+                .sorted(Comparator.comparing(Contact::node))
+                .toList();
+    }
+
+    private Stream<Contact> contacts() {
+        return table.values()
+                .flatMap(it -> it.ticket().contact().stream())
+                .filter(it -> it.realmTag() == NodeFacts.tagOf(context.realm()));
     }
 
     public void remove(NodeId mirror) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.owner;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -24,6 +25,7 @@ final class VersionWriter {
     private final ZoneContext context;
     private final PackStore packs;
     private final Bytes32 zone;
+    private final StringJoiner topNames = new StringJoiner(", ");
     private int entries;
     private int files;
     private long bytes;
@@ -58,6 +60,9 @@ final class VersionWriter {
                     request.fresh() ? ZoneWriter.fresh(sink, context.random()) : reusing(before.files(), sink);
             source.writeTo((entry, content) -> {
                 writer.add(entry, content);
+                if (!entry.path().contains("/") && topNames.length() <= ZoneNotes.MAX_TITLE_CHARS) {
+                    topNames.add(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
+                }
                 entries++;
                 files += entry.kind() == ZoneEntry.Kind.FOLDER ? 0 : 1;
                 bytes += entry.bytes();
@@ -79,6 +84,11 @@ final class VersionWriter {
                             .orElse(List.of()),
                     context.nowMillis() + Intervals.DAY);
         }
+    }
+
+    /** The first files and folders that were written at the top level. */
+    String topNames() {
+        return topNames.toString();
     }
 
     private ZoneWriter reusing(Optional<Snapshot> previous, PackSink sink) {

@@ -62,6 +62,11 @@ public final class ZoneOwner {
     }
 
     public Bytes32 share(ShareRequest request, FileSource files) throws IOException {
+        return share(request, "", files);
+    }
+
+    /** @param title what the owner's list calls the files; if it is empty, their first names */
+    public Bytes32 share(ShareRequest request, String title, FileSource files) throws IOException {
         Target target = target(request.name());
         Bytes32 zone = target.zone();
         try (var _ = store.lock(zone, target.name())) {
@@ -88,6 +93,7 @@ public final class ZoneOwner {
                                         .toList()));
             });
             publish(target, writer.write(current(zone).content(), request, files), request, Optional.empty());
+            store.annotate(zone, _ -> new ZoneNotes(title.isBlank() ? writer.topNames() : title, 0));
         } finally {
             if (!store.zones().contains(zone)) {
                 upkeep.hosting.stop(zone);
@@ -203,6 +209,7 @@ public final class ZoneOwner {
     }
 
     private Optional<HeadAnswers> lookUp(Bytes32 zone) {
+        upkeep.tickets.connect();
         Optional<HeadAnswers> answers = store.find(zone)
                 .map(it -> upkeep.heads(zone)
                         .find(it.head().zone(), ZoneVersion.FIRST, it.head().mirrors()));

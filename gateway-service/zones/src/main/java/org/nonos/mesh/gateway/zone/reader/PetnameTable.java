@@ -55,8 +55,9 @@ public final class PetnameTable {
                 .map(ZoneLink::min)
                 .filter(it -> it.compareTo(link.min()) > 0)
                 .orElse(link.min());
-        Binding binding =
-                new Binding(name, new ZoneLink(link.address(), link.path(), min, link.mirrors(), Optional.empty()));
+        Binding binding = new Binding(
+                name,
+                new ZoneLink(link.address(), link.path(), min, link.mirrors(), Optional.empty(), link.contacts()));
         table.put(keyOf(name), binding);
         return binding;
     }

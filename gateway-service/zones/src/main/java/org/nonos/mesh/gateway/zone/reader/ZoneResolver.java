@@ -17,6 +17,7 @@ import org.nonos.mesh.gateway.zone.store.ChunkCache;
 import org.nonos.mesh.gateway.zone.store.DenyList;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -91,12 +92,24 @@ public final class ZoneResolver {
     public FoundZone find(ZoneLink link, boolean stale, Isolation isolation) {
         Bytes32 zone = link.address().id().hash();
         denied.requireAllowed(zone);
-        List<NodeId> mirrors = Stream.concat(
-                        link.mirrors().stream(), stored(zone).stream().flatMap(it -> it.mirrors().stream()))
+        List<NodeId> contacts = link.contacts().stream().map(Contact::node).toList();
+        List<NodeId> mirrors = Stream.of(
+                        link.mirrors(),
+                        contacts,
+                        stored(zone).map(ZoneHead::mirrors).orElse(List.of()))
+                .flatMap(List::stream)
                 .toList();
         HeadAnswers answers =
-                new HeadClient(context, network, isolation).find(link.address().id(), link.min(), mirrors);
+                new HeadClient(context, network, isolation).find(link.address().id(), link.min(), mirrors, contacts);
         HeadSelector selector = select(link, answers);
+        if (answers.byNode().isEmpty()
+                && selector.highest().isEmpty()
+                && !contacts.isEmpty()
+                && contacts.stream().noneMatch(network.ring()::knows)) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.UNREACHABLE,
+                    "The link leads to a server outside this node's mesh; mesh get --dial LINK fetches it from there, and shows that server your IP address.");
+        }
         Decoded<ZoneContent> current = selector.content(context.nowMillis());
         ZoneContent content = ZoneFailure.require(
                 stale && current.refusalCode().equals("expired")

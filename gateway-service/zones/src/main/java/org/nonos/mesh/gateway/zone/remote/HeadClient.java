@@ -27,26 +27,36 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
     /** How long stragglers are awaited once somebody has answered. */
     private static final long CONFIRM_MILLIS = 9 * Intervals.SECOND;
 
+    /** The same after one of a link's contacts has shown the head: its directories may be laptops that sleep. */
+    private static final long AFTER_CONTACT_MILLIS = 2 * Intervals.SECOND;
+
     private static final long TIMEOUT_MILLIS = 30 * Intervals.SECOND;
 
     /** Returns once a quorum of directories and one mirror have shown a head of at least that version. */
     public HeadAnswers find(ZoneId zone, ZoneVersion min, Collection<NodeId> mirrors) {
+        return find(zone, min, mirrors, List.of());
+    }
+
+    /** @param contacts those of the mirrors that the link leads to; they are asked over circuits like all others */
+    public HeadAnswers find(ZoneId zone, ZoneVersion min, Collection<NodeId> mirrors, List<NodeId> contacts) {
         return lookUp(
                 zone,
                 Optional.empty(),
                 mirrors,
+                contacts,
                 it -> it.head().version().compareTo(min) >= 0 && context.accepts(it.head()));
     }
 
     /** Waits for everybody. Nodes that have the same head do not send it. */
     public HeadAnswers survey(ZoneHead known, Collection<NodeId> mirrors) {
-        return lookUp(known.zone(), Optional.of(known), mirrors, _ -> false);
+        return lookUp(known.zone(), Optional.of(known), mirrors, List.of(), _ -> false);
     }
 
     private HeadAnswers lookUp(
             ZoneId zone,
             Optional<ZoneHead> known,
             Collection<NodeId> knownMirrors,
+            List<NodeId> contacts,
             Predicate<HeadAnswers.NodeAnswer> counts) {
         HeadAnswers answers =
                 new HeadAnswers(context, network.ring().directories(zone), new HashSet<>(), new LinkedHashMap<>());
@@ -57,9 +67,10 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 mirrors);
         int quorum = Math.min(READ_QUORUM, majority(answers.directories()));
         Set<NodeId> counted = new HashSet<>();
+        long startMillis = context.steadyMillis();
+        long limitMillis = TIMEOUT_MILLIS;
         while (needsMore(request, answers.directories(), counted, quorum) || needsMore(request, mirrors, counted, 1)) {
-            Optional<ParallelRequest.Outcome> next =
-                    request.next(answers.byNode().isEmpty() ? TIMEOUT_MILLIS : CONFIRM_MILLIS);
+            Optional<ParallelRequest.Outcome> next = request.next(limitMillis);
             if (next.isEmpty()) {
                 break;
             }
@@ -75,6 +86,12 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                     request.ask(mirrors, Destination.Mirror::new);
                 }
             });
+            if (contacts.contains(node) && counted.contains(node)) {
+                limitMillis = Math.min(limitMillis, context.steadyMillis() - startMillis + AFTER_CONTACT_MILLIS);
+            }
+            if (!answers.byNode().isEmpty()) {
+                limitMillis = Math.min(limitMillis, CONFIRM_MILLIS);
+            }
         }
         return answers;
     }

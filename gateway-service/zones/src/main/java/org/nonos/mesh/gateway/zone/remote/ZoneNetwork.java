@@ -1,9 +1,14 @@
 package org.nonos.mesh.gateway.zone.remote;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.protocol.discovery.Contact;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.link.LinkEnd;
 
 /** The mesh as the roles see it. Calls block, and time out by themselves. */
 public interface ZoneNetwork {
@@ -12,6 +17,19 @@ public interface ZoneNetwork {
     ZoneRing ring();
 
     ZoneConnection open(Destination destination, Isolation isolation) throws IOException;
+
+    /**
+     * Links with these nodes under this node's own identity, and returns why some of them failed. Only for mirrors that the
+     * operator has chosen: a dial shows this node's address.
+     */
+    default Map<NodeId, LinkEnd> dial(List<Contact> contacts) {
+        return Map.of();
+    }
+
+    /** Whether all links run over an overlay. */
+    default boolean isHidden() {
+        return false;
+    }
 
     /** One request on a stream of its own; empty without a well-formed reply. */
     default Optional<ZoneReply> ask(Destination destination, Isolation isolation, ZoneRequest request) {

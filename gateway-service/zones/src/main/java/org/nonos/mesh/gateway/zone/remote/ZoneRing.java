@@ -22,6 +22,9 @@ public final class ZoneRing {
     /** How many open mirrors are asked to store one zone, at most. */
     private static final int MAX_CANDIDATES = 32;
 
+    /** Routing's default for the size below which paths may be short. */
+    private static final int SMALL_MESH_NODES = 24;
+
     private final NetworkRing directories;
     private final NetworkRing openMirrors;
     private final Map<NodeId, Long> firstSeenMillis = new HashMap<>();
@@ -54,6 +57,11 @@ public final class ZoneRing {
                         node -> nowMillis - firstSeenMillis.getOrDefault(node, nowMillis) < Intervals.DAY))
                 .limit(MAX_CANDIDATES)
                 .toList();
+    }
+
+    /** In a small mesh, nodes link with most others and circuits may have a single hop. */
+    public boolean isSmall() {
+        return firstSeenMillis.size() < SMALL_MESH_NODES;
     }
 
     public boolean knows(NodeId node) {

@@ -13,7 +13,6 @@ import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
-import org.nonos.mesh.gateway.zone.message.Ticket;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.mirror.Grant;
@@ -23,6 +22,7 @@ import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.gateway.zone.remote.MirrorClient;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneHead;
 
 class ConsentTest extends WithMesh {

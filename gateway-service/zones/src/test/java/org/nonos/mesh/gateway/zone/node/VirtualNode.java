@@ -19,7 +19,6 @@ import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.gateway.zone.InlineExecutor;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
-import org.nonos.mesh.gateway.zone.message.Ticket;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.mirror.Grant;
 import org.nonos.mesh.gateway.zone.owner.HiddenServices;
@@ -38,6 +37,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.nonos.mesh.zone.ZoneLink;
 

@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.service.web.mesh;
 
-import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.peer.InvitationJson;
@@ -38,9 +37,7 @@ final class MakeInvitation {
     private static @Nullable String warning(String uri) {
         return Invitation.parse(uri)
                 .asOptional()
-                .map(it -> it.bridge()
-                        .map(bridge -> List.of(bridge.endpoint()))
-                        .orElse(it.record().facts().endpoints()))
+                .map(Invitation::endpoints)
                 .filter(all -> all.stream().allMatch(Endpoint::isLocal))
                 .map(all -> "This invitation works only within this network: it names "
                         + all.stream().map(Endpoint::text).collect(Collectors.joining(", "))

@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.zone.mirror.MirroredZone;
 import org.nonos.mesh.gateway.zone.mirror.QuotaLedger;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.TicketTable;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Grants, mirrors and mirrored zones as JSON, and from what is typed. */
@@ -60,7 +61,8 @@ final class MirrorMapper {
                 held.ticket().mirror().onionAddress().text(),
                 held.quota().isPresent(),
                 held.quota().map(ZoneReply.Quota::quotaBytes).orElse(0L),
-                held.quota().map(ZoneReply.Quota::usedBytes).orElse(0L));
+                held.quota().map(ZoneReply.Quota::usedBytes).orElse(0L),
+                held.ticket().contact().map(Contact::addresses).orElse(null));
     }
 
     static Optional<MirroredZoneJson> zone(NodeRoles roles, Bytes32 hash) {

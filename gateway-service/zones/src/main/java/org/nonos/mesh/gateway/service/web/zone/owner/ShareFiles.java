@@ -1,13 +1,18 @@
 package org.nonos.mesh.gateway.service.web.zone.owner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URLDecoder;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
@@ -30,7 +35,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "shares a tar archive made by `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse")
+                "shares a tar archive made by `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse. The header Mesh-Title, form-encoded, names the files in this node's list")
 record ShareFiles(NodeRoles roles, SecretGuard secrets) {
 
     /** An update of a large zone holds about 40 MiB. */
@@ -67,7 +72,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
     private Bytes32 write(ShareRequest options, ServerHttpRequest request) {
         WRITERS.acquireUninterruptibly();
         try (InputStream body = RequestBodies.open(request)) {
-            return roles.owner().share(options, new TarSource(body, secrets::scanner));
+            return roles.owner().share(options, title(request), new TarSource(body, secrets::scanner));
         } catch (ZoneFailure e) {
             throw ZoneCalls.failure(e);
         } catch (ZoneException e) {
@@ -79,6 +84,15 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
                     "The body is not a complete, uncompressed tar archive, so nothing was shared.");
         } finally {
             WRITERS.release();
+        }
+    }
+
+    private static String title(ServerHttpRequest request) {
+        String sent = Objects.requireNonNullElse(request.getHeaders().getFirst(ZoneApi.TITLE_HEADER), "");
+        try {
+            return URLDecoder.decode(sent, UTF_8);
+        } catch (IllegalArgumentException notEncoded) {
+            return sent;
         }
     }
 }

@@ -3,13 +3,17 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.WrittenVersion;
+import org.nonos.mesh.gateway.zone.owner.ZoneNotes;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
+import org.nonos.mesh.protocol.discovery.Contact;
+import org.nonos.mesh.protocol.discovery.Reach;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneLink;
@@ -29,14 +33,22 @@ final class ZoneMapper {
     }
 
     static ZoneJson of(NodeRoles roles, Bytes32 hash) {
+        return of(roles, hash, UnaryOperator.identity());
+    }
+
+    static ZoneJson of(NodeRoles roles, Bytes32 hash, UnaryOperator<ZoneLink> extend) {
         // The status first: once it says that placing is over, the row has the result.
         ZoneStatus status = roles.ownerUpkeep().statuses().of(hash);
         OwnedZone zone = roles.owned().require(hash);
         ZoneHead head = zone.head();
         WrittenVersion written = zone.written();
         boolean unlisted = status.directories() == 0 && !status.warnings().isEmpty();
-        ZoneLink link = new ZoneLink(
+        List<Contact> contacts = roles.tickets().contactsFor(zone);
+        ZoneLink bare = new ZoneLink(
                 zone.address(), "", ZoneVersion.FIRST, unlisted ? head.mirrors() : List.of(), Optional.empty());
+        ZoneLink link = extend.apply(
+                contacts.isEmpty() ? bare : ZoneLink.to(zone.address()).plus(contacts));
+        ZoneNotes notes = roles.owned().notesOf(hash);
         boolean ended = status.state() == ZoneStatus.State.WITHDRAWN || status.state() == ZoneStatus.State.EXPIRED;
         return new ZoneJson(
                 ZoneCalls.idOf(hash),
@@ -61,6 +73,11 @@ final class ZoneMapper {
                 roles.owned().hasRoot(hash),
                 ZoneCalls.labels(zone.content()),
                 Stream.concat(status.warnings().stream(), Stream.of(OVERTAKEN).filter(_ -> status.overtaken()))
-                        .toList());
+                        .toList(),
+                bare.secretText(),
+                Reach.of(link.endpoints()).id(),
+                roles.ownerUpkeep().exposure().sentence(),
+                notes.title(),
+                notes.checkedAtMillis());
     }
 }

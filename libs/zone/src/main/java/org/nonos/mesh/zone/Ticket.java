@@ -1,9 +1,11 @@
-package org.nonos.mesh.gateway.zone.message;
+package org.nonos.mesh.zone;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.identity.Base32;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.ByteReader;
@@ -12,11 +14,16 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
 
-/** The right to store zones on one mirror. */
-public record Ticket(NodeId mirror, byte[] secret) {
-    static final int SECRET_BYTES = 19;
+/**
+ * The right to store zones on one mirror.
+ *
+ * @param contact of that mirror; without one the ticket works only within its mesh
+ */
+public record Ticket(NodeId mirror, byte[] secret, Optional<Contact> contact) {
 
-    private static final String PREFIX = "mesh-ticket:";
+    public static final int SECRET_BYTES = 19;
+
+    static final String PREFIX = "mesh-ticket:";
     private static final int CHECKSUM_BYTES = 4;
     private static final int CHARS = Base32.digits(Bytes32.LENGTH + SECRET_BYTES + CHECKSUM_BYTES);
 
@@ -26,7 +33,12 @@ public record Ticket(NodeId mirror, byte[] secret) {
     public static Ticket generate(NodeId mirror, RandomGenerator random) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
-        return new Ticket(mirror, secret);
+        return new Ticket(mirror, secret, Optional.empty());
+    }
+
+    /** The same right, with the way to the mirror. */
+    public Ticket with(Contact way) {
+        return new Ticket(mirror, secret, Optional.of(way));
     }
 
     /** Finds the ticket in pasted text. */
@@ -43,11 +55,21 @@ public record Ticket(NodeId mirror, byte[] secret) {
         return Base32.decode(found.substring(PREFIX.length()))
                 .asOptional()
                 .map(ByteReader::new)
-                .map(in -> new Ticket(new NodeId(in.bytes32()), in.bytes(SECRET_BYTES)))
+                .map(in -> new Ticket(new NodeId(in.bytes32()), in.bytes(SECRET_BYTES), Optional.empty()))
                 .filter(ticket -> ticket.secret.length == SECRET_BYTES
                         && ticket.secretText().equals(found))
+                .flatMap(ticket -> ticket.withContact(text, start + found.length()))
                 .map(Decoded::ok)
                 .orElse(Decoded.refused("mistyped", "the ticket is mistyped or cut off; copy it again"));
+    }
+
+    private Optional<Ticket> withContact(String text, int start) {
+
+        return ContactText.read(text, start)
+                .asOptional()
+                .map(ContactText::contacts)
+                .filter(all -> all.stream().allMatch(it -> it.node().equals(mirror)))
+                .map(all -> new Ticket(mirror, secret, all.stream().findFirst()));
     }
 
     /** What people pass on. */
@@ -59,7 +81,8 @@ public record Ticket(NodeId mirror, byte[] secret) {
                         .bytes(mirror.toArray())
                         .bytes(secret)
                         .bytes(Arrays.copyOf(checksum, CHECKSUM_BYTES))
-                        .toArray());
+                        .toArray())
+                + ContactText.format(contact.stream().toList());
     }
 
     @Override

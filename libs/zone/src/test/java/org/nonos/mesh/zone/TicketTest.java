@@ -1,4 +1,4 @@
-package org.nonos.mesh.gateway.zone.message;
+package org.nonos.mesh.zone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
