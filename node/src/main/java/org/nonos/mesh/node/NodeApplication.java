@@ -2,6 +2,7 @@ package org.nonos.mesh.node;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.List;
 import org.nonos.mesh.kit.boot.MeshApplication;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -16,6 +17,10 @@ public class NodeApplication {
     public static void main(String[] args) {
         if (Boolean.getBoolean("node.exit-with-input")) {
             Thread.ofPlatform().daemon().name("mesh-parent-watch").start(NodeApplication::exitWithInput);
+        }
+        String lockFile = System.getProperty("node.exit-when-unlocked");
+        if (lockFile != null) {
+            Thread.ofPlatform().daemon().name("mesh-command-watch").start(() -> CommandWatch.run(Path.of(lockFile)));
         }
         if (List.of(args).contains(SettingsCheck.ARGUMENT)) {
             SettingsCheck.run(args);

@@ -10,9 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.get.FollowedFolder;
-import org.nonos.mesh.ctl.get.OwnNode;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.run.OwnNode;
 
 class FollowCommandTest extends WithFakeZone {
 

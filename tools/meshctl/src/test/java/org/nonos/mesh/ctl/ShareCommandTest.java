@@ -165,4 +165,25 @@ class ShareCommandTest extends WithFakeZone {
         assertFails(mesh("seed", "alice"), 75, "no holder");
         assertThat(done(mesh("seed", LINK)).err()).contains("seeding is public");
     }
+
+    @Test
+    void severalPathsKeepTheirNamesAndTheUsualChecks() throws IOException {
+        Files.createDirectory(work.resolve("notes"));
+        for (String name : List.of("a.pdf", ".env", "notes/a.pdf", "notes/pay.csv")) {
+            Files.writeString(work.resolve(name), "x");
+        }
+        List<String> share = List.of("share", "--dry-run", work + "/a.pdf");
+
+        assertThat(done(mesh(share, work + "/.env", work + "/notes/", "--exclude", "notes/pay.csv"))
+                        .out())
+                .contains("notes/a.pdf", "would share 2 B");
+        assertFails(mesh(share, work + "/notes/a.pdf"), 64, "same name");
+        assertFails(mesh(share, "-"), 64, "alone");
+        assertFails(mesh(share, work + "/missing"), 66, "missing");
+    }
+
+    @Test
+    void theQrCodeOfTheLongestLinkWithOneMirrorFitsEightyColumns() {
+        assertThat(QrText.of("a".repeat(300), false).orElseThrow().lines()).allMatch(line -> line.length() <= 80);
+    }
 }

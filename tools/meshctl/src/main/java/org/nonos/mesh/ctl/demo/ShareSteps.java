@@ -28,18 +28,19 @@ import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.ScratchFolder;
 import org.nonos.mesh.ctl.get.Destination;
-import org.nonos.mesh.ctl.get.OwnNode;
+import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.publish.SharedFiles;
 import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.zone.ZoneLink;
 
 /** The demo's opening: a shared folder outlives its owner's node, and other nodes learn nothing of it. */
 final class ShareSteps {
 
-    private static final long QUOTA_BYTES = 100_000_000;
+    private static final long QUOTA_BYTES = 5_000_000_000L;
 
     private final DemoNode owner;
     private final DemoNode mirror;
@@ -84,7 +85,7 @@ final class ShareSteps {
 
     private String share(Path folder) throws IOException, InterruptedException {
         out.println("\nNode 1 shares a folder; node 2 has agreed to mirror it, and gets no key");
-        out.println("  node 2$ mesh mirror invite --quota 100M");
+        out.println("  node 2$ mesh mirror invite --quota 5G");
         String ticket = Objects.requireNonNull(
                 mirror.client().send(MirrorApi.invite(QUOTA_BYTES, "node 1")).ticket());
         out.println("  node 1$ mesh mirror use TICKET");
@@ -94,7 +95,7 @@ final class ShareSteps {
                 "reached",
                 () -> owner.client().send(MirrorApi.use(ticket)).reached() ? 1 : 0);
         out.println("  node 1$ mesh share photos/");
-        try (SharedFiles files = SharedFiles.ofFolder(folder, List.of(), false, Source.Checks.FORMATS_ONLY)) {
+        try (SharedFiles files = SharedFiles.ofFolder(List.of(folder), List.of(), false, Source.Checks.FORMATS_ONLY)) {
             ZoneJson zone =
                     files.share(owner.client(), ShareOptions.DEFAULT, _ -> {}).value();
             Demo.require(zone.knownState() == ZoneJson.State.MIRRORED, "the mirror has no copy: " + zone.warnings());
@@ -105,18 +106,17 @@ final class ShareSteps {
     }
 
     private void getWithoutOwner(String link, Path copy) throws IOException, InterruptedException {
-        out.println("\nNode 1 (pid " + owner.pid()
-                + ") is killed with kill -9; a friend on node 5 gets the folder by name");
+        out.println("\nNode 1 (pid " + owner.pid() + ") is killed with kill -9; a friend on node 5 gets the folder");
         owner.kill();
-        out.println("  node 5$ mesh name add alice LINK");
-        friend.client().send(ReadApi.addName("alice", link, false));
-        out.println("  node 5$ mesh get alice -o copy");
+        out.println("  node 5$ mesh get LINK");
         OwnNode node = new OwnNode(friend.folder(), true, () -> NodeClient.ofDataFolder(friend.folder(), ""));
-        try (ReadSession session = new ReadSession(node, ReadTarget.parse("alice"), false, false)) {
+        try (ReadSession session = new ReadSession(node, ReadTarget.parse(link), false, false, new DialConsent())) {
             ReadJson read = session.open().value();
             Destination.of(copy, "", true, false).save(session, read, false);
             out.println("  got " + ZoneText.size(read.entries(), read.bytes()) + ", signed with Ed25519 and ML-DSA-65");
         }
+        out.println("  node 5$ mesh name add alice LINK");
+        friend.client().send(ReadApi.addName("alice", link, false));
     }
 
     private void search(String link, Path copy, List<String> listedBefore) throws IOException {

@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.node.StatusJson;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -15,16 +17,24 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.client.RefusalCode;
+import org.nonos.mesh.ctl.run.FolderSettings;
+import org.nonos.mesh.ctl.run.OnDemandNode;
+import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.run.TemporaryNode;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ZoneLink;
 
-/** Looks one target up, through the user's node if that runs and reaches it, else through a temporary node. */
+/** Looks one target up, through the user's node if that reaches it, else through a temporary node. */
 public final class ReadSession implements AutoCloseable {
 
     /** For a new node to learn of the directories and build its first circuits. */
     private static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(45);
+
+    /** A first peer that names fewer nodes than this has named all, so there is little more to wait for. */
+    private static final int GREETING_NODES = 16;
+
+    private static final Duration SMALL_MESH_TIMEOUT = Duration.ofSeconds(4);
 
     private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(60);
 
@@ -32,15 +42,25 @@ public final class ReadSession implements AutoCloseable {
     private final ReadTarget target;
     private final boolean stale;
     private final boolean whole;
+    private final DialConsent consent;
     private @Nullable TemporaryNode temporary;
     private @Nullable NodeClient client;
-    private boolean ownHasRun;
+    private @Nullable OnDemandNode running;
 
-    public ReadSession(OwnNode own, ReadTarget target, boolean stale, boolean whole) {
+    public ReadSession(OwnNode own, ReadTarget target, boolean stale, boolean whole, DialConsent consent) {
         this.own = own;
         this.target = target;
         this.stale = stale;
         this.whole = whole;
+        this.consent = consent;
+    }
+
+    /** Uses the user's data folder if there is one, even if its node has to be started for that. */
+    public void preferOwnNode() throws IOException, InterruptedException {
+        if (running == null && (own.exists() || !own.isStopped())) {
+            running = OnDemandNode.open(own);
+            running.awaitPeers();
+        }
     }
 
     /** The node that the last {@link #open} or {@link #connect} chose. */
@@ -50,29 +70,26 @@ public final class ReadSession implements AutoCloseable {
 
     /** Chooses a node without a lookup. Returns whether it is the user's own. */
     public boolean connect() throws IOException, InterruptedException {
+        // A node that came online for each link would show its peers when its user reads.
+        if (!own.isStopped() || target.needsPetname()) {
+            preferOwnNode();
+        }
         // Whoever stops their node during a follow does not expect another to start.
-        ownHasRun = ownHasRun || !own.isStopped();
-        if (ownHasRun) {
+        if (running != null) {
             use(own.connector().get());
             return true;
         }
-        // Starting the user's node would also start its services, and without the options that it usually has.
         if (target.needsPetname()) {
-            throw own.exists()
-                    ? new CtlFailure(
-                            ExitCode.UNREACHABLE,
-                            "names are kept by the node of " + own.data()
-                                    + ", which does not run; start it with mesh up, or give the link")
-                    : new CtlFailure(
-                            ExitCode.NOT_FOUND,
-                            "no node has run in " + own.data()
-                                    + ", so no name is known; give the link, which begins with mesh:");
+            throw new CtlFailure(
+                    ExitCode.NOT_FOUND,
+                    "no node has run in " + own.data()
+                            + ", so no name is known; give the link, which begins with mesh:");
         }
         if (temporary == null && own.exists()) {
             System.err.println("note: the node of " + own.data()
                     + " does not run, so its peers, its deny list and the versions that it has seen are not used");
         }
-        useTemporary(target.link(_ -> Optional.empty()).flatMap(ZoneLink::invitation));
+        useTemporary(target.link(_ -> Optional.empty()));
         return false;
     }
 
@@ -82,7 +99,7 @@ public final class ReadSession implements AutoCloseable {
             return openAsNewcomer(target.text());
         }
         try {
-            Answer<ReadJson> read = lookUp(target.text());
+            Answer<ReadJson> read = lookUpInOwnMesh();
             stopTemporary();
             return read;
         } catch (NodeRefusal e) {
@@ -90,12 +107,9 @@ public final class ReadSession implements AutoCloseable {
                 throw e;
             }
             ZoneLink link = target.link(this::petname)
-                    .filter(it -> it.invitation().isPresent())
+                    .filter(it -> !it.endpoints().isEmpty())
                     .orElseThrow(() -> e);
-            if (temporary == null) {
-                System.err.println("your node cannot reach the link, and does not join other meshes by itself");
-            }
-            useTemporary(link.invitation());
+            useTemporary(Optional.of(link));
             return openAsNewcomer(link.secretText());
         }
     }
@@ -135,7 +149,7 @@ public final class ReadSession implements AutoCloseable {
         return failure instanceof LayerUnavailable || failure.exitCode() == ExitCode.TRY_LATER;
     }
 
-    private Answer<ReadJson> openAsNewcomer(String text) throws InterruptedException {
+    private Answer<ReadJson> openAsNewcomer(String text) {
         try {
             return lookUpAfterStart(text);
         } catch (CtlFailure e) {
@@ -144,8 +158,24 @@ public final class ReadSession implements AutoCloseable {
         }
     }
 
-    private Answer<ReadJson> lookUpAfterStart(String text) throws InterruptedException {
-        return Polling.retry(BOOTSTRAP_TIMEOUT, ReadSession::mayPass, () -> lookUp(text));
+    private Answer<ReadJson> lookUpAfterStart(String text) {
+        Polling polling = new Polling(200, 500);
+        return polling.repeat(
+                BOOTSTRAP_TIMEOUT,
+                e -> mayPass(e) && !(polling.hasLasted(SMALL_MESH_TIMEOUT) && knowsWholeMesh()),
+                () -> lookUp(text));
+    }
+
+    private boolean knowsWholeMesh() {
+        StatusJson status = client().send(NodeApi.status());
+        return status.links() > 0 && status.peers() < GREETING_NODES;
+    }
+
+    private Answer<ReadJson> lookUpInOwnMesh() {
+        boolean joining = running != null
+                && running.isOnDemand()
+                && client().send(NodeApi.status()).links() > 0;
+        return joining ? lookUpAfterStart(target.text()) : lookUp(target.text());
     }
 
     private Answer<ReadJson> lookUp(String text) {
@@ -159,9 +189,11 @@ public final class ReadSession implements AutoCloseable {
                 .flatMap(it -> ZoneLink.parse(it.link()).asOptional());
     }
 
-    private void useTemporary(Optional<String> invitation) throws IOException, InterruptedException {
+    private void useTemporary(Optional<ZoneLink> link) throws IOException, InterruptedException {
         if (temporary == null) {
-            temporary = TemporaryNode.start(own.data(), invitation);
+            FolderSettings settings = FolderSettings.of(own.data());
+            boolean member = settings.wasStartedByHand() || (running != null && !running.isOnDemand());
+            temporary = TemporaryNode.start(own, link, what -> consent.require(settings, member, what));
         }
         use(temporary.connect());
     }
@@ -181,8 +213,11 @@ public final class ReadSession implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         use(null);
         stopTemporary();
+        if (running != null) {
+            running.close();
+        }
     }
 }

@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.option;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -18,9 +19,10 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
-import org.nonos.mesh.ctl.get.OwnNode;
 import org.nonos.mesh.ctl.publish.NodeSecrets;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.run.OnDemandNode;
+import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
@@ -79,6 +81,34 @@ public final class NodeOptions {
 
     public OwnNode own() {
         return new OwnNode(data, !url.isEmpty() || tokenFile != null, this::connect);
+    }
+
+    /** A command's work with its node. */
+    @FunctionalInterface
+    public interface Work {
+        int run(OnDemandNode running) throws IOException;
+    }
+
+    /** Starts the node of the data folder for this work if it does not run. */
+    public int withNode(Work work) {
+        try (OnDemandNode running = OnDemandNode.open(own())) {
+            return work.run(running);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CtlFailure(ExitCode.FAILED, "interrupted");
+        }
+    }
+
+    /** Likewise, for calls that need no other node and can only succeed or throw. */
+    public int withClient(Consumer<NodeClient> work) {
+        return withNode(_ -> {
+            try (NodeClient client = connect()) {
+                work.accept(client);
+            }
+            return ExitCode.OK;
+        });
     }
 
     public boolean showsBars() {

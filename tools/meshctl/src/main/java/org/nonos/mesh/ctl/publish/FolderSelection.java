@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -71,21 +72,57 @@ public final class FolderSelection {
         return selection;
     }
 
+    /** Files and folders under their own names, as if they lay in one folder. */
+    public static FolderSelection ofSeveral(List<Path> paths, List<String> excludes, boolean includeSecrets)
+            throws IOException {
+        FolderSelection selection = new FolderSelection(IgnoreRules.ofOptions(excludes), includeSecrets);
+        Map<String, Path> byName = new HashMap<>();
+        for (Path path : paths) {
+            Path absolute = path.toAbsolutePath().normalize();
+            Path parent = absolute.getParent();
+            if (parent == null || Source.isDescriptor(path)) {
+                throw new CtlFailure(ExitCode.USAGE, path + " has no name, so it can only be shared alone");
+            }
+            String name = nameOf(path);
+            Path other = byName.put(name, path);
+            if (other != null && !Files.isSameFile(other, path)) {
+                throw new CtlFailure(
+                        ExitCode.USAGE,
+                        other + " and " + path
+                                + " have the same name; rename one, or share the folders that hold them");
+            }
+            selection.visit(name, path.toRealPath(), IgnoreRules.NONE.enter(parent, ""), List.of());
+            selection.followLinks(path.toRealPath());
+        }
+        paths.stream()
+                .map(path -> path.toAbsolutePath().resolve("..").normalize())
+                .distinct()
+                .forEach(parent -> excludes.forEach(pattern -> selection.refuseShellPath(parent, pattern)));
+        return selection;
+    }
+
+    static String nameOf(Path path) {
+        return Objects.toString(path.toAbsolutePath().normalize().getFileName(), "");
+    }
+
     private void walk(Path folder, String prefix, IgnoreRules inherited, List<Path> followed) throws IOException {
         IgnoreRules rules = inherited.enter(folder, prefix);
         for (Path path : children(folder)) {
-            String name = prefix + path.getFileName();
-            boolean isFolder = Files.isDirectory(path);
-            Optional<Omission> omission =
-                    omission(path, name, isFolder, rules).or(() -> Optional.ofNullable(omittedPaths.get(path)));
-            if (omission.isEmpty()) {
-                add(name, path, rules, followed);
-                continue;
-            }
-            omitted.put(isFolder ? name + "/" : name, omission.get());
-            if (followed.isEmpty()) {
-                omittedPaths.put(path, omission.get());
-            }
+            visit(prefix + path.getFileName(), path, rules, followed);
+        }
+    }
+
+    private void visit(String name, Path path, IgnoreRules rules, List<Path> followed) throws IOException {
+        boolean isFolder = Files.isDirectory(path);
+        Optional<Omission> omission =
+                omission(path, name, isFolder, rules).or(() -> Optional.ofNullable(omittedPaths.get(path)));
+        if (omission.isEmpty()) {
+            add(name, path, rules, followed);
+            return;
+        }
+        omitted.put(isFolder ? name + "/" : name, omission.get());
+        if (followed.isEmpty()) {
+            omittedPaths.put(path, omission.get());
         }
     }
 

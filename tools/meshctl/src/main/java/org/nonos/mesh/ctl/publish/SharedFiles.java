@@ -24,37 +24,42 @@ import org.nonos.mesh.ctl.file.ScratchFolder;
 /** A file, a folder or a pipe's content that has passed the checks of a publication, and can be shared. */
 public final class SharedFiles implements AutoCloseable {
 
-    private final Path path;
+    private final List<Path> paths;
     private final ScannedFolder content;
     private final @Nullable ScratchFolder spool;
 
-    private SharedFiles(Path path, ScannedFolder content, @Nullable ScratchFolder spool) {
-        this.path = path;
+    private SharedFiles(List<Path> paths, ScannedFolder content, @Nullable ScratchFolder spool) {
+        this.paths = paths;
         this.content = content;
         this.spool = spool;
     }
 
-    /** @throws CtlFailure when a check fails; see {@link FolderSelection#of} */
-    public static SharedFiles ofFolder(Path path, List<String> excludes, boolean includeSecrets, Source.Checks checks)
-            throws IOException {
-        FolderSelection selection = FolderSelection.of(path, excludes, includeSecrets);
+    /**
+     * @param paths one folder, or several files and folders that become one
+     * @throws CtlFailure when a check fails; see {@link FolderSelection#of}
+     */
+    public static SharedFiles ofFolder(
+            List<Path> paths, List<String> excludes, boolean includeSecrets, Source.Checks checks) throws IOException {
+        FolderSelection selection = paths.size() == 1
+                ? FolderSelection.of(paths.getFirst(), excludes, includeSecrets)
+                : FolderSelection.ofSeveral(paths, excludes, includeSecrets);
         checks.room()
                 .accept(selection.files.values().stream()
                         .mapToLong(FileVersion::bytes)
                         .sum());
-        return new SharedFiles(path, ScannedFolder.scan(selection, checks.known(), checks.progress()), null);
+        return new SharedFiles(paths, ScannedFolder.scan(selection, checks.known(), checks.progress()), null);
     }
 
     /** A tar header needs the size first, so a pipe or a file of the kernel is copied to a temporary file. */
     public static SharedFiles ofFile(Path path, Source.Checks checks) throws IOException {
         if (!Source.isDescriptor(path) && ScannedStream.isStored(path)) {
-            return new SharedFiles(path, scan(path, path, checks), null);
+            return new SharedFiles(List.of(path), scan(path, path, checks), null);
         }
         ScratchFolder spool = ScratchFolder.temporary();
         try (InputStream in = ScannedStream.open(path, checks.known())) {
             Path copy = spool.file("content");
             Files.copy(in, copy);
-            return new SharedFiles(path, scan(path, copy, checks), spool);
+            return new SharedFiles(List.of(path), scan(path, copy, checks), spool);
         } catch (IOException | CtlFailure e) {
             spool.close();
             throw e;
@@ -94,9 +99,16 @@ public final class SharedFiles implements AutoCloseable {
 
     /** @param progress is told how many bytes of the files have been sent */
     public Answer<ZoneJson> share(NodeClient client, ShareOptions options, LongConsumer progress) {
-        try (Source source = new Source(path, new FolderTar(content, progress), -1, content)) {
-            return source.upload(client, body -> ZoneApi.share(body, options), _ -> {});
+        try (Source source = new Source(paths.getFirst(), new FolderTar(content, progress), -1, content)) {
+            return source.upload(client, body -> ZoneApi.share(body, options, title()), _ -> {});
         }
+    }
+
+    /** The node sees all names but that of a folder that is shared alone. */
+    private String title() {
+        return paths.size() == 1 && Files.isDirectory(paths.getFirst())
+                ? FolderSelection.nameOf(paths.getFirst()) + "/"
+                : "";
     }
 
     @Override

@@ -30,6 +30,15 @@ public final class FreePorts {
         return free(port -> new DatagramSocket(port).close());
     }
 
+    static boolean isFree(int tcpPort) {
+        try {
+            new ServerSocket(tcpPort, 1).close();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private interface Attempt {
         void bind(int port) throws IOException;
     }

@@ -22,6 +22,9 @@ public final class NodeProcess {
         FILE
     }
 
+    private static final long READY_MILLIS = 120_000;
+    private static final Path SETSID = Path.of("/usr/bin/setsid");
+
     private final Path data;
     private final Process process;
 
@@ -47,6 +50,16 @@ public final class NodeProcess {
         return start(program(), NodeMemory.heapMib(NodeMemory.totalMib()), options, data, arguments, Output.FILE);
     }
 
+    /** Starts a node that exits once that file is unlocked. Ctrl-C does not reach it, since other commands may be using it. */
+    static NodeProcess startOnDemand(Path data, List<String> arguments, Path lockFile) throws IOException {
+        List<String> command = new ArrayList<>(command());
+        command.add(1, "-Dnode.exit-when-unlocked=" + lockFile.toAbsolutePath());
+        if (Files.isExecutable(SETSID)) {
+            command.addFirst(SETSID.toString());
+        }
+        return launch(command, data, arguments, Output.FILE);
+    }
+
     /** The command line of that node, up to its own arguments. */
     public static List<String> command() throws IOException {
         return program().command(java(), NodeMemory.heapMib(NodeMemory.totalMib()), JvmOptions.of(System.getenv()));
@@ -64,8 +77,13 @@ public final class NodeProcess {
     static NodeProcess start(
             NodeProgram program, long heapMib, JvmOptions own, Path data, List<String> arguments, Output output)
             throws IOException {
+        return launch(program.command(java(), heapMib, own), data, arguments, output);
+    }
+
+    private static NodeProcess launch(List<String> program, Path data, List<String> arguments, Output output)
+            throws IOException {
         NodeFolder.make(data);
-        List<String> command = new ArrayList<>(program.command(java(), heapMib, own));
+        List<String> command = new ArrayList<>(program);
         command.add("--mesh.data-dir=" + data.toAbsolutePath());
         if (Files.exists(data.resolve("mesh.properties"))) {
             // The node's default; said here because it adds up with a location that the operator gives.
@@ -117,6 +135,16 @@ public final class NodeProcess {
             Thread.sleep(100);
         }
         return false;
+    }
+
+    /** For a node that writes its log to a file, whose last line says why it did not start. */
+    void requireReady(String name) throws IOException, InterruptedException {
+        if (!awaitReady(READY_MILLIS)) {
+            kill();
+            List<String> log = Files.readAllLines(data.resolve("node.log"));
+            throw new CtlFailure(
+                    ExitCode.UNREACHABLE, name + " did not start" + (log.isEmpty() ? "" : ": " + log.getLast()));
+        }
     }
 
     public boolean isReady() {

@@ -1,79 +1,88 @@
 package org.nonos.mesh.ctl.run;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Endpoint;
-import org.nonos.mesh.protocol.discovery.Invitation;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
+import org.nonos.mesh.protocol.discovery.Reach;
 import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.zone.DialPolicy;
+import org.nonos.mesh.zone.ZoneLink;
 
 /**
  * The settings of a {@link TemporaryNode}. Of the user's own it takes only those that find the mesh: others could identify the user.
  *
  * @param lines of its settings file
+ * @param looksNearby whether it sends and hears beacons
  */
-record TemporarySettings(List<String> lines, List<String> arguments) {
+record TemporarySettings(List<String> lines, List<String> arguments, boolean looksNearby) {
 
-    private static final int MAX_FILE_BYTES = 1 << 20;
-    private static final Pattern INHERITED = Pattern.compile(
-            "mesh(realm|cycleseconds|connectionmetered|gatewayloopback|gatewaybeacon|discoveryunicasttargets).*");
-    private static final Pattern OVERLAY_ONLY = Pattern.compile("meshgatewayoverlayonly(true|on|yes|1).*");
+    private static final String INHERITED =
+            "mesh(cycleseconds|connectionmetered|gatewayloopback|gatewayoverlay(control|socks|passwordfile)).*";
+    private static final String NEARBY = "|mesh(gatewaybeacon|discoveryunicasttargets).*";
+    private static final String REALM = "|meshrealm.*";
     private static final Pattern LOOPBACK = Pattern.compile("127(\\.\\d+){3}|[0:]+:1");
 
-    /** @throws CtlFailure if the user's node hides its IP address, which a temporary one would not */
-    static TemporarySettings of(Path ownData, Optional<Invitation> invitation) {
-        List<String> own = read(ownData.resolve("mesh.properties"))
-                .orElse("")
-                .replaceAll("\\\\\\R\\h*", "")
-                .lines()
-                .toList();
-        if (Files.exists(ownData.resolve("gateway/hidden"))
-                || !matching(own, OVERLAY_ONLY).isEmpty()) {
-            throw new CtlFailure(
-                    ExitCode.CONFIG,
-                    "the node of " + ownData
-                            + " uses an overlay only, and a temporary node would reveal this machine's IP address;"
-                            + " run your node in the sender's mesh, or accept that by naming an empty folder with --data");
-        }
-        List<String> arguments = new ArrayList<>(List.of(
+    /**
+     * @param ownRuns beacons would then link the two nodes, and merge their meshes
+     * @throws CtlFailure if the user's node hides its IP address, and a temporary one could not
+     */
+    static TemporarySettings of(FolderSettings own, Optional<ZoneLink> link, boolean ownRuns) {
+        List<Endpoint> endpoints = link.map(ZoneLink::endpoints).orElse(List.of());
+        boolean nearby = !ownRuns && !Reach.of(endpoints).isPublic();
+        Optional<Long> realm = link.flatMap(TemporarySettings::realmOf)
+                .or(() -> own.lastRealm().map(NodeFacts::tagOf));
+        FolderSettings inherited = own.only(INHERITED + (nearby ? NEARBY : "") + (realm.isEmpty() ? REALM : ""));
+        List<String> arguments = new ArrayList<>(inherited.arguments());
+        arguments.addAll(List.of(
                 "--mesh.gateway.link-port=0",
                 "--mesh.gateway.admin-port=0",
                 "--mesh.gateway.socks-port=0",
                 "--mesh.gateway.port-mapping=false",
-                "--mesh.discovery.capabilities=gossip"));
-        Optional<NodeFacts> inviter = invitation.map(it -> it.record().facts());
-        inviter.map(NodeFacts::realmTag)
-                .or(() -> read(ownData.resolve("gateway/realm"))
-                        .filter(name -> !name.isBlank())
-                        .map(name -> NodeFacts.tagOf(new Realm(name.strip()))))
-                .ifPresent(tag ->
-                        arguments.add("--mesh.realm=tag:" + HexFormat.of().toHexDigits(tag)));
-        if (inviter.isPresent()
-                && inviter.get().endpoints().stream().map(Endpoint::host).allMatch(LOOPBACK.asMatchPredicate())) {
+                "--mesh.discovery.capabilities=gossip",
+                "--mesh.discovery.target-links=" + ZoneLink.MAX_CONTACTS,
+                "--" + DialPolicy.SETTING + "=always"));
+        realm.ifPresent(tag -> arguments.add("--mesh.realm=" + Realm.ofTag(tag).name()));
+        if (!nearby) {
+            arguments.add("--mesh.gateway.beacon-enabled=false");
+        }
+        if (!endpoints.isEmpty()
+                && endpoints.stream().map(Endpoint::host).allMatch(LOOPBACK.asMatchPredicate())
+                && inherited.valueOf("mesh.gateway.loopback").isEmpty()) {
             arguments.add("--mesh.gateway.loopback=true");
         }
-        return new TemporarySettings(matching(own, INHERITED), arguments);
+        arguments.addAll(overlay(own, endpoints));
+        return new TemporarySettings(inherited.lines(), arguments, nearby);
     }
 
-    /** The node accepts several spellings of a key, so only letters, digits and comment marks are compared. */
-    private static List<String> matching(List<String> lines, Pattern letters) {
-        return lines.stream()
-                .filter(line -> letters.matcher(
-                                line.toLowerCase(Locale.ROOT).replaceAll("^\\h*export\\h|[^a-z0-9#!;/]", ""))
-                        .matches())
-                .toList();
+    private static Optional<Long> realmOf(ZoneLink link) {
+        return link.contacts().stream()
+                .map(Contact::realmTag)
+                .findFirst()
+                .or(() -> link.inviter().map(it -> it.record().facts().realmTag()));
     }
 
-    private static Optional<String> read(Path file) {
-        return Files.exists(file) ? Optional.of(TextInput.read(file, MAX_FILE_BYTES)) : Optional.empty();
+    /** A link with an onion address is also tried through this machine's daemon; a hidden user's only so. */
+    private static List<String> overlay(FolderSettings own, List<Endpoint> endpoints) {
+        Optional<String> network = endpoints.stream()
+                .flatMap(it -> OverlayEndpoint.of(it).stream())
+                .map(it -> it.network().carrier().id())
+                .findFirst();
+        if (network.isEmpty() && own.isHidden()) {
+            throw new CtlFailure(
+                    ExitCode.CONFIG,
+                    "the node of " + own.data()
+                            + " uses an overlay only, and without an onion address in the link a temporary node would reveal this machine's IP address;"
+                            + " run your node in the sender's mesh, or accept that by naming an empty folder with --data");
+        }
+        return network.map(it -> List.of(
+                        "--mesh.gateway.overlay.network=" + it, "--mesh.gateway.overlay.only=" + own.isHidden()))
+                .orElse(List.of());
     }
 }

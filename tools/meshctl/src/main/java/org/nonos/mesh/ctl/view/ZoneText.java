@@ -25,19 +25,27 @@ public final class ZoneText {
         return Sizes.bytes(bytes) + (entries == 1 ? "" : " in " + Sizes.count(entries) + " files and folders");
     }
 
-    /** Who keeps the zone, and for how long. */
+    /** What the zone holds. */
+    public static String title(ZoneJson zone) {
+        return zone.title().isEmpty() ? size(zone.entries(), zone.bytes()) : PeerText.plain(zone.title());
+    }
+
+    /** When its copies were last looked for. */
+    public static String checked(ZoneJson zone) {
+        return zone.checkedAtMillis() == 0 ? "-" : time(zone.checkedAtMillis());
+    }
+
+    /** Who keeps the zone. */
     public static String availability(ZoneJson zone) {
-        String until = "until " + time(zone.expiresAtMillis())
-                + (zone.name() == null ? "" : " (renewed while this node runs)");
         int copies = zone.mirrors().size();
         return switch (zone.knownState()) {
             case MIRRORED ->
-                (copies == 1 ? "1 copy on a mirror" : copies + " copies on mirrors") + " " + until
-                        + "; this node may go offline";
-            case LOCAL -> "no mirror has a copy, so the link works only while this node runs, and " + until;
+                (copies == 1 ? "1 copy on a mirror" : copies + " copies on mirrors")
+                        + ", so this machine may be switched off";
+            case LOCAL -> "no mirror has a copy, so the link works only while this node runs";
             case UNAVAILABLE -> "stored on this node, but nobody serves it, so the link does not work yet";
-            case LABELS -> "no files; the labels last " + until;
-            case PLACING -> "being copied to mirrors; lasts " + until;
+            case LABELS -> "no files, only labels";
+            case PLACING -> "being copied to mirrors";
             case EXPIRED -> "expired on " + time(zone.expiresAtMillis());
             case WITHDRAWN, UNKNOWN -> zone.state();
         };
@@ -52,10 +60,16 @@ public final class ZoneText {
                 .row("name", Objects.requireNonNullElse(zone.name(), "-"))
                 .row("id", zone.zoneId())
                 .row("version", zone.version())
+                .row("holds", title(zone))
                 .row("state", availability(zone))
+                .row("readers", LinkText.readers(zone))
+                .row(
+                        "until",
+                        time(zone.expiresAtMillis()) + (zone.name() == null ? "" : " (renewed while this node runs)"))
                 .row("size", size(zone.entries(), zone.bytes()))
                 .row("retained", Sizes.bytes(zone.retainedBytes()) + " of deleted content")
                 .row("copies", zone.mirrors().size() + " of " + zone.wantedCopies() + " at the last check")
+                .row("checked", checked(zone))
                 .row("directories", String.valueOf(zone.directories()))
                 .row("root key", zone.hasRootKey() ? "on this node" : "offline");
         zone.mirrors().forEach(mirror -> rows.row("mirror", mirror));

@@ -8,8 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.protocol.discovery.Contact;
+import org.nonos.mesh.protocol.discovery.Endpoint;
+import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.RootKey;
+import org.nonos.mesh.zone.ZoneLink;
 
 class TemporarySettingsTest {
 
@@ -26,7 +34,8 @@ class TemporarySettingsTest {
                         "mesh.gateway.beaconPort = 4",
                         "mesh.gateway.advertised-endpoints=192.0.2.1:1"));
 
-        assertThat(TemporarySettings.of(data, Optional.empty()).lines())
+        assertThat(TemporarySettings.of(FolderSettings.of(data), Optional.empty(), false)
+                        .lines())
                 .containsExactly("mesh.realm=home", "mesh.gateway.beaconPort = 4");
     }
 
@@ -34,6 +43,55 @@ class TemporarySettingsTest {
     void aUserWhoSetOverlayOnlyGetsNoTemporaryNode() throws IOException {
         Files.writeString(data.resolve("mesh.properties"), "mesh.gateway.overlay.only = \"Yes\"");
 
-        assertThatThrownBy(() -> TemporarySettings.of(data, Optional.empty())).hasMessageContaining("IP address");
+        assertThatThrownBy(() -> TemporarySettings.of(FolderSettings.of(data), Optional.empty(), false))
+                .hasMessageContaining("IP address");
+    }
+
+    private TemporarySettings leadingTo(Endpoint endpoint, boolean ownRuns) {
+        ZoneLink link = ZoneLink.to(RootKey.generate(new Random(1)).address())
+                .plus(List.of(new Contact(new NodeId(Hashes.sha256()), 255, Optional.empty(), List.of(endpoint))));
+        return TemporarySettings.of(FolderSettings.of(data), Optional.of(link), ownRuns);
+    }
+
+    @Test
+    void beaconsNeverJoinALinksMeshWithTheReaders() {
+        FolderSettings.remember(data, List.of("--mesh.realm=home", "--mesh.discovery.unicast-targets=10.0.0.1:1"));
+
+        assertThat(leadingTo(new Endpoint("192.0.2.1", 1), false).arguments())
+                .contains("--mesh.gateway.beacon-enabled=false", "--mesh.realm=tag:00000000000000ff")
+                .noneMatch(it -> it.matches(".*(home|unicast).*"));
+        assertThat(leadingTo(new Endpoint("10.0.0.2", 1), true).looksNearby()).isFalse();
+        assertThat(leadingTo(new Endpoint("10.0.0.2", 1), false).looksNearby()).isTrue();
+    }
+
+    @Test
+    void aHiddenUsersTemporaryNodeIsHiddenToo() {
+        FolderSettings.remember(
+                data, List.of("--mesh.gateway.overlay.only=true", "--mesh.gateway.overlay.control=9151"));
+
+        assertThat(leadingTo(new OverlayEndpoint(OverlayEndpoint.Network.TOR, Hashes.sha256(), 1).endpoint(), true)
+                        .arguments())
+                .contains(
+                        "--mesh.gateway.overlay.network=tor",
+                        "--mesh.gateway.overlay.only=true",
+                        "--mesh.gateway.overlay.control=9151");
+        assertThatThrownBy(() -> leadingTo(new Endpoint("192.0.2.1", 1), true)).hasMessageContaining("IP address");
+    }
+
+    @Test
+    void theUsersOwnNodeStartsWithItsLastOptions() {
+        FolderSettings.remember(data, List.of("--mesh.gateway.loopback=true", "--mesh.gateway.adminPort=1"));
+
+        assertThat(OnDemandNode.arguments(FolderSettings.of(data)))
+                .contains("--mesh.gateway.loopback=true", "--mesh.gateway.socks-port=0")
+                .doesNotContain("--mesh.gateway.admin-port=0");
+    }
+
+    @Test
+    void onlyTheFirstTicketChoosesTheRealm() throws IOException {
+        FolderSettings.of(data).chooseRealm(1);
+        FolderSettings.of(data).chooseRealm(2);
+
+        assertThat(FolderSettings.of(data).lines()).containsExactly("mesh.realm=tag:0000000000000001");
     }
 }

@@ -15,6 +15,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.network.JoinOutcome;
+import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeMemory;
 import org.nonos.mesh.ctl.run.NodeProcess;
@@ -87,6 +88,7 @@ public final class UpCommand implements Callable<Integer> {
             process.stop();
         }));
         if (process.awaitReady(120_000)) {
+            FolderSettings.remember(data, arguments());
             greet();
         }
         int status = process.waitFor();

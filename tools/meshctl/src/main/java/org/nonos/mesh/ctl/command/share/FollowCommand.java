@@ -14,6 +14,7 @@ import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
@@ -38,6 +39,9 @@ public final class FollowCommand implements Callable<Integer> {
 
     @Mixin
     NodeOptions node = new NodeOptions();
+
+    @Mixin
+    DialConsent consent = new DialConsent();
 
     @Parameters(arity = "1..*", paramLabel = "NAME", description = "a name or link; - reads it from standard input")
     List<String> words = List.of();
@@ -71,8 +75,9 @@ public final class FollowCommand implements Callable<Integer> {
                         output,
                         path -> System.err.println("warning: keeping " + PeerText.plain(path)
                                 + ", which was changed or added here; delete it to follow the owner's"));
-                ReadSession session = new ReadSession(node.own(), target, false, false)) {
+                ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
             folder.recover();
+            session.preferOwnNode();
             while (true) {
                 try {
                     update(folder, session, target);

@@ -15,6 +15,7 @@ import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.get.Destination;
+import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.option.NodeOptions;
@@ -38,6 +39,9 @@ public final class GetCommand implements Callable<Integer> {
 
     @Mixin
     NodeOptions node = new NodeOptions();
+
+    @Mixin
+    DialConsent consent = new DialConsent();
 
     @Parameters(
             arity = "1..*",
@@ -66,7 +70,7 @@ public final class GetCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         ReadTarget target = ReadTarget.parse(TextInput.pasted(words));
         GetOutput to = new GetOutput(output, force, node);
-        try (ReadSession session = new ReadSession(node.own(), target, stale, whole)) {
+        try (ReadSession session = new ReadSession(node.own(), target, stale, whole, consent)) {
             if (target.capsuleId().isPresent()) {
                 session.connect();
                 new CapsuleGet(session.client(), target.capsuleId().get(), to).run(target.capsulePath(), whole);

@@ -1,14 +1,14 @@
 package org.nonos.mesh.ctl.command.share;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.GrantJson;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.MirrorJson;
 import org.nonos.mesh.admin.zone.MirroredZoneJson;
-import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedSize;
@@ -18,6 +18,7 @@ import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.ZoneText;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.zone.Ticket;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,11 +61,25 @@ public final class MirrorCommand {
                             paramLabel = "TEXT",
                             defaultValue = "",
                             description = "whom it is for; stays on this node")
-                    String note) {
-        return node.ask(MirrorApi.invite(quota.bytes, note), ticket -> {
+                    String note,
+            @Option(
+                            names = "--address",
+                            paramLabel = "HOST[:PORT]",
+                            defaultValue = "",
+                            description =
+                                    "where others reach this node; several with commas (default: what it advertises)")
+                    String address) {
+        return node.ask(MirrorApi.invite(quota.bytes, note, address), ticket -> {
+            if (ticket.warning() != null) {
+                System.err.println("warning: " + ticket.warning());
+            }
             System.out.println(ticket.ticket());
             System.err.println("whoever runs mesh mirror use TICKET can store " + Sizes.bytes(quota.bytes)
                     + " here, which you cannot read; mesh mirror revoke " + ticket.grantId() + " ends that");
+            if (ticket.address() != null) {
+                System.err.println("it leads to " + ticket.address()
+                        + ", as do the links made with it; a firewall must admit that TCP port");
+            }
         });
     }
 
@@ -78,24 +93,19 @@ public final class MirrorCommand {
                             arity = "1..*",
                             paramLabel = "TICKET",
                             description = "what mesh mirror invite printed; - reads it from standard input")
-                    List<String> ticket) {
-        return node.ask(
-                MirrorApi.use(TextInput.pasted(ticket)),
-                mirror -> System.out.println("using the mirror " + mirror.node()
-                        + (mirror.reached()
-                                ? ": " + Sizes.bytes(mirror.usedBytes()) + " of " + Sizes.bytes(mirror.quotaBytes())
-                                        + " taken"
-                                : ", which does not answer now; it must run, and be in this node's mesh (mesh join)")));
+                    List<String> ticket)
+            throws IOException {
+        return new MirrorUse(node, NameCommand.valid(Ticket.parse(TextInput.pasted(ticket)))).run();
     }
 
     @Command(name = "forget", mixinStandardHelpOptions = true, description = "Stops using a mirror.")
     int forget(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "NODE", description = "its address, from mesh mirror list") String mirror) {
-        return node.change(
+        return node.withNode(_ -> node.change(
                 "forgotten; it keeps what it has until that expires or is withdrawn",
                 MirrorApi.forget(
-                        NameCommand.valid(NodeId.parse(mirror)).onionAddress().text()));
+                        NameCommand.valid(NodeId.parse(mirror)).onionAddress().text())));
     }
 
     @Command(name = "open", mixinStandardHelpOptions = true, description = "Stores zones for strangers too.")
@@ -144,22 +154,24 @@ public final class MirrorCommand {
             mixinStandardHelpOptions = true,
             description = "Lists the mirrors that this node uses, and what it stores for others.")
     int list(@Mixin NodeOptions node) {
-        try (NodeClient client = node.connect()) {
+        return node.withClient(client -> {
             Overview all = new Overview(
                     client.list(MirrorApi.used()).toList(),
                     client.list(MirrorApi.grants()).toList(),
                     client.list(MirrorApi.zones()).toList());
             JsonNode json = JsonMapper.shared().valueToTree(all);
             node.show(System.out, json, all::print);
-        }
-        return ExitCode.OK;
+        });
     }
 
     record Overview(List<MirrorJson> mirrors, List<GrantJson> grants, List<MirroredZoneJson> zones) {
 
         void print() {
-            Table used = new Table("MIRROR IN USE", "QUOTA");
-            mirrors.forEach(it -> used.row(it.node(), it.reached() ? Sizes.bytes(it.quotaBytes()) : "unknown"));
+            Table used = new Table("MIRROR IN USE", "QUOTA", "ADDRESS");
+            mirrors.forEach(it -> used.row(
+                    it.node(),
+                    it.reached() ? Sizes.bytes(it.quotaBytes()) : "unknown",
+                    Objects.requireNonNullElse(it.address(), "-")));
             Table granted = new Table("GRANT", "KIND", "TAKEN", "QUOTA", "ZONES", "NOTE");
             grants.forEach(it -> granted.row(
                     it.grantId(),

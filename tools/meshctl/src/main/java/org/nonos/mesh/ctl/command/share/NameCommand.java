@@ -1,10 +1,11 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.util.List;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.zone.NameJson;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.Table;
@@ -39,14 +40,14 @@ public final class NameCommand {
                             names = {"--force", "--replace"},
                             description = "replace a name that means another zone")
                     boolean force) {
-        return node.ask(
-                ReadApi.addName(name(name), TextInput.pasted(link), force),
-                added -> System.out.println("added; mesh get " + added.name() + " reads it"));
+        Call<NameJson> call = ReadApi.addName(name(name), TextInput.pasted(link), force);
+        return node.withNode(
+                _ -> node.ask(call, added -> System.out.println("added; mesh get " + added.name() + " reads it")));
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the names with their links.")
     int list(@Mixin NodeOptions node) {
-        try (NodeClient client = node.connect()) {
+        return node.withClient(client -> {
             node.showAll(
                     System.out,
                     client,
@@ -54,15 +55,14 @@ public final class NameCommand {
                     new Table("NAME", "LINK"),
                     it -> new String[] {it.name(), it.link()},
                     "no names; mesh name add NAME LINK adds one");
-        }
-        return ExitCode.OK;
+        });
     }
 
     @Command(name = "remove", mixinStandardHelpOptions = true, description = "Removes a name.")
     int remove(
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "NAME", description = "as mesh name list shows it") String name) {
-        return node.change("removed", ReadApi.removeName(name(name)));
+        return node.withNode(_ -> node.change("removed", ReadApi.removeName(name(name))));
     }
 
     /** Checked here, so that a link typed in a name's place does not become part of a URL. */

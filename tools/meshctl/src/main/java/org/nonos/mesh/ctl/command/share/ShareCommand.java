@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
@@ -24,23 +23,20 @@ import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.publish.Preview;
 import org.nonos.mesh.ctl.publish.SharedFiles;
 import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.view.ProgressBar;
-import org.nonos.mesh.ctl.view.QrText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
-import org.nonos.mesh.ctl.view.ZoneText;
-import org.nonos.mesh.zone.ZoneVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Shares files under a private link, which is all that it prints on standard output. */
 @Command(
         name = "share",
         mixinStandardHelpOptions = true,
-        description = "Encrypts a file or folder, and prints a private link to it.",
+        description = "Encrypts files and folders, and prints a private link to them.",
         footerHeading = "%nExamples:%n",
         footer = {"  mesh share photos/ --for 12h", "  mesh share site/ --as blog"})
 public final class ShareCommand implements Callable<Integer> {
@@ -51,8 +47,8 @@ public final class ShareCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(paramLabel = "PATH", description = "a file or folder; - reads standard input")
-    Path path = Path.of("");
+    @Parameters(arity = "1..*", paramLabel = "PATH", description = "files and folders; - alone reads standard input")
+    List<Path> paths = List.of();
 
     @Option(
             names = "--for",
@@ -85,8 +81,8 @@ public final class ShareCommand implements Callable<Integer> {
     @Option(names = "--qr", description = "also show the link as a QR code")
     boolean qr;
 
-    @Option(names = "--invite", description = "add an invitation, for somebody who is in no mesh; it reveals this node")
-    boolean invite;
+    @Mixin
+    LinkForm form = new LinkForm();
 
     @Option(
             names = "--exclude",
@@ -103,7 +99,7 @@ public final class ShareCommand implements Callable<Integer> {
     boolean dryRun;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException {
         ShareOptions options = options();
         try {
             if (dryRun) {
@@ -118,12 +114,17 @@ public final class ShareCommand implements Callable<Integer> {
 
     /** Checked here as well as by the node, since the files are read before it is asked. */
     private ShareOptions options() {
-        boolean single = !Files.isDirectory(path);
-        require(!path.toString().isEmpty(), "PATH is empty; name a file or folder, or . for this folder");
-        require(excludes.isEmpty() || !single, "--exclude applies to a folder, and " + path + " is none");
+        boolean single = isSingleFile();
+        form.check();
+        require(!paths.contains(Path.of("")), "PATH is empty; name a file or folder, or . for this folder");
+        require(excludes.isEmpty() || !single, "--exclude applies to a folder, and " + paths.getFirst() + " is none");
         require(copies == null || (copies >= 0 && copies <= MAX_COPIES), "--copies takes 0 to " + MAX_COPIES);
         return new ShareOptions(
                 name == null ? null : NameCommand.name(name), seconds(lifetime), copies, single, fresh, true);
+    }
+
+    private boolean isSingleFile() {
+        return paths.size() == 1 && !Files.isDirectory(paths.getFirst());
     }
 
     static @Nullable Long seconds(@Nullable Duration lifetime) {
@@ -150,39 +151,36 @@ public final class ShareCommand implements Callable<Integer> {
         }
     }
 
-    private int share(ShareOptions options) throws IOException, InterruptedException {
-        try (NodeClient client = node.connect()) {
-            // First, so that a node that cannot invite shares nothing.
-            Optional<LinkInvitation> invitation = invite ? Optional.of(new LinkInvitation(client)) : Optional.empty();
-            Answer<ZoneJson> placed = awaitPlacement(client, upload(client, options));
-            ZoneJson zone = placed.value();
-            String link = invitation.map(it -> it.addTo(zone)).orElse(zone.link());
-            node.show(System.out, ((ObjectNode) placed.json()).put("link", link), () -> System.out.println(link));
-            if (qr) {
-
-                System.err.print(QrText.of(link, Terminal.isInteractive())
-                        .orElse("warning: the link is too long for a QR code\n"));
-            }
-            report(zone);
-            invitation.ifPresent(it -> it.explain(zone, System.err));
-            return zone.knownState() == ZoneJson.State.UNAVAILABLE ? ExitCode.TRY_LATER : ExitCode.OK;
+    private int share(ShareOptions options) throws IOException {
+        OwnNode own = node.own();
+        if (!Terminal.isInteractive() && own.isStopped() && !own.exists()) {
+            throw ShareOutcome.nobodyServes("nothing was shared");
+        }
+        try (SharedFiles files = scan()) {
+            return node.withNode(running -> {
+                running.awaitPeers();
+                try (NodeClient client = node.connect()) {
+                    ShareOutcome outcome = new ShareOutcome(node, client, running.isOnDemand());
+                    outcome.requireMirrorOrTerminal(options);
+                    return outcome.report(awaitPlacement(client, upload(client, files, options)), form, qr);
+                }
+            });
         }
     }
 
     private SharedFiles scan() {
         try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "checking")) {
             Source.Checks checks = new Source.Checks(node.secrets(), bar::expect, bar);
-            return Files.isDirectory(path)
-                    ? SharedFiles.ofFolder(path, excludes, includeSecrets, checks)
-                    : SharedFiles.ofFile(path, checks);
+            return isSingleFile()
+                    ? SharedFiles.ofFile(paths.getFirst(), checks)
+                    : SharedFiles.ofFolder(paths, excludes, includeSecrets, checks);
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.NOT_FOUND, "cannot read " + FileTrouble.sentence(e));
         }
     }
 
-    private Answer<ZoneJson> upload(NodeClient client, ShareOptions options) throws IOException {
-        try (SharedFiles files = scan();
-                ProgressBar bar = ProgressBar.logging(node.showsBars(), "encrypting")) {
+    private Answer<ZoneJson> upload(NodeClient client, SharedFiles files, ShareOptions options) throws IOException {
+        try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "encrypting")) {
             Preview preview = files.preview("");
             Preview.printOmitted(preview.omitted(), System.err);
             files.warnOfOutsideResources(System.err);
@@ -191,7 +189,7 @@ public final class ShareCommand implements Callable<Integer> {
         }
     }
 
-    private Answer<ZoneJson> awaitPlacement(NodeClient client, Answer<ZoneJson> stored) throws InterruptedException {
+    private Answer<ZoneJson> awaitPlacement(NodeClient client, Answer<ZoneJson> stored) {
         Answer<ZoneJson> zone = stored;
         Polling polling = new Polling();
         try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "mirroring")) {
@@ -207,22 +205,5 @@ public final class ShareCommand implements Callable<Integer> {
             throw e;
         }
         return zone;
-    }
-
-    private static void report(ZoneJson zone) {
-        boolean update = !zone.version().equals(ZoneVersion.FIRST.toString());
-        System.err.println("shared " + ZoneText.size(zone.entries(), zone.bytes())
-                + (update ? " as version " + zone.version() + ", which added " + Sizes.bytes(zone.addedBytes()) : "")
-                + "; whoever has the link can read it with mesh get or mesh open");
-        if (zone.retainedBytes() > 0) {
-            System.err.println(Sizes.bytes(zone.retainedBytes())
-                    + " of earlier versions can still be decrypted with the link; --fresh removes it");
-        }
-        System.err.println(ZoneText.availability(zone));
-        if (zone.knownState() == ZoneJson.State.LOCAL && zone.wantedCopies() > 0) {
-            System.err.println(
-                    "for a mirror, have a friend run mesh mirror invite --quota 5G, then run mesh mirror use TICKET");
-        }
-        ZoneText.printWarnings(zone, System.err);
     }
 }

@@ -28,7 +28,7 @@ public final class WithdrawCommand implements Callable<Integer> {
     public Integer call() {
         return ZoneCommand.change(
                 node,
-                ZoneApi.withdraw(ZoneCommand.id(node, TextInput.pasted(words))),
+                () -> ZoneApi.withdraw(ZoneCommand.id(node, TextInput.pasted(words))),
                 _ ->
                         "withdrawn; mirrors delete the files when they learn of it. Copies that readers have made cannot be recalled");
     }

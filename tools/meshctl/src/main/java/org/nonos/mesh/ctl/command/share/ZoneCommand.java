@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
@@ -18,6 +19,8 @@ import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.run.OnDemandNode;
+import org.nonos.mesh.ctl.view.LinkText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import org.nonos.mesh.ctl.view.ZoneText;
@@ -28,7 +31,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The zones that this node owns. */
 @Command(
@@ -42,25 +44,26 @@ public final class ZoneCommand {
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the zones that this node owns.")
     int list(@Mixin NodeOptions node) {
-        try (NodeClient client = node.connect()) {
+        return node.withClient(client -> {
             node.showAll(
                     System.out,
                     client,
                     ZoneApi.list(),
-                    new Table("NAME", "VERSION", "STATE", "SIZE", "COPIES", "UNTIL", "LINK"),
+                    new Table("NAME", "HOLDS", "VERSION", "STATE", "SIZE", "COPIES", "CHECKED", "UNTIL", "LINK"),
                     ZoneCommand::row,
                     "nothing is shared; mesh share PATH makes a link");
-        }
-        return ExitCode.OK;
+        });
     }
 
     private static String[] row(ZoneJson zone) {
         return new String[] {
             Objects.requireNonNullElse(zone.name(), "-"),
+            ZoneText.title(zone),
             zone.version(),
             zone.state(),
             Sizes.bytes(zone.bytes()),
             zone.mirrors().size() + " of " + zone.wantedCopies(),
+            ZoneText.checked(zone),
             ZoneText.time(zone.expiresAtMillis()),
             zone.link()
         };
@@ -73,20 +76,20 @@ public final class ZoneCommand {
     int show(
             @Mixin NodeOptions node,
             @Parameters(arity = "1..*", paramLabel = "ZONE", description = ZONE) List<String> words,
-            @Option(names = "--invite", description = "add a new invitation to the link; it reveals this node")
-                    boolean invite) {
-        try (NodeClient client = node.connect()) {
-            Answer<ZoneJson> zone = client.exchange(ZoneApi.find(TextInput.pasted(words)));
-            if (invite) {
-                LinkInvitation invitation = new LinkInvitation(client);
-                zone = Answer.read(
-                        ((ObjectNode) zone.json()).put("link", invitation.addTo(zone.value())), ZoneJson.class);
-                invitation.explain(zone.value(), System.err);
+            @Mixin LinkForm form) {
+        return node.withNode(running -> {
+            if (form.invite) {
+                running.awaitPeers();
             }
-            node.show(System.out, zone, it -> ZoneText.print(it, System.out));
-            ZoneText.printWarnings(zone.value(), System.err);
-        }
-        return ExitCode.OK;
+            try (NodeClient client = node.connect()) {
+                Answer<ZoneJson> zone = form.apply(client, client.exchange(ZoneApi.find(TextInput.pasted(words))));
+                LinkText.warnIfConfined(zone.value(), form.invite, System.err);
+                node.show(System.out, zone, it -> ZoneText.print(it, System.out));
+                LinkText.invitation(zone.value()).ifPresent(System.err::println);
+                ZoneText.printWarnings(zone.value(), System.err);
+            }
+            return ExitCode.OK;
+        });
     }
 
     @Command(
@@ -105,7 +108,7 @@ public final class ZoneCommand {
                     List<String> target) {
         return change(
                 node,
-                ZoneApi.setLabel(nameOrId(node, zone), label(label), TextInput.pasted(target)),
+                () -> ZoneApi.setLabel(nameOrId(node, zone), label(label), TextInput.pasted(target)),
                 it -> "set in version " + it.version() + " of " + it.link()
                         + "\nwhoever has that link can now use what the label points to");
     }
@@ -115,7 +118,15 @@ public final class ZoneCommand {
             @Mixin NodeOptions node,
             @Parameters(paramLabel = "ZONE", description = ZONE) String zone,
             @Parameters(paramLabel = "LABEL", description = LABEL) String label) {
-        return node.change("removed", ZoneApi.removeLabel(id(node, zone), label(label)));
+        return node.withNode(running -> {
+            running.awaitPeers();
+            String id = id(node, zone);
+            node.change("removed", ZoneApi.removeLabel(id, label(label)));
+            try (NodeClient client = node.connect()) {
+                requireFinished(running, client.send(ZoneApi.show(id)));
+            }
+            return ExitCode.OK;
+        });
     }
 
     @Command(name = "renew", mixinStandardHelpOptions = true, description = "Lets the present version last longer.")
@@ -131,8 +142,8 @@ public final class ZoneCommand {
                     Duration lifetime) {
         return change(
                 node,
-                ZoneApi.renew(id(node, zone), ShareCommand.seconds(lifetime)),
-                it -> "renewed: " + ZoneText.availability(it));
+                () -> ZoneApi.renew(id(node, zone), ShareCommand.seconds(lifetime)),
+                it -> "renewed until " + ZoneText.time(it.expiresAtMillis()) + "; " + ZoneText.availability(it));
     }
 
     @Command(
@@ -153,8 +164,8 @@ public final class ZoneCommand {
         if (Target.isStream(file)) {
             throw new CtlFailure(ExitCode.USAGE, "--root needs a new file, so that the key is known to be on disk");
         }
-        String id = id(node, zone);
-        try (NodeClient client = node.connect()) {
+        return node.withClient(client -> {
+            String id = id(node, zone);
             RootKeyFile.write(
                     file,
                     Objects.requireNonNull(client.send(ZoneApi.exportRoot(id)).key()));
@@ -168,8 +179,7 @@ public final class ZoneCommand {
                             + (forget
                                     ? "the node has deleted its copy; earlier backups still hold one"
                                     : "the node keeps its copy; --forget deletes it")));
-        }
-        return ExitCode.OK;
+        });
     }
 
     @Command(
@@ -192,7 +202,7 @@ public final class ZoneCommand {
                     boolean adopt) {
         return change(
                 node,
-                ZoneApi.rotate(nameOrId(node, zone), file == null ? null : RootKeyFile.read(file), adopt),
+                () -> ZoneApi.rotate(nameOrId(node, zone), file == null ? null : RootKeyFile.read(file), adopt),
                 it -> "rotated to version " + it.version()
                         + ". Pass on this link, with which new readers refuse the old key:\n" + withMinimum(it));
     }
@@ -203,11 +213,25 @@ public final class ZoneCommand {
                 .secretText();
     }
 
-    static int change(NodeOptions node, Call<ZoneJson> call, Function<ZoneJson, String> done) {
-        return node.ask(call, zone -> {
-            System.out.println(done.apply(zone));
-            ZoneText.printWarnings(zone, System.err);
+    static int change(NodeOptions node, Supplier<Call<ZoneJson>> call, Function<ZoneJson, String> done) {
+        return node.withNode(running -> {
+            running.awaitPeers();
+            try (NodeClient client = node.connect()) {
+                Answer<ZoneJson> zone = client.exchange(call.get());
+                requireFinished(running, zone.value());
+                node.show(System.out, zone, it -> System.out.println(done.apply(it)));
+                return ExitCode.OK;
+            }
         });
+    }
+
+    private static void requireFinished(OnDemandNode running, ZoneJson zone) {
+        ZoneText.printWarnings(zone, System.err);
+        if (running.isOnDemand() && !zone.warnings().isEmpty()) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the change is stored here, but readers may not see it yet, and no node runs to try again; repeat this command later, or run mesh up");
+        }
     }
 
     /** A link is a secret, so URLs have the zone's id. */

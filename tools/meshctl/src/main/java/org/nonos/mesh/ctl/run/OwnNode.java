@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.get;
+package org.nonos.mesh.ctl.run;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,11 +13,11 @@ import org.nonos.mesh.ctl.client.NodeClient;
  */
 public record OwnNode(Path data, boolean remote, Supplier<NodeClient> connector) {
 
-    boolean exists() {
+    public boolean exists() {
         return !Files.notExists(data.resolve("gateway/admin-token"));
     }
 
-    boolean isStopped() {
+    public boolean isStopped() {
         return !remote
                 && switch (FolderLock.of(data)) {
                     case HELD -> false;
@@ -26,7 +26,7 @@ public record OwnNode(Path data, boolean remote, Supplier<NodeClient> connector)
                 };
     }
 
-    boolean isReady() {
+    public boolean isReady() {
         try (NodeClient client = connector.get()) {
             return client.ready();
         }

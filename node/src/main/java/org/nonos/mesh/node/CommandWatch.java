@@ -1,0 +1,35 @@
+package org.nonos.mesh.node;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Stops a node that a command has started once no command uses it. The command line's {@code OnDemandNode} takes the other locks. */
+final class CommandWatch {
+
+    private static final int IN_USE = 0;
+    private static final int ON_DEMAND = 1;
+    private static final long STOP_TIMEOUT_SECONDS = 10;
+
+    private CommandWatch() {}
+
+    /** Both locks last until the process has ended, so the next command waits for that and starts a new node. */
+    static void run(Path lockFile) {
+        try (FileChannel locks = FileChannel.open(lockFile, StandardOpenOption.WRITE)) {
+            locks.lock(ON_DEMAND, 1, false);
+            // Polled, since the kernel takes a blocked thread for a deadlock of its whole process.
+            while (locks.tryLock(IN_USE, 1, false) == null) {
+                Thread.sleep(100);
+            }
+            CompletableFuture.delayedExecutor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .execute(() -> Runtime.getRuntime().halt(1));
+            System.exit(0);
+        } catch (IOException | InterruptedException e) {
+            System.err.println("cannot lock " + lockFile + ": " + e.getMessage());
+            System.exit(1);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package org.nonos.mesh.ctl.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.file.TextInput;
+import org.nonos.mesh.protocol.discovery.NodeFacts;
+import org.nonos.mesh.protocol.layer.Realm;
+import org.nonos.mesh.zone.DialPolicy;
+
+/**
+ * What the node of a data folder is usually started with, for commands that start one. The node accepts several spellings of a
+ * setting, so patterns are matched against its letters and digits alone, key and value together.
+ *
+ * @param lines of its settings file
+ * @param arguments that the last {@code mesh up} gave it, which take priority
+ */
+public record FolderSettings(Path data, List<String> lines, List<String> arguments) {
+
+    private static final String SETTINGS = "mesh.properties";
+    private static final String ARGUMENTS = "start-options";
+    private static final int MAX_FILE_BYTES = 1 << 20;
+
+    /** The folder need not exist. */
+    public static FolderSettings of(Path data) {
+        return new FolderSettings(
+                data,
+                read(data.resolve(SETTINGS))
+                        .replaceAll("\\\\\\R\\h*", "")
+                        .lines()
+                        .toList(),
+                read(data.resolve(ARGUMENTS))
+                        .lines()
+                        .filter(it -> it.startsWith("--"))
+                        .toList());
+    }
+
+    /** For {@code mesh up}, once its node has accepted them. */
+    public static void remember(Path data, List<String> arguments) {
+        try {
+            Files.write(data.resolve(ARGUMENTS), arguments);
+        } catch (IOException e) {
+            System.err.println(
+                    "warning: commands that start this node will lack these options: " + FileTrouble.sentence(e));
+        }
+    }
+
+    /** Whether its user runs a node on purpose, and so may count on circuits. */
+    public boolean wasStartedByHand() {
+        return Files.exists(data.resolve(ARGUMENTS));
+    }
+
+    /** Only the settings that match. */
+    FolderSettings only(String pattern) {
+        Predicate<String> matches = it -> letters(it).matches(pattern);
+        return new FolderSettings(
+                data,
+                lines.stream().filter(matches).toList(),
+                arguments.stream().filter(matches).toList());
+    }
+
+    /** The letters and digits of its value, also from the environment. */
+    Optional<String> valueOf(String key) {
+        String prefix = letters(key);
+        return Stream.of(lines.stream(), System.getenv().entrySet().stream().map(String::valueOf), arguments.stream())
+                .flatMap(all -> all.map(FolderSettings::letters))
+                .filter(it -> it.startsWith(prefix))
+                .map(it -> it.substring(prefix.length()).replaceFirst("[#!;/].*", ""))
+                .reduce((_, later) -> later);
+    }
+
+    boolean isHidden() {
+        return Files.exists(data.resolve("gateway/hidden"))
+                || valueOf("mesh.gateway.overlay.only")
+                        .filter(it -> it.matches("true|on|yes|1"))
+                        .isPresent();
+    }
+
+    /** The realm of the node's last start. */
+    Optional<Realm> lastRealm() {
+        return Optional.of(read(data.resolve("gateway/realm")).strip())
+                .filter(it -> !it.isEmpty())
+                .map(Realm::new);
+    }
+
+    /** Writes the realm into the settings of a folder that has none yet. */
+    public void chooseRealm(long tag) throws IOException {
+        if (valueOf("mesh.realm").isEmpty() && lastRealm().isEmpty() && tag != NodeFacts.tagOf(new Realm("nonos"))) {
+            NodeFolder.make(data);
+            Path file = data.resolve(SETTINGS);
+            Files.writeString(file, "mesh.realm=" + Realm.ofTag(tag).name() + "\n" + read(file));
+        }
+    }
+
+    /** Empty if it is not set. */
+    public Optional<DialPolicy> dialPolicy() {
+        return valueOf(DialPolicy.SETTING)
+                .map(value -> Stream.of(DialPolicy.values())
+                        .filter(it -> it.name().equalsIgnoreCase(value))
+                        .findFirst()
+                        .orElseThrow(() -> new CtlFailure(
+                                ExitCode.CONFIG,
+                                DialPolicy.SETTING + " takes ask, always or never; correct it in "
+                                        + data.resolve(SETTINGS))));
+    }
+
+    /** Comment marks stay. */
+    private static String letters(String setting) {
+        return setting.toLowerCase(Locale.ROOT).replaceAll("^\\h*export\\h|[^a-z0-9#!;/]", "");
+    }
+
+    private static String read(Path file) {
+        return Files.exists(file) ? TextInput.read(file, MAX_FILE_BYTES) : "";
+    }
+}

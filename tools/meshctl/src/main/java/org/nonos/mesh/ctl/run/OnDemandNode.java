@@ -1,0 +1,145 @@
+package org.nonos.mesh.ctl.run;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.node.NodeApi;
+import org.nonos.mesh.admin.overlay.OverlayApi;
+import org.nonos.mesh.admin.overlay.OverlayJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
+
+/**
+ * Keeps the user's own node running for one command, and starts it if necessary. Commands share a node that was started so, by locks
+ * on single bytes of one file; it stops when the last of them ends in any way.
+ */
+public final class OnDemandNode implements AutoCloseable {
+
+    /** Shared by commands. The node stops once it can lock it. */
+    private static final int IN_USE = 0;
+
+    /** Held by a node that a command has started. */
+    private static final int ON_DEMAND = 1;
+
+    private static final int STARTING = 2;
+
+    /** Like {@link #IN_USE}, but the node never takes it, so it tells a command whether it was the last. */
+    private static final int COMMANDS = 3;
+
+    private static final int LINK_PORT = 40_511;
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration BEACON_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration OVERLAY_TIMEOUT = Duration.ofMinutes(2);
+
+    private final OwnNode own;
+    private final List<FileLock> held = new ArrayList<>();
+    private @Nullable FileChannel locks;
+    private boolean onDemand;
+
+    private OnDemandNode(OwnNode own) {
+        this.own = own;
+    }
+
+    /** Returns once the node answers. */
+    public static OnDemandNode open(OwnNode own) throws IOException, InterruptedException {
+        OnDemandNode node = new OnDemandNode(own);
+        Path file = own.data().resolve("commands.lock");
+        try {
+            if (own.isStopped() || (!own.remote() && Files.isWritable(file))) {
+                node.join(file);
+            }
+            return node;
+        } catch (IOException | InterruptedException | CtlFailure e) {
+            node.close();
+            throw e;
+        }
+    }
+
+    private void join(Path file) throws IOException, InterruptedException {
+        NodeFolder.make(own.data());
+        FileChannel channel =
+                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        locks = channel;
+        held.add(channel.lock(IN_USE, 1, true));
+        held.add(channel.lock(COMMANDS, 1, true));
+        try (FileLock _ = channel.lock(STARTING, 1, false)) {
+            if (own.isStopped()) {
+                NodeProcess.startOnDemand(own.data(), arguments(FolderSettings.of(own.data())), file)
+                        .requireReady("the node of " + own.data());
+            }
+            onDemand = isHeld(channel, ON_DEMAND);
+        }
+    }
+
+    /** Its usual ones, but with free ports where none are set: another node may run on this machine. */
+    static List<String> arguments(FolderSettings usual) {
+        Map<String, String> defaults =
+                new TreeMap<>(Map.of("mesh.gateway.admin-port", "0", "mesh.gateway.socks-port", "0"));
+        if (!FreePorts.isFree(LINK_PORT)) {
+            defaults.put("mesh.gateway.link-port", "0");
+        }
+        usual.lastRealm().ifPresent(realm -> defaults.put("mesh.realm", '"' + realm.name() + '"'));
+        List<String> arguments = new ArrayList<>(usual.arguments());
+        defaults.forEach((key, value) -> {
+            if (usual.valueOf(key).isEmpty()) {
+                arguments.add("--" + key + "=" + value);
+            }
+        });
+        return arguments;
+    }
+
+    /** Whether the node ends with the commands that use it, and so finishes nothing later. */
+    public boolean isOnDemand() {
+        return onDemand;
+    }
+
+    /** Gives a node that has just started the time to find its mesh. */
+    public void awaitPeers() {
+        if (onDemand) {
+            try (NodeClient client = own.connector().get()) {
+                for (Polling polling = new Polling();
+                        client.send(NodeApi.status()).links() == 0; ) {
+                    OverlayJson overlay = client.send(OverlayApi.show());
+                    boolean publishing = !overlay.network().isEmpty()
+                            && overlay.trouble().isEmpty()
+                            && overlay.reachableSinceMillis() == 0;
+                    if (!polling.pauseWithin(publishing ? OVERLAY_TIMEOUT : BEACON_TIMEOUT)) {
+                        return;
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean isHeld(FileChannel channel, int position) throws IOException {
+        try (FileLock lock = channel.tryLock(position, 1, position == ON_DEMAND)) {
+            return lock == null;
+        }
+    }
+
+    /** The last command waits until the node has ended. */
+    @Override
+    public void close() throws IOException {
+        try (FileChannel channel = locks) {
+            for (FileLock lock : held) {
+                lock.release();
+            }
+            Polling polling = new Polling();
+            while (channel != null && isHeld(channel, ON_DEMAND) && !isHeld(channel, COMMANDS)) {
+                if (!polling.pauseWithin(STOP_TIMEOUT)) {
+                    return;
+                }
+            }
+        }
+    }
+}
