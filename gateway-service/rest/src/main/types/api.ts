@@ -35,7 +35,7 @@ declare namespace Api {
   // Sharing
   interface Zone {
     zoneId: string; name?: string; link: string; version: string; state: string; expiresAtMillis: number; entries: number; bytes: number;
-    retainedBytes: number; mirrors: string[]; sentBytes: number; totalBytes: number; warnings: string[];
+    retainedBytes: number; mirrors: string[]; sentBytes: number; totalBytes: number; warnings: string[]; reach: string; anonymity: string; title: string;
   }
   interface Read {
     readId: string; kind: string; target: string; path: string; zoneId?: string; confirmed: boolean; entries: number; bytes: number;
@@ -43,7 +43,7 @@ declare namespace Api {
   }
   interface Download { state: string; sentBytes: number; failure?: string }
   interface Name { name: string; link: string }
-  interface Mirror { node: string; reached: boolean; quotaBytes: number }
+  interface Mirror { node: string; reached: boolean; quotaBytes: number; address?: string }
   interface Grant { grantId: string; kind: string; note: string; quotaBytes: number; usedBytes: number; zones: number }
   interface MirroredZone {
     zoneId: string; grantId: string; state: string; expiresAtMillis: number; bytes: number; missingBytes: number; failure?: string;

@@ -17,12 +17,14 @@ export const grantTitle = ({ kind, note, grantId }) =>
   kind === 'open' ? 'Strangers' : note || `${kind === 'seed' ? 'Seed' : 'Ticket'} ${brief(grantId)}`;
 
 /** @param {Record<string, string>} fields */
-async function makeTicket({ note, gigabytes }) {
+async function makeTicket({ note, gigabytes, address }) {
   const quotaBytes = Math.round(Number(gigabytes) * GIGABYTE);
-  const { ticket } = await send('POST', `mirror/tickets?quotaBytes=${quotaBytes}&note=${encodeURIComponent(note)}`);
+  const made = await send('POST', `mirror/tickets?${new URLSearchParams({ quotaBytes: String(quotaBytes), note, address })}`);
   showDialog(`A ticket for ${note || 'a friend'}`, html`
+    ${made.warning && html`<p class="state warn">${made.warning}</p>`}
     <p>It is shown only once. Whoever has it can store ${size(quotaBytes)} here, by pasting it under Mirrors on their own page.</p>
-    <${SecretText} text=${ticket} noun="ticket" />`);
+    <${SecretText} text=${made.ticket} noun="ticket" />
+    ${made.address && html`<p class="quiet">It leads to ${made.address}, as do the links made with it. A firewall must admit that TCP port.</p>`}`);
 }
 
 /** @param {Api.Grant} grant */
@@ -44,6 +46,7 @@ export const Grants = ({ grants }) => html`
   <${Panel} id="grants" title="Be a friend’s mirror" hint="You cannot read what you store, which may be a legal risk where you live.">
     <${Form} label="Create ticket" work=${makeTicket}>
       <${Field} label="For whom (optional)" name="note" maxlength="200" />
+      <${Field} label="Public address (optional)" name="address" maxlength="200" />
       <${Field} label="Space in GB" name="gigabytes" type="number" min="0.001" max="1000000" step="any" defaultValue="5" short required />
     <//>
     <${List} items=${grants} row=${row} empty="You offer no space. A ticket gives a friend some of your disk." />

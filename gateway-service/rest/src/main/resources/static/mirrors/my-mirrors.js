@@ -17,15 +17,15 @@ async function addTicket({ ticket }) {
 }
 
 /** @param {Api.Mirror} mirror */
-const row = ({ node, reached, quotaBytes }) => html`
-  <${Item} key=${node} icon="mirror" title="Node ${brief(node)}"
+const row = ({ node, reached, quotaBytes, address }) => html`
+  <${Item} key=${node} icon="mirror" title="Node ${brief(node)}" aside=${address}
     detail=${reached ? `Stores up to ${size(quotaBytes)} for you` : 'Did not answer when the ticket was added'}>
     <${ConfirmedAction} label="Forget" about="mirror ${brief(node)}" work=${() => send('DELETE', `mirrors/${node}`)}
       consequence="Your node forgets the ticket. The mirror keeps the copies that it has." />
   <//>`;
 
 export const MyMirrors = () => html`
-  <${Panel} id="my-mirrors" title="My mirrors" hint="They keep encrypted copies online while this machine is off.">
+  <${Panel} id="my-mirrors" title="My mirrors" hint="They keep encrypted copies online while this machine is off. Your node may dial them, which shows them your IP address.">
     <${Form} label="Use ticket" work=${addTicket}><${PasteField} label="A friend’s ticket" name="ticket" placeholder="mesh-ticket:…" /><//>
     <${List} ...${useList('mirrors')} row=${row} empty="No tickets yet. Ask a friend whose node is always on for one." />
   <//>`;

@@ -1,7 +1,7 @@
 import { send } from '../api.js';
 import { contentSize } from '../format.js';
 import { OpenSite } from '../get/open-site.js';
-import { html, useLayoutEffect } from '../libraries.js';
+import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
 import { ConfirmedAction } from '../ui/confirmed-action.js';
 import { showDialog } from '../ui/dialog.js';
@@ -10,7 +10,7 @@ import { List } from '../ui/list.js';
 import { Panel } from '../ui/panel.js';
 import { Availability, hasEnded } from './availability.js';
 import { ShareLink } from './share-link.js';
-import { forgetTitle, titleOf } from './titles.js';
+import { titleOf } from './titles.js';
 
 /** @param {Api.Zone} zone */
 function row(zone) {
@@ -27,7 +27,6 @@ function row(zone) {
 
 /** @param {{zones?: Api.Zone[]}} props */
 export function MyShares({ zones }) {
-  useLayoutEffect(() => zones?.filter(hasEnded).forEach(forgetTitle), [zones]);
   const live = zones?.filter(zone => !hasEnded(zone)).sort((a, b) => b.expiresAtMillis - a.expiresAtMillis);
   return html`
     <${Panel} id="my-shares" title="My shares">

@@ -1,17 +1,43 @@
+import { send } from '../api.js';
 import { size } from '../format.js';
 import { html } from '../libraries.js';
-import { closeDialog } from '../ui/dialog.js';
+import { Action } from '../ui/action.js';
+import { closeDialog, showDialog } from '../ui/dialog.js';
 import { SecretText } from '../ui/secret-text.js';
 import { Availability } from './availability.js';
 
-/** @param {{zone: Api.Zone, children?: unknown}} props children: more buttons */
-export const ShareLink = ({ zone, children }) => html`
-  <${SecretText} text=${zone.link} noun="link">${children}<//>
+/** @type {Record<string, string>} */
+const READERS = {
+  internet: 'Anybody who has the link can get it.',
+  ipv6: 'Only people with IPv6 can get it, and only if no firewall is in the way.',
+  overlay: 'Only people who run the same overlay, such as Tor, can get it.',
+  local: 'Nobody outside this network can reach this link.',
+  mesh: 'Only people whose node is in your mesh can get it.',
+};
+
+/** @param {Api.Zone} zone */
+async function invite({ zoneId }) {
+  /** @type {Api.Zone} */
+  const zone = await send('POST', `zones/${zoneId}/invite`);
+  showDialog('A link for people outside your mesh', html`
+    <${ShareLink} zone=${zone} inviting />
+    ${zone.link.includes('invite=') && html`<p class="quiet">It reveals this node’s id and addresses, and admits newcomers for seven days.</p>`}`);
+}
+
+/** @param {{zone: Api.Zone, inviting?: boolean, children?: unknown}} props children: more buttons */
+export const ShareLink = ({ zone, inviting, children }) => html`
+  <${SecretText} text=${zone.link} noun="link">
+    ${!inviting && zone.reach === 'mesh' && html`<${Action} label="Invite outsiders" work=${() => invite(zone)} />`}
+    ${children}
+  <//>
   <div class="quiet">
+    <p class="state ${zone.reach === 'internet' ? 'good' : 'warn'}">${READERS[zone.reach]}</p>
     <${Availability} zone=${zone} />
     ${zone.state === 'placing' && html`<p>The link gives these files once that is done. Keep the node running; you may close this page.</p>`}
     ${zone.state === 'local' && html`
       <p><a href="#mirrors" onClick=${() => closeDialog()}>Add a mirror</a> to keep it online while this machine is off.</p>`}
+    ${zone.state === 'mirrored' && html`<p>This machine may be switched off.</p>`}
+    <p>${zone.anonymity}</p>
     ${zone.retainedBytes > 0 && html`
       <p>${size(zone.retainedBytes)} of deleted content can still be read with the link; <code>mesh share --fresh</code> removes it.</p>`}
   </div>`;

@@ -1,7 +1,6 @@
 import { ApiError, upload } from '../api.js';
 import { refuseChanged } from '../files/changes.js';
 import { tar } from '../files/tar.js';
-import { rememberTitle } from './titles.js';
 
 /** @param {Event} event */
 const askBeforeLeaving = event => event.preventDefault();
@@ -19,9 +18,7 @@ export async function share({ entries, single, title }, parameters, signal, onPr
   addEventListener('beforeunload', askBeforeLeaving);
   try {
     const archive = tar(entries);
-    const zone = await upload(`zones?${query}`, archive, { signal, onProgress: sentBytes => onProgress(sentBytes / archive.size) });
-    if (!zone.name) rememberTitle(zone, title);
-    return zone;
+    return await upload(`zones?${query}`, archive, { signal, title, onProgress: sentBytes => onProgress(sentBytes / archive.size) });
   } catch (error) {
     if (!(error instanceof ApiError)) await refuseChanged(entries.flatMap(entry => entry.file ?? []), 'shared', signal);
     throw error;
