@@ -1,0 +1,20 @@
+package org.nonos.mesh.tests.acceptance;
+
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
+
+/** Runs {@code tests/networks/story}, which says what it tries. */
+@Tag("containers")
+@Uses(Uses.Resource.NAMESPACES)
+class StoryIT {
+
+    @Timeout(value = Script.MAX_MINUTES + 1, unit = TimeUnit.MINUTES)
+    @TestFactory
+    Stream<DynamicTest> story() throws Exception {
+        return Script.scenarios("networks/story");
+    }
+}
