@@ -20,6 +20,7 @@ import org.nonos.mesh.ctl.command.node.InitCommand;
 import org.nonos.mesh.ctl.command.node.PageCommand;
 import org.nonos.mesh.ctl.command.node.StatusCommand;
 import org.nonos.mesh.ctl.command.node.UpCommand;
+import org.nonos.mesh.ctl.command.node.UserServiceCommand;
 import org.nonos.mesh.ctl.command.proof.CeremonyCommand;
 import org.nonos.mesh.ctl.command.proof.ProofCommand;
 import org.nonos.mesh.ctl.command.proof.ReceiptCommand;
@@ -82,6 +83,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     "Setting up and operating",
                     DemoCommand.class,
                     InitCommand.class,
+                    UserServiceCommand.class,
                     ConfigCommand.class,
                     BackupCommands.Write.class,
                     BackupCommands.Restore.class,

@@ -15,6 +15,11 @@ final class ManualCommand implements Runnable {
     @Override
     public void run() {
         System.out.println(".TH MESH 1\n.SH NAME\nmesh \\- a node for a network without authorities");
+        System.out.println("""
+                .SH DESCRIPTION
+                On your own computer, run mesh as yourself; \\fBmesh service install\\fR keeps your node running.
+                The system service is for servers, and is used with \\fBsudo \\-u sovereign\\-mesh mesh\\fR.
+                That account cannot read a private home folder.""");
         print(spec.root().commandLine());
     }
 

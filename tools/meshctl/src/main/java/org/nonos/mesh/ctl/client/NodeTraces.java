@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeTraces(Path data, String token, @Nullable URI address) {
 
+    private static final Path ENABLED_SYSTEM_UNIT =
+            Path.of("/etc/systemd/system/multi-user.target.wants/sovereign-mesh.service");
+
     /** @throws CtlFailure when there is no token to show */
     static NodeTraces read(Path data) {
         Path folder = data.resolve("gateway");
@@ -30,7 +33,10 @@ record NodeTraces(Path data, String token, @Nullable URI address) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
                     "no node has run in " + data + " yet, it holds no admin token; start one with " + start(data)
-                            + ", or name another folder with --data");
+                            + ", or name another folder with --data"
+                            + (Files.exists(ENABLED_SYSTEM_UNIT)
+                                    ? "; for this machine's system service, use sudo -u sovereign-mesh mesh"
+                                    : ""));
         } catch (IOException e) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
