@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.ctl.command.capsule.PublishCommand;
@@ -46,6 +47,7 @@ class CapsulePublishTest extends WithFakeNode {
     }
 
     @Test
+    @Tag("slow")
     void filesOfEveryLengthArriveWhole() throws IOException {
         node.on("POST capsules?name=file&version=1", 201, DONE);
         for (int length : List.of(1, HEAD_BYTES - 1, HEAD_BYTES, HEAD_BYTES + 1, 3_000_000)) {

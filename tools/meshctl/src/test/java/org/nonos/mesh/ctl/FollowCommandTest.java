@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.get.FollowedFolder;
@@ -92,6 +93,7 @@ class FollowCommandTest extends WithFakeZone {
     }
 
     @Test
+    @Tag("slow")
     void itOutlastsAnUnreachableRoundAndEndsOnWithdrawal() {
         node.once("POST reads", 502, problem("link-unreachable")).on("POST reads", 410, problem("link-withdrawn"));
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -15,6 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Links and outside resources in a folder, as both verbs that read folders show them. */
 @ParameterizedClass
 @ValueSource(strings = {"share", "capsule publish"})
+@Tag("slow")
 class SiteFolderTest extends WithFakeNode {
 
     private final List<String> verb;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.nonos.mesh.ctl.MeshCtl;
 import picocli.CommandLine.Command;
 
 /** The script {@code mesh}, with a JDK that only says how it was called. */
+@Tag("slow")
 class LauncherTest {
 
     private static final Path SCRIPT = Path.of("..", "..", "mesh");
