@@ -155,7 +155,8 @@ class ShareIT {
     @Test
     @Order(4)
     void noDiskLogMetricOrAnswerShowsContentNamesOrTheAddress() throws IOException {
-        String address = link.substring("mesh:".length());
+        String address =
+                ZoneLink.parse(link).asOptional().orElseThrow().address().secretText();
         List<String> paths = new ArrayList<>(List.of("/actuator/prometheus", "/api/v1/zones/photos"));
         JsonMapper.shared()
                 .readTree(curl(bystander, "admin-token", List.of("/v3/api-docs")))

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
@@ -75,7 +76,7 @@ class FollowCommandTest extends WithFakeZone {
         Files.writeString(out().resolve("m"), "u");
         serveFolder(2, "a=2", "m=2", "z=2");
         OwnNode own = new OwnNode(data, true, () -> NodeClient.ofDataFolder(data, ""));
-        try (ReadSession session = new ReadSession(own, ReadTarget.parse(LINK), false, false);
+        try (ReadSession session = new ReadSession(own, ReadTarget.parse(LINK), false, false, new DialConsent());
                 FollowedFolder folder = new FollowedFolder(out(), _ -> {
                     throw new IllegalStateException("crash");
                 })) {

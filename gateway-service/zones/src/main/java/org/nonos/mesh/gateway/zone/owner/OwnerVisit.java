@@ -14,6 +14,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
 import org.nonos.mesh.gateway.zone.remote.HeadClient;
 import org.nonos.mesh.gateway.zone.remote.MirrorClient;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.HeadSettings;
@@ -156,7 +157,9 @@ final class OwnerVisit {
     }
 
     private void announce(List<NodeId> lacking, Collection<NodeId> mirrors) {
-        Set<NodeId> stored = heads.put(owned.head(), List.of(), lacking, mirrors);
+        List<NodeId> contacts =
+                owner.tickets.contactsFor(owned).stream().map(Contact::node).toList();
+        Set<NodeId> stored = heads.put(owned.head(), List.of(), lacking, mirrors, contacts);
         List<NodeId> all = owner.network.ring().directories(owned.head().zone());
         directories = (int) all.stream()
                 .filter(node -> stored.contains(node) || !lacking.contains(node))

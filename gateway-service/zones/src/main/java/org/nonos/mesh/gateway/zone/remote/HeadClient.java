@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.remote;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,7 +28,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
     /** How long stragglers are awaited once somebody has answered. */
     private static final long CONFIRM_MILLIS = 9 * Intervals.SECOND;
 
-    /** The same after one of a link's contacts has shown the head: its directories may be laptops that sleep. */
+    /** The same after one of a link's contacts has the head: its directories may be laptops that sleep. */
     private static final long AFTER_CONTACT_MILLIS = 2 * Intervals.SECOND;
 
     private static final long TIMEOUT_MILLIS = 30 * Intervals.SECOND;
@@ -67,10 +68,9 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 mirrors);
         int quorum = Math.min(READ_QUORUM, majority(answers.directories()));
         Set<NodeId> counted = new HashSet<>();
-        long startMillis = context.steadyMillis();
-        long limitMillis = TIMEOUT_MILLIS;
+
         while (needsMore(request, answers.directories(), counted, quorum) || needsMore(request, mirrors, counted, 1)) {
-            Optional<ParallelRequest.Outcome> next = request.next(limitMillis);
+            Optional<ParallelRequest.Outcome> next = request.next(TIMEOUT_MILLIS);
             if (next.isEmpty()) {
                 break;
             }
@@ -87,10 +87,10 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 }
             });
             if (contacts.contains(node) && counted.contains(node)) {
-                limitMillis = Math.min(limitMillis, context.steadyMillis() - startMillis + AFTER_CONTACT_MILLIS);
+                request.endIn(AFTER_CONTACT_MILLIS);
             }
             if (!answers.byNode().isEmpty()) {
-                limitMillis = Math.min(limitMillis, CONFIRM_MILLIS);
+                request.endAfter(CONFIRM_MILLIS);
             }
         }
         return answers;
@@ -107,10 +107,26 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
 
     /** Returns who has stored the head, as soon as most of the directories and all of the mirrors have. */
     public Set<NodeId> put(ZoneHead head, List<Holder> holders, List<NodeId> directories, Collection<NodeId> mirrors) {
+        return put(head, holders, directories, mirrors, List.of());
+    }
+
+    /** @param contacts of the zone's link */
+    public Set<NodeId> put(
+            ZoneHead head,
+            List<Holder> holders,
+            List<NodeId> directories,
+            Collection<NodeId> mirrors,
+            List<NodeId> contacts) {
         ParallelRequest request = send(new ZoneRequest.PutHead(head, holders), directories, mirrors);
         Set<NodeId> stored = new HashSet<>();
         while (needsMore(request, directories, stored, majority(directories)) || request.awaitsAny(mirrors)) {
-            Optional<ParallelRequest.Outcome> next = request.next(stored.isEmpty() ? TIMEOUT_MILLIS : CONFIRM_MILLIS);
+            if (!stored.isEmpty()) {
+                request.endAfter(CONFIRM_MILLIS);
+            }
+            if (!Collections.disjoint(stored, contacts) && !request.awaitsAny(mirrors)) {
+                request.endIn(AFTER_CONTACT_MILLIS);
+            }
+            Optional<ParallelRequest.Outcome> next = request.next(TIMEOUT_MILLIS);
             if (next.isEmpty()) {
                 break;
             }

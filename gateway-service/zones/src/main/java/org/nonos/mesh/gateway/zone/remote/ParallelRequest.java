@@ -25,6 +25,7 @@ final class ParallelRequest {
     private final Mailbox<Outcome> outcomes;
     private final Set<NodeId> asked = new HashSet<>();
     private final Set<NodeId> awaited = new HashSet<>();
+    private long endMillis = Long.MAX_VALUE;
 
     ParallelRequest(ZoneContext context, ZoneNetwork network, Isolation isolation, ZoneRequest request) {
         this.context = context;
@@ -47,6 +48,16 @@ final class ParallelRequest {
         }
     }
 
+    /** Waiting ends at the latest so long after the start. */
+    void endAfter(long millis) {
+        endMillis = Math.min(endMillis, startMillis + millis);
+    }
+
+    /** Likewise, from now. */
+    void endIn(long millis) {
+        endMillis = Math.min(endMillis, context.steadyMillis() + millis);
+    }
+
     boolean awaitsAny(Collection<NodeId> nodes) {
         return !Collections.disjoint(awaited, nodes);
     }
@@ -56,7 +67,8 @@ final class ParallelRequest {
         if (awaited.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Outcome> next = outcomes.take(startMillis + timeoutMillis - context.steadyMillis());
+        Optional<Outcome> next =
+                outcomes.take(Math.min(endMillis, startMillis + timeoutMillis) - context.steadyMillis());
         next.ifPresent(it -> awaited.remove(it.node()));
         return next;
     }
