@@ -90,9 +90,13 @@ class LayeringTest {
             .orShould()
             .callMethod(java.time.Instant.class, "now")
             .orShould()
-            .callMethod(java.time.Clock.class, "systemUTC")
-            .orShould()
-            .callMethod(Thread.class, "sleep", long.class);
+            .callMethod(java.time.Clock.class, "systemUTC");
+
+    @ArchTest
+    static final ArchRule PROTOCOL_CODE_STARTS_NO_THREAD = ConcurrencyRules.startNoThread(PLAIN);
+
+    @ArchTest
+    static final ArchRule PROTOCOL_CODE_NEITHER_WAITS_NOR_POLLS = ConcurrencyRules.neverWait(PLAIN);
 
     @ArchTest
     static final ArchRule PROTOCOL_CODE_MAKES_NO_RANDOMNESS_OF_ITS_OWN = noClasses()

@@ -2,6 +2,7 @@ package org.nonos.mesh.tests.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
@@ -46,6 +47,18 @@ class PlantedOffendersTest {
     @Test
     void aShellThatDecidesWhichKeyCountsIsSeen() {
         assertThat(offenders(ShellRules.SHELLS_WEIGH_NO_GROUNDS)).containsOnly("AcceptsAKey", "PrefersTheNewestKey");
+    }
+
+    @Test
+    void threadsAndTimersAreSeen() {
+        assertThat(offenders(ConcurrencyRules.startNoThread(DescribedPredicate.alwaysTrue())))
+                .containsOnly("StartsAThread", "StartsByReference", "MakesAPool", "UsesTheCommonPool");
+    }
+
+    @Test
+    void waitingAndPollingAreSeen() {
+        assertThat(offenders(ConcurrencyRules.neverWait(DescribedPredicate.alwaysTrue())))
+                .containsOnly("PollsAMonitor", "PollsAQueue", "Sleeps", "JoinsAFuture", "WaitsForAPermit");
     }
 
     @Test

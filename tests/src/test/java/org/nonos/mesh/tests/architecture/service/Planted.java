@@ -1,11 +1,19 @@
 package org.nonos.mesh.tests.architecture.service;
 
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -97,4 +105,68 @@ public final class Planted {
 
     @Deprecated
     record ReleasedBook() {}
+
+    static final class StartsAThread {
+        void run(Runnable leg) {
+            Thread.ofVirtual().start(leg);
+        }
+    }
+
+    static final class StartsByReference {
+        Executor executor() {
+            return Thread::startVirtualThread;
+        }
+    }
+
+    static final class MakesAPool {
+        Executor executor() {
+            return Executors.newCachedThreadPool();
+        }
+    }
+
+    static final class UsesTheCommonPool {
+        void run(Runnable work) {
+            CompletableFuture.runAsync(work);
+        }
+    }
+
+    static final class UsesWhatItIsGiven {
+        void run(Runnable work, Executor given, Semaphore budget) {
+            if (budget.tryAcquire()) {
+                CompletableFuture.runAsync(work, given);
+            }
+        }
+    }
+
+    static final class PollsAMonitor {
+        synchronized void until(BooleanSupplier done) throws InterruptedException {
+            while (!done.getAsBoolean()) {
+                wait(200);
+            }
+        }
+    }
+
+    static final class PollsAQueue {
+        Object next(BlockingQueue<?> queue) throws InterruptedException {
+            return queue.poll(1, TimeUnit.SECONDS);
+        }
+    }
+
+    static final class Sleeps {
+        void pause() throws InterruptedException {
+            Thread.sleep(Duration.ofSeconds(1));
+        }
+    }
+
+    static final class JoinsAFuture {
+        Object result(CompletableFuture<?> future) {
+            return future.join();
+        }
+    }
+
+    static final class WaitsForAPermit {
+        void enter(Semaphore permits) {
+            permits.acquireUninterruptibly();
+        }
+    }
 }
