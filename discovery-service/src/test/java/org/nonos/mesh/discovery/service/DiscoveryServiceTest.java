@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.kit.FakeGateway;
 import org.nonos.mesh.kit.boot.KitAutoConfiguration;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
@@ -96,9 +97,9 @@ class DiscoveryServiceTest {
 
     @Test
     void twoServicesFindEachOtherLinkAndExchangeTheirRecords() throws InterruptedException {
-        FakeGateway.Air air = new FakeGateway.Air();
-        FakeGateway gatewayA = new FakeGateway(air, key(1), 41001);
-        FakeGateway gatewayB = new FakeGateway(air, key(2), 41002);
+        FakeGateway.Network network = new FakeGateway.Network();
+        FakeGateway gatewayA = new FakeGateway(network, key(1), 41001);
+        FakeGateway gatewayB = new FakeGateway(network, key(2), 41002);
         try (var a = node(gatewayA, "a");
                 var b = node(gatewayB, "b")) {
             BlockingQueue<RecordChange> changes = new LinkedBlockingQueue<>();
@@ -151,9 +152,9 @@ class DiscoveryServiceTest {
 
     @Test
     void anInvitationMadeByOneIsAcceptedByTheOther() throws InterruptedException {
-        FakeGateway.Air air = new FakeGateway.Air();
-        try (var a = node(new FakeGateway(air, key(3), 41003), "a", "mesh.discovery.multicast=false");
-                var b = node(new FakeGateway(air, key(4), 41004), "b", "mesh.discovery.multicast=false")) {
+        FakeGateway.Network network = new FakeGateway.Network();
+        try (var a = node(new FakeGateway(network, key(3), 41003), "a", "mesh.discovery.multicast=false");
+                var b = node(new FakeGateway(network, key(4), 41004), "b", "mesh.discovery.multicast=false")) {
             await(
                     "attached",
                     () -> stub(b).status(Empty.getDefaultInstance()).getFindingsList().stream()
@@ -185,9 +186,9 @@ class DiscoveryServiceTest {
 
     @Test
     void aRestartRemembersPeersAndNeverReusesASequence() throws InterruptedException {
-        FakeGateway.Air air = new FakeGateway.Air();
-        FakeGateway gatewayA = new FakeGateway(air, key(5), 41005);
-        FakeGateway gatewayB = new FakeGateway(air, key(6), 41006);
+        FakeGateway.Network network = new FakeGateway.Network();
+        FakeGateway gatewayA = new FakeGateway(network, key(5), 41005);
+        FakeGateway gatewayB = new FakeGateway(network, key(6), 41006);
         long sequence;
         try (var a = node(gatewayA, "a");
                 var b = node(gatewayB, "b")) {
@@ -214,8 +215,8 @@ class DiscoveryServiceTest {
 
     @Test
     void badRequestsAndBadDatagramsAreRefusedWithAReason() throws InterruptedException {
-        FakeGateway.Air air = new FakeGateway.Air();
-        FakeGateway gateway = new FakeGateway(air, key(7), 41007);
+        FakeGateway.Network network = new FakeGateway.Network();
+        FakeGateway gateway = new FakeGateway(network, key(7), 41007);
         try (var a = node(gateway, "a")) {
             assertThatThrownBy(() -> stub(a).advertise(SelfFacts.newBuilder()
                             .setOnionKey(ByteString.copyFrom(new byte[31]))
@@ -251,7 +252,7 @@ class DiscoveryServiceTest {
                 List.of("mesh.discovery.capabilities=fly", "mesh.discovery.capabilities must be of relay"),
                 List.of("mesh.discovery.beacon.redundancy=0", "mesh.discovery.beacon.redundancy must be 1 to 64"),
                 List.of("mesh.discovery.limits.max-records=1", "mesh.discovery.limits.max-records must be 16"))) {
-            FakeGateway gateway = new FakeGateway(new FakeGateway.Air(), key(8), 41008);
+            FakeGateway gateway = new FakeGateway(new FakeGateway.Network(), key(8), 41008);
             assertThatThrownBy(() -> node(gateway, "wrong", wrong.getFirst()).close())
                     .rootCause()
                     .hasMessageContaining(wrong.getLast());

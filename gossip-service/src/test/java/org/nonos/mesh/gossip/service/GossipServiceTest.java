@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gossip.GossipLimits;
 import org.nonos.mesh.gossip.ItemVerifiers;
+import org.nonos.mesh.kit.FakeGateway;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
@@ -44,12 +45,14 @@ import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.proof.triptych.Triptych;
 import org.nonos.mesh.proof.triptych.TriptychLimits;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
+import org.nonos.mesh.protocol.gossip.GossipFrameCodec;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -72,7 +75,10 @@ class GossipServiceTest {
     static class Surroundings {
         @Bean
         LocalService fakeGateway() {
-            return new LocalService(Layer.GATEWAY, new FakeGateway(PEER.nodeId()));
+            FakeGateway gateway =
+                    new FakeGateway(new IdentityKey(Hashes.sha256(new byte[0]).toArray()));
+            gateway.linkUp(PEER.nodeId(), "");
+            return new LocalService(Layer.GATEWAY, gateway);
         }
 
         @Bean
@@ -121,7 +127,7 @@ class GossipServiceTest {
         Receipt good = receipt();
         byte[] forged = good.encode();
         forged[forged.length - Signatures.SIGNATURE_BYTES - 1] ^= 1;
-        gateway.peerSays(push(GossipKind.RECEIPT, forged));
+        peerSays(push(GossipKind.RECEIPT, forged));
         await(() -> verification(good).getVerdict().equals("proof-false"));
         assertThat(verification(good).getStanding()).isNotEqualTo("self");
         PublishResponse answer = gossip.publish(GossipItem.newBuilder()
@@ -184,8 +190,8 @@ class GossipServiceTest {
         byte[] good = OperatorEvent.sign(PEER, 2_000, "notice", new TreeMap<>()).encode();
         byte[] forged = good.clone();
         forged[40] ^= 1;
-        gateway.peerSays(push(good));
-        gateway.peerSays(push(forged));
+        peerSays(push(good));
+        peerSays(push(forged));
         await(() -> heard.size() == 1 && gateway.penalised("invalid-item"));
         assertThat(heard.getFirst().getSource().toByteArray())
                 .isEqualTo(PEER.nodeId().toArray());
@@ -299,5 +305,9 @@ class GossipServiceTest {
         byte[] seed = new byte[32];
         seed[0] = (byte) value;
         return seed;
+    }
+
+    private void peerSays(GossipFrame frame) {
+        gateway.frameFrom(PEER.nodeId(), frame.message(), GossipFrameCodec.encode(frame));
     }
 }

@@ -1,5 +1,7 @@
 package org.nonos.mesh.routing.service;
 
+import static org.nonos.mesh.kit.FakeGateway.answer;
+
 import com.google.protobuf.ByteString;
 import io.grpc.BindableService;
 import io.grpc.Status;
@@ -15,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.nonos.mesh.kit.FakeGateway;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
@@ -22,19 +25,8 @@ import org.nonos.mesh.local.discovery.SelfFacts;
 import org.nonos.mesh.local.gateway.CircuitDown;
 import org.nonos.mesh.local.gateway.CircuitUp;
 import org.nonos.mesh.local.gateway.CreateIn;
-import org.nonos.mesh.local.gateway.DeriveSecretRequest;
-import org.nonos.mesh.local.gateway.DeriveSecretResponse;
-import org.nonos.mesh.local.gateway.DialFailed;
-import org.nonos.mesh.local.gateway.GatewayGrpc;
-import org.nonos.mesh.local.gateway.IdentityResponse;
-import org.nonos.mesh.local.gateway.LayerDown;
-import org.nonos.mesh.local.gateway.LayerUp;
-import org.nonos.mesh.local.gateway.LinkUp;
 import org.nonos.mesh.local.gateway.OriginCreated;
 import org.nonos.mesh.local.gateway.OriginExtended;
-import org.nonos.mesh.local.gateway.SignRequest;
-import org.nonos.mesh.local.gateway.SignResponse;
-import org.nonos.mesh.local.gateway.Welcome;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.ItemKind;
@@ -53,7 +45,6 @@ import org.nonos.mesh.onion.relay.RelayCryptography;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.topology.LinkState;
@@ -75,13 +66,14 @@ final class StandInMesh {
     private volatile StreamObserver<CircuitDown> line;
     private volatile CircuitHandshake.Pending relayHandshake;
     private volatile byte[] relayReply;
-    private final List<String> dialled = new CopyOnWriteArrayList<>();
+    private final FakeGateway gateway = new GatewayWithPlane();
     private final List<ByteString> refusedLinks = new CopyOnWriteArrayList<>();
     private volatile boolean broken;
     private volatile boolean ownAnchorTold;
 
     StandInMesh(String realm) {
         this.realmTag = new Realm(realm).tag();
+        IntStream.rangeClosed(1, 3).forEach(peer -> gateway.linkUp(id(peer), "127.0.0.1:" + peer));
     }
 
     static NodeId id(int node) {
@@ -140,7 +132,9 @@ final class StandInMesh {
     }
 
     List<String> dialled() {
-        return dialled;
+        return gateway.heard.stream()
+                .flatMap(up -> up.getDial().getEndpointsList().stream())
+                .toList();
     }
 
     List<ByteString> refusedLinks() {
@@ -191,74 +185,23 @@ final class StandInMesh {
     }
 
     BindableService gateway() {
-        return new GatewayGrpc.GatewayImplBase() {
-            @Override
-            public StreamObserver<LayerUp> attach(StreamObserver<LayerDown> down) {
-                down.onNext(LayerDown.newBuilder()
-                        .setWelcome(Welcome.newBuilder().setIdentity(identityOf(0)))
-                        .build());
-                for (int peer = 1; peer <= 3; peer++) {
-                    down.onNext(LayerDown.newBuilder()
-                            .setLinkUp(
-                                    LinkUp.newBuilder().setNodeId(bytes(peer)).setRemoteAddress("127.0.0.1:" + peer))
-                            .build());
-                }
-                return new Ignoring<>() {
-                    @Override
-                    public void onNext(LayerUp message) {
-                        if (message.hasDial()) {
-                            dialled.addAll(message.getDial().getEndpointsList());
-                            down.onNext(LayerDown.newBuilder()
-                                    .setDialFailed(DialFailed.newBuilder()
-                                            .setNodeId(message.getDial().getNodeId()))
-                                    .build());
-                        }
-                    }
-                };
-            }
+        return gateway;
+    }
 
-            @Override
-            public StreamObserver<CircuitUp> circuits(StreamObserver<CircuitDown> down) {
-                if (broken) {
-                    down.onError(Status.UNAVAILABLE.asRuntimeException());
-                    return ignoring();
-                }
-                line = down;
-                return new Ignoring<>() {
-                    @Override
-                    public void onNext(CircuitUp message) {
-                        forwardingPlane(message, down);
-                    }
-                };
-            }
+    private final class GatewayWithPlane extends FakeGateway {
+        GatewayWithPlane() {
+            super(key(0));
+        }
 
-            @Override
-            public void identity(Empty request, StreamObserver<IdentityResponse> observer) {
-                answer(observer, identityOf(0));
+        @Override
+        public StreamObserver<CircuitUp> circuits(StreamObserver<CircuitDown> down) {
+            if (broken) {
+                down.onError(Status.UNAVAILABLE.asRuntimeException());
+                return receiver(_ -> {});
             }
-
-            @Override
-            public void sign(SignRequest request, StreamObserver<SignResponse> observer) {
-                SignatureDomain domain =
-                        SignatureDomain.ofLabel(request.getDomain()).orElseThrow();
-                byte[] signature = key(0).sign(domain, request.getMessage().toByteArray());
-                answer(
-                        observer,
-                        SignResponse.newBuilder()
-                                .setSignature(ByteString.copyFrom(signature))
-                                .build());
-            }
-
-            @Override
-            public void deriveSecret(DeriveSecretRequest request, StreamObserver<DeriveSecretResponse> observer) {
-                byte[] secret = key(0).deriveSecret(request.getLabel());
-                answer(
-                        observer,
-                        DeriveSecretResponse.newBuilder()
-                                .setSecret(ByteString.copyFrom(secret))
-                                .build());
-            }
-        };
+            line = down;
+            return receiver(message -> forwardingPlane(message, down));
+        }
     }
 
     private void forwardingPlane(CircuitUp message, StreamObserver<CircuitDown> down) {
@@ -391,38 +334,11 @@ final class StandInMesh {
         };
     }
 
-    private static IdentityResponse identityOf(int node) {
-        return IdentityResponse.newBuilder()
-                .setNodeId(bytes(node))
-                .setOnionAddress(id(node).onionAddress().text())
-                .build();
-    }
-
     private static ByteString bytes(int node) {
         return ByteString.copyFrom(id(node).toArray());
     }
 
-    private static <T> void answer(StreamObserver<T> observer, T value) {
-        observer.onNext(value);
-        observer.onCompleted();
-    }
-
     private static <T> T ok(Decoded<T> decoded) {
         return decoded.asOptional().orElseThrow(() -> new AssertionError(decoded.toString()));
-    }
-
-    private static <T> StreamObserver<T> ignoring() {
-        return new Ignoring<>();
-    }
-
-    private static class Ignoring<T> implements StreamObserver<T> {
-        @Override
-        public void onNext(T value) {}
-
-        @Override
-        public void onError(Throwable error) {}
-
-        @Override
-        public void onCompleted() {}
     }
 }

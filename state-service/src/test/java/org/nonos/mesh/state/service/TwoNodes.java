@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.kit.FakeGateway;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.gateway.RemoteSigner;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
@@ -20,17 +21,6 @@ import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.LocalTransport;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.SelfFacts;
-import org.nonos.mesh.local.gateway.DeriveSecretRequest;
-import org.nonos.mesh.local.gateway.DeriveSecretResponse;
-import org.nonos.mesh.local.gateway.FrameIn;
-import org.nonos.mesh.local.gateway.GatewayGrpc;
-import org.nonos.mesh.local.gateway.IdentityResponse;
-import org.nonos.mesh.local.gateway.LayerDown;
-import org.nonos.mesh.local.gateway.LayerUp;
-import org.nonos.mesh.local.gateway.LinkUp;
-import org.nonos.mesh.local.gateway.SignRequest;
-import org.nonos.mesh.local.gateway.SignResponse;
-import org.nonos.mesh.local.gateway.Welcome;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.PublishResponse;
@@ -51,7 +41,6 @@ import org.nonos.mesh.local.trust.TrustVerdict;
 import org.nonos.mesh.proof.ceremony.TinyCircuit;
 import org.nonos.mesh.proof.triptych.RingTable;
 import org.nonos.mesh.protocol.identity.IdentityKey;
-import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.state.ceremony.NamedCircuit;
 import org.nonos.mesh.state.service.ceremony.CeremonyMesh;
@@ -66,6 +55,7 @@ import org.nonos.mesh.state.service.storage.StateStorage;
 public final class TwoNodes implements AutoCloseable {
 
     public final List<Node> nodes = new ArrayList<>();
+    private final FakeGateway.Network network = new FakeGateway.Network();
 
     public TwoNodes(Path folder) {
         this(folder, 2);
@@ -86,7 +76,7 @@ public final class TwoNodes implements AutoCloseable {
         public final List<ByteString> trusted = new CopyOnWriteArrayList<>();
         public final List<StreamObserver<GossipItem>> subscribers = new CopyOnWriteArrayList<>();
         final List<byte[]> servedBytes = Collections.synchronizedList(new ArrayList<>());
-        volatile @Nullable StreamObserver<LayerDown> attachment;
+        FakeGateway gateway;
         public LocalChannels channels;
         LocalServer server;
         public StateRuntime runtime;
@@ -121,12 +111,13 @@ public final class TwoNodes implements AutoCloseable {
                     new CeremonyMesh(runtime, channels),
                     List.of(new NamedCircuit("tiny", new TinyCircuit(5))),
                     new KeyPublisher(members, runtime.findings()));
+            gateway = new GatewayStandIn(network, this);
             server = new LocalServer(
                     transport,
                     List.of(
                             new LocalService(Layer.STATE, new CeremonyRpc(ceremonies)),
                             new LocalService(Layer.STATE, new StateRpc(runtime)),
-                            new LocalService(Layer.GATEWAY, new GatewayStandIn(this)),
+                            new LocalService(Layer.GATEWAY, gateway),
                             new LocalService(Layer.ROUTING, new RoutingStandIn()),
                             new LocalService(Layer.GOSSIP, new GossipStandIn(this)),
                             new LocalService(Layer.DISCOVERY, new DiscoveryStandIn(this)),
@@ -137,7 +128,6 @@ public final class TwoNodes implements AutoCloseable {
         }
 
         public void stop() {
-            attachment = null;
             subscribers.clear();
             ceremonies.close();
             runtime.gossip().stop();
@@ -175,86 +165,17 @@ public final class TwoNodes implements AutoCloseable {
             return ByteString.copyFrom(key.nodeId().toArray());
         }
 
-        void down(LayerDown message) {
-            StreamObserver<LayerDown> stream = attachment;
-            if (stream != null) {
-                synchronized (stream) {
-                    stream.onNext(message);
-                }
-            }
-        }
-
         public void linkToOther() {
-            others().forEach(far -> down(LayerDown.newBuilder()
-                    .setLinkUp(LinkUp.newBuilder().setNodeId(far.id()))
-                    .build()));
+            others().forEach(far -> gateway.linkUp(far.key.nodeId(), ""));
         }
     }
 
-    private static final class GatewayStandIn extends GatewayGrpc.GatewayImplBase {
+    private static final class GatewayStandIn extends FakeGateway {
         private final Node node;
 
-        GatewayStandIn(Node node) {
+        GatewayStandIn(FakeGateway.Network network, Node node) {
+            super(network, node.key);
             this.node = node;
-        }
-
-        @Override
-        public StreamObserver<LayerUp> attach(StreamObserver<LayerDown> down) {
-            node.attachment = down;
-            return new StreamObserver<>() {
-                @Override
-                public void onNext(LayerUp message) {
-                    if (message.hasHello()) {
-                        node.down(LayerDown.newBuilder()
-                                .setWelcome(Welcome.newBuilder()
-                                        .setIdentity(
-                                                IdentityResponse.newBuilder().setNodeId(node.id())))
-                                .build());
-                    } else if (message.hasSend()) {
-                        LayerDown frame = LayerDown.newBuilder()
-                                .setFrame(FrameIn.newBuilder()
-                                        .setNodeId(node.id())
-                                        .setMessage(message.getSend().getMessage())
-                                        .setPayload(message.getSend().getPayload()))
-                                .build();
-                        List<ByteString> peers = message.getSend().getPeersList();
-                        node.others().stream()
-                                .filter(far -> peers.isEmpty() || peers.contains(far.id()))
-                                .forEach(far -> far.down(frame));
-                    }
-                }
-
-                @Override
-                public void onError(Throwable error) {}
-
-                @Override
-                public void onCompleted() {}
-            };
-        }
-
-        @Override
-        public void identity(Empty request, StreamObserver<IdentityResponse> answer) {
-            answer.onNext(IdentityResponse.newBuilder().setNodeId(node.id()).build());
-            answer.onCompleted();
-        }
-
-        @Override
-        public void sign(SignRequest request, StreamObserver<SignResponse> answer) {
-            SignatureDomain domain =
-                    SignatureDomain.ofLabel(request.getDomain()).orElseThrow();
-            answer.onNext(SignResponse.newBuilder()
-                    .setSignature(ByteString.copyFrom(
-                            node.key.sign(domain, request.getMessage().toByteArray())))
-                    .build());
-            answer.onCompleted();
-        }
-
-        @Override
-        public void deriveSecret(DeriveSecretRequest request, StreamObserver<DeriveSecretResponse> answer) {
-            answer.onNext(DeriveSecretResponse.newBuilder()
-                    .setSecret(ByteString.copyFrom(node.key.deriveSecret(request.getLabel())))
-                    .build());
-            answer.onCompleted();
         }
 
         /** A circuit of no hops: the far node's serveStream, called directly, in pieces as small as a cell's. */

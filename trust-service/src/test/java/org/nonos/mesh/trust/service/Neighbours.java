@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.nonos.mesh.kit.FakeGateway;
 import org.nonos.mesh.kit.local.LocalServer;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.local.LocalTransport;
@@ -13,14 +14,6 @@ import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.local.discovery.SelfFacts;
-import org.nonos.mesh.local.gateway.GatewayGrpc;
-import org.nonos.mesh.local.gateway.IdentityResponse;
-import org.nonos.mesh.local.gateway.LayerDown;
-import org.nonos.mesh.local.gateway.LayerUp;
-import org.nonos.mesh.local.gateway.LinkUp;
-import org.nonos.mesh.local.gateway.SignRequest;
-import org.nonos.mesh.local.gateway.SignResponse;
-import org.nonos.mesh.local.gateway.Welcome;
 import org.nonos.mesh.local.gossip.GossipGrpc;
 import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.gossip.ItemKind;
@@ -33,8 +26,6 @@ import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.chaumpedersen.CommitmentBinding;
 import org.nonos.mesh.proof.groth16.MemberKey;
 import org.nonos.mesh.protocol.identity.IdentityKey;
-import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.layer.Realm;
 
@@ -42,18 +33,17 @@ import org.nonos.mesh.protocol.layer.Realm;
 final class Neighbours {
 
     final IdentityKey identity;
-    final BlockingQueue<LayerUp> toGateway = new LinkedBlockingQueue<>();
+    final FakeGateway gateway;
     final BlockingQueue<GossipItem> published = new LinkedBlockingQueue<>();
     final BlockingQueue<SelfFacts> advertised = new LinkedBlockingQueue<>();
-    private final BlockingQueue<StreamObserver<LayerDown>> attached = new LinkedBlockingQueue<>();
     private final BlockingQueue<StreamObserver<GossipItem>> subscribed = new LinkedBlockingQueue<>();
     private final List<RecordChange> records = new CopyOnWriteArrayList<>();
-    private volatile StreamObserver<LayerDown> link = null;
 
     Neighbours(int number) {
         byte[] seed = new byte[IdentityKey.SEED_BYTES];
         seed[0] = (byte) number;
         identity = new IdentityKey(seed);
+        gateway = new FakeGateway(identity);
     }
 
     LocalServer serve(LocalTransport transport, LocalService trust) {
@@ -61,26 +51,11 @@ final class Neighbours {
                 transport,
                 List.of(
                         trust,
-                        new LocalService(Layer.GATEWAY, new Gateway()),
+                        new LocalService(Layer.GATEWAY, gateway),
                         new LocalService(Layer.GOSSIP, new Gossip()),
                         new LocalService(Layer.DISCOVERY, new Discovery())));
         server.start();
         return server;
-    }
-
-    void linkUp(NodeId peer) throws InterruptedException {
-        down(LayerDown.newBuilder()
-                .setLinkUp(LinkUp.newBuilder().setNodeId(ByteString.copyFrom(peer.toArray())))
-                .build());
-    }
-
-    void frame(NodeId peer, int message, byte[] payload) throws InterruptedException {
-        down(LayerDown.newBuilder()
-                .setFrame(org.nonos.mesh.local.gateway.FrameIn.newBuilder()
-                        .setNodeId(ByteString.copyFrom(peer.toArray()))
-                        .setMessage(message)
-                        .setPayload(ByteString.copyFrom(payload)))
-                .build());
     }
 
     void gossip(ItemKind kind, byte[] evidence) throws InterruptedException {
@@ -90,13 +65,6 @@ final class Neighbours {
                 .setPayload(ByteString.copyFrom(evidence))
                 .build());
         subscribed.add(subscriber);
-    }
-
-    private void down(LayerDown message) throws InterruptedException {
-        if (link == null) {
-            link = attached.take();
-        }
-        link.onNext(message);
     }
 
     /** Discovery has heard of this node and its proof key. */
@@ -120,47 +88,6 @@ final class Neighbours {
                         .setProofBinding(ByteString.copyFrom(CommitmentBinding.sign(node, realm, commitment, leaf)
                                 .toArray())))
                 .build();
-    }
-
-    /** Signs, and records what the layer sends up. */
-    private final class Gateway extends GatewayGrpc.GatewayImplBase {
-        @Override
-        public StreamObserver<LayerUp> attach(StreamObserver<LayerDown> layer) {
-            layer.onNext(LayerDown.newBuilder()
-                    .setWelcome(Welcome.newBuilder()
-                            .setIdentity(IdentityResponse.newBuilder()
-                                    .setNodeId(ByteString.copyFrom(
-                                            identity.nodeId().toArray()))))
-                    .build());
-            attached.add(layer);
-            return new StreamObserver<>() {
-                @Override
-                public void onNext(LayerUp message) {
-                    toGateway.add(message);
-                }
-
-                @Override
-                public void onError(Throwable error) {
-                    // The layer went.
-                }
-
-                @Override
-                public void onCompleted() {
-                    layer.onCompleted();
-                }
-            };
-        }
-
-        @Override
-        public void sign(SignRequest request, StreamObserver<SignResponse> answer) {
-            byte[] signature = identity.sign(
-                    SignatureDomain.ofLabel(request.getDomain()).orElseThrow(),
-                    request.getMessage().toByteArray());
-            answer.onNext(SignResponse.newBuilder()
-                    .setSignature(ByteString.copyFrom(signature))
-                    .build());
-            answer.onCompleted();
-        }
     }
 
     /** Records what is published, and keeps its subscribers. */

@@ -266,11 +266,11 @@ class TrustServiceTest {
     @Test
     void aLinkedPeerGetsASummaryAndJunkFromItIsPenalised() {
         run(() -> {
-            neighbours.linkUp(peer);
-            await(() -> neighbours.toGateway.stream()
+            neighbours.gateway.linkUp(peer, "");
+            await(() -> neighbours.gateway.heard.stream()
                     .anyMatch(up -> up.hasSend() && up.getSend().getMessage() == 1));
-            neighbours.frame(peer, 3, new byte[] {9, 9, 9});
-            await(() -> neighbours.toGateway.stream()
+            neighbours.gateway.frameFrom(peer, 3, new byte[] {9, 9, 9});
+            await(() -> neighbours.gateway.heard.stream()
                     .anyMatch(up -> up.hasPenalise() && up.getPenalise().getWeight() > 0));
         });
     }
