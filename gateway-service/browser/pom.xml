@@ -21,5 +21,17 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>gateway-zones</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-zones</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-simulation</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

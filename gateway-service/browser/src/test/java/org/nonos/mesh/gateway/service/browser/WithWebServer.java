@@ -1,0 +1,82 @@
+package org.nonos.mesh.gateway.service.browser;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.gateway.service.site.SiteServer;
+import org.nonos.mesh.gateway.zone.node.VirtualMesh;
+import org.nonos.mesh.gateway.zone.node.VirtualNode;
+
+/** The web server of a node that owns the zone {@code blog}, in a virtual mesh. It has no capsules, and reaches no service. */
+abstract class WithWebServer {
+    static final int SOCKS_PORT = 1;
+    static final String BROWSER = "User-Agent: Mozilla/5.0";
+
+    VirtualMesh mesh;
+    VirtualNode node;
+    LocalWebServer server;
+    SiteNames names;
+
+    record Answer(String text) {
+        int status() {
+            return Integer.parseInt(text.split(" ")[1]);
+        }
+
+        String header(String name) {
+            return Pattern.compile("(?im)^" + name + ": (.*)")
+                    .matcher(text)
+                    .results()
+                    .map(it -> it.group(1))
+                    .findFirst()
+                    .orElse("");
+        }
+
+        String body() {
+            return text.split("\r\n\r\n", 2)[1];
+        }
+    }
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        mesh = new VirtualMesh(folder, 1);
+        node = mesh.add();
+        node.share("blog", "first".getBytes(UTF_8));
+        ZoneSites zones = new ZoneSites(node.roles, mesh::nowMillis);
+        names = new SiteNames(zones);
+        AliasTable aliases = new AliasTable(node.storage.records(), new byte[32], mesh::nowMillis);
+        server = new LocalWebServer(
+                new SiteServer(new SimpleMeterRegistry().counter("requests")),
+                port -> new SiteRouter(names, aliases, zones, null, new ServiceProxy(port)),
+                () -> SOCKS_PORT);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    String aliasOf(String site) {
+        return URI.create(server.open(site, false)).getHost();
+    }
+
+    /** @param request method and target */
+    Answer ask(String host, String request, String... headers) throws IOException {
+        String head = request + " HTTP/1.0\r\nHost: " + host + "\r\n"
+                + Stream.of(headers).map(it -> it + "\r\n").collect(Collectors.joining()) + "\r\n";
+        try (Socket socket = new Socket("127.0.0.1", server.webPort())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(head.getBytes(UTF_8));
+            return new Answer(new String(socket.getInputStream().readAllBytes(), UTF_8));
+        }
+    }
+}
