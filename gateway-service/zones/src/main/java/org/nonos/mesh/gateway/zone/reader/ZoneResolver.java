@@ -27,6 +27,7 @@ import org.nonos.mesh.zone.Resolution;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneLink;
+import org.nonos.mesh.zone.ZoneRefusal;
 import org.nonos.mesh.zone.ZoneVersion;
 
 /** Resolves names and looks zones up. It stores the highest head of each zone before using it, and never goes back. */
@@ -112,7 +113,7 @@ public final class ZoneResolver {
         }
         Decoded<ZoneContent> current = selector.content(context.nowMillis());
         ZoneContent content = ZoneFailure.require(
-                stale && current.refusalCode().equals("expired")
+                stale && ZoneRefusal.of(current) == ZoneRefusal.EXPIRED
                         ? selector.highest().orElseThrow().open(link.address())
                         : current,
                 ZoneFailure.Reason.MALFORMED);

@@ -26,7 +26,8 @@ final class TransferCheck {
 
     private static CheckJson cause(TransferJson fetch, boolean capped, ToIntFunction<String> roundTripMillis) {
         List<LegJson> open = fetch.legs().stream()
-                .filter(leg -> leg.state().equals("open") && !leg.path().isEmpty())
+                .filter(leg ->
+                        leg.knownState() == LegJson.State.OPEN && !leg.path().isEmpty())
                 .toList();
         int quickestMillis = open.stream()
                 .map(leg -> leg.path().getFirst())
