@@ -10,6 +10,7 @@ Object.assign(globalThis, {
     useLayoutEffect: (/** @type {() => () => void} */ effect) => { hooks.unmount = effect(); },
   },
   htm: String.raw,
+  window: globalThis,
   document: new EventTarget(),
   location: { hash: '' },
 });

@@ -31,7 +31,7 @@ export function usePoll(load, key, intervalMillis = POLL_MILLIS) {
       const [result] = await Promise.allSettled([load()]);
       if (round !== latest) return;
       if (result.status === 'fulfilled') setValue(result.value);
-      if (!document.hidden) timer = setTimeout(poll, intervalMillis);
+      if (!document.hidden) timer = window.setTimeout(poll, intervalMillis);
     }
     pollers.add(poll);
     poll();

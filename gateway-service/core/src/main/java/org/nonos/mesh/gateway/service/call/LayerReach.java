@@ -52,7 +52,7 @@ final class LayerReach implements ClientInterceptor {
                         headers);
             }
 
-            /** A call is not thread-safe, so the timer starts only when the caller has finished with it. */
+            // A call is not thread-safe, so the timer starts only when the caller has finished with it.
             @Override
             public void halfClose() {
                 super.halfClose();
