@@ -226,7 +226,7 @@ final class Contacts {
                 .findFirst()
                 .flatMap(first -> Endpoint.parse(first).asOptional())
                 .ifPresent(first -> node.proven(first.resolve(link.host())));
-        if (isWorthRemembering(node.id, link, now)) {
+        if (!node.isGuest() && isWorthRemembering(node.id, link, now)) {
             remember(node, now, out);
         }
     }
@@ -245,13 +245,17 @@ final class Contacts {
         remembered.keep(new RememberedPeer(node.id, node.dialEndpoints(), bytes, Math.max(0, now.wallMillis())), out);
     }
 
-    void linkDown(NodeId peer, Clocks now) {
+    void linkDown(NodeId peer, Clocks now, Effects<DiscoveryEffect> out) {
         dials.down(peer, now.steadyMillis());
         outage.lost(peer, dials.linkCount() == 0, now.steadyMillis());
         KnownNode node = table.get(peer);
-        if (node != null) {
+        if (node != null && node.isGuest()) {
+            table.remove(peer);
+            forget(node, out);
+        } else if (node != null) {
             node.linked(false);
             if (!isLargeMesh()) {
+                node.markAbsent();
                 node.expireBy(now.wallMillis() + LINK_LOSS_GRACE_MILLIS);
             }
         } else if (!remembered.contains(peer)) {
@@ -264,8 +268,8 @@ final class Contacts {
     }
 
     /** The gateway went, or is another: no link of before stands. */
-    void dropLinks(Clocks now) {
-        List.copyOf(dials.linked()).forEach(peer -> linkDown(peer, now));
+    void dropLinks(Clocks now, Effects<DiscoveryEffect> out) {
+        List.copyOf(dials.linked()).forEach(peer -> linkDown(peer, now, out));
         dials.clear();
     }
 

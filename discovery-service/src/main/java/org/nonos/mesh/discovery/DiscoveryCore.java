@@ -94,7 +94,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
                 dialler.replan();
             }
             case DiscoveryInput.Detached it -> {
-                contacts.dropLinks(now);
+                contacts.dropLinks(now, out);
                 attached = false;
                 alarms.alone(now.steadyMillis());
             }
@@ -103,7 +103,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
                     contacts.linkUp(it, now, out);
                 }
             }
-            case DiscoveryInput.LinkDown it -> contacts.linkDown(it.peer(), now);
+            case DiscoveryInput.LinkDown it -> contacts.linkDown(it.peer(), now, out);
             case DiscoveryInput.DialFailed it -> {
                 contacts.dialFailed(it.peer(), now);
                 clocks.dialFailed(it.peer(), it.reason(), now);
@@ -130,7 +130,7 @@ public final class DiscoveryCore implements LayerCore<DiscoveryInput, DiscoveryE
     }
 
     private void attached(DiscoveryInput.Attached it, Clocks now, Effects<DiscoveryEffect> out) {
-        contacts.dropLinks(now);
+        contacts.dropLinks(now, out);
         boolean changed = self.attached(it.self(), it.endpoints());
         echo.attached(now);
         if (!attached) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.Beacon;
+import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
@@ -44,6 +45,7 @@ final class KnownNode {
     private long heardAtMillis;
     private long expiresAtMillis;
     private boolean linked;
+    private boolean absent;
     private boolean onlyInOverlay;
 
     KnownNode(NodeId id, Channel channel, @Nullable NodeId introducer, String bucket) {
@@ -91,6 +93,7 @@ final class KnownNode {
 
     private void note(NodeFacts facts, Stamp stamp, long nowMillis) {
         heardAtMillis = nowMillis;
+        absent = false;
         onlyInOverlay =
                 !facts().endpoints().isEmpty() && facts().directEndpoints().isEmpty();
         expiresAtMillis = Math.max(expiresAtMillis, stamp.expiresAtMillis(nowMillis));
@@ -155,6 +158,20 @@ final class KnownNode {
 
     void linked(boolean stands) {
         linked = stands;
+    }
+
+    /** It may have left; a newer statement or a link ends that. */
+    void markAbsent() {
+        absent = true;
+    }
+
+    boolean isGuest() {
+        return Capability.GUEST.in(facts().capabilities());
+    }
+
+    /** Others would dial it and draw it for their circuits in vain, and learn its address for nothing. */
+    boolean isWithheld() {
+        return isGuest() || (absent && !linked);
     }
 
     boolean isLinked() {

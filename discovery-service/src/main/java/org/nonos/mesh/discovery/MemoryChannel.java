@@ -28,6 +28,9 @@ record MemoryChannel(SelfStatement self, Contacts contacts, RememberedPeers reme
         KnownNode node = new KnownNode(peer.node(), NAME, null, "remembered");
         node.accept(record, now.wallMillis());
         peer.endpoints().forEach(text -> Endpoint.parse(text).asOptional().ifPresent(node::hint));
+        if (remembered.size() + 1 < RecordTable.LARGE_MESH_NODES) {
+            node.markAbsent();
+        }
         contacts.admit(node, now, out);
     }
 

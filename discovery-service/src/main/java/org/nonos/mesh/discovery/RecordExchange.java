@@ -163,7 +163,9 @@ final class RecordExchange {
     /** Records whose time is over are of no use to others. */
     private static boolean isHeld(KnownNode node, long nowMillis) {
         NodeRecord record = node.record();
-        return record != null && record.stamp().check(nowMillis).isOk();
+        return record != null
+                && !node.isWithheld()
+                && record.stamp().check(nowMillis).isOk();
     }
 
     private static void add(List<Item> items, KnownNode node) {

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.discovery.DiscoverySettings;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.Endpoint;
@@ -133,7 +134,7 @@ public record DiscoveryProperties(
     private static Set<Capability> capabilities(List<String> ids) {
         Set<Capability> capabilities = EnumSet.noneOf(Capability.class);
         for (String id : ids) {
-            capabilities.add(Capability.all().stream()
+            capabilities.add(Stream.concat(Capability.all().stream(), Stream.of(Capability.GUEST))
                     .filter(c -> c.id().equals(id))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("mesh.discovery.capabilities must be of "

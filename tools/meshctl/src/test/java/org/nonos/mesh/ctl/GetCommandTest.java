@@ -144,6 +144,7 @@ class GetCommandTest extends WithFakeZone {
         Files.createFile(data.resolve("gateway/hidden"));
 
         assertFails(mesh("get", LINK.replace("pjr", "prj")), 64, "mistyped");
+        node.close();
         assertFails(mesh("get", "alice"), 69, "mesh up");
         assertFails(get(), 78, "IP address");
     }

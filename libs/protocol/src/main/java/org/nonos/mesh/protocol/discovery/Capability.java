@@ -19,7 +19,9 @@ public enum Capability {
     /** It keeps heads of zones. Set together with {@link #STORE}. */
     ZONE_DIRECTORY(9, false),
     /** It mirrors the zones of strangers. */
-    OPEN_MIRROR(10, false);
+    OPEN_MIRROR(10, false),
+    /** It is there for one read: peers tell nobody of it, and forget it with its link. */
+    GUEST(11, false);
 
     private final int bit;
     private final boolean offer;

@@ -43,9 +43,13 @@ public final class ReadSession implements AutoCloseable {
     private final boolean stale;
     private final boolean whole;
     private final DialConsent consent;
+    private final SilenceNotice notice;
     private @Nullable TemporaryNode temporary;
     private @Nullable NodeClient client;
     private @Nullable OnDemandNode running;
+
+    /** An owner without other peers sets its service up only once the reader is there. */
+    private boolean awaitsOwner;
 
     public ReadSession(OwnNode own, ReadTarget target, boolean stale, boolean whole, DialConsent consent) {
         this.own = own;
@@ -53,6 +57,7 @@ public final class ReadSession implements AutoCloseable {
         this.stale = stale;
         this.whole = whole;
         this.consent = consent;
+        this.notice = new SilenceNotice(!whole);
     }
 
     /** Uses the user's data folder if there is one, even if its node has to be started for that. */
@@ -95,6 +100,15 @@ public final class ReadSession implements AutoCloseable {
 
     /** Finds the newest version. */
     public Answer<ReadJson> open() throws IOException, InterruptedException {
+        notice.start();
+        try {
+            return find();
+        } finally {
+            notice.cancel();
+        }
+    }
+
+    private Answer<ReadJson> find() throws IOException, InterruptedException {
         if (!connect()) {
             return openAsNewcomer(target.text());
         }
@@ -162,13 +176,13 @@ public final class ReadSession implements AutoCloseable {
         Polling polling = new Polling(200, 500);
         return polling.repeat(
                 BOOTSTRAP_TIMEOUT,
-                e -> mayPass(e) && !(polling.hasLasted(SMALL_MESH_TIMEOUT) && knowsWholeMesh()),
+                e -> mayPass(e) && !(polling.hasLasted(SMALL_MESH_TIMEOUT) && hasAskedEverybody()),
                 () -> lookUp(text));
     }
 
-    private boolean knowsWholeMesh() {
+    private boolean hasAskedEverybody() {
         StatusJson status = client().send(NodeApi.status());
-        return status.links() > 0 && status.peers() < GREETING_NODES;
+        return !awaitsOwner && status.links() > 0 && status.peers() < GREETING_NODES;
     }
 
     private Answer<ReadJson> lookUpInOwnMesh() {
@@ -193,9 +207,11 @@ public final class ReadSession implements AutoCloseable {
         if (temporary == null) {
             FolderSettings settings = FolderSettings.of(own.data());
             boolean member = settings.wasStartedByHand() || (running != null && !running.isOnDemand());
-            temporary = TemporaryNode.start(own, link, what -> consent.require(settings, member, what));
+            temporary = TemporaryNode.start(
+                    own, link, what -> notice.without(() -> consent.require(settings, member, what)));
         }
         use(temporary.connect());
+        awaitsOwner = link.filter(it -> !it.contacts().isEmpty()).isEmpty();
     }
 
     private void use(@Nullable NodeClient next) {

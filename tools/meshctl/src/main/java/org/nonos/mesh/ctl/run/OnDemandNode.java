@@ -55,7 +55,7 @@ public final class OnDemandNode implements AutoCloseable {
         OnDemandNode node = new OnDemandNode(own);
         Path file = own.data().resolve("commands.lock");
         try {
-            if (own.isStopped() || (!own.remote() && Files.isWritable(file))) {
+            if (isNeeded(own) || (!own.remote() && Files.isWritable(file))) {
                 node.join(file);
             }
             return node;
@@ -63,6 +63,11 @@ public final class OnDemandNode implements AutoCloseable {
             node.close();
             throw e;
         }
+    }
+
+    /** A folder with a token alone is no node's: the token was copied there, as from a container. */
+    private static boolean isNeeded(OwnNode own) {
+        return (!own.exists() || Files.exists(own.data().resolve("gateway/identity.key"))) && own.isStopped();
     }
 
     private void join(Path file) throws IOException, InterruptedException {
@@ -73,7 +78,7 @@ public final class OnDemandNode implements AutoCloseable {
         held.add(channel.lock(IN_USE, 1, true));
         held.add(channel.lock(COMMANDS, 1, true));
         try (FileLock _ = channel.lock(STARTING, 1, false)) {
-            if (own.isStopped()) {
+            if (isNeeded(own)) {
                 NodeProcess.startOnDemand(own.data(), arguments(FolderSettings.of(own.data())), file)
                         .requireReady("the node of " + own.data());
             }

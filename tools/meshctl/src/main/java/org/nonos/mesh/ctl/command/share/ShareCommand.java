@@ -153,7 +153,7 @@ public final class ShareCommand implements Callable<Integer> {
 
     private int share(ShareOptions options) throws IOException {
         OwnNode own = node.own();
-        if (!Terminal.isInteractive() && own.isStopped() && !own.exists()) {
+        if (!Terminal.isInteractive() && !own.exists() && own.isStopped()) {
             throw ShareOutcome.nobodyServes("nothing was shared");
         }
         try (SharedFiles files = scan()) {
@@ -194,8 +194,10 @@ public final class ShareCommand implements Callable<Integer> {
         Polling polling = new Polling();
         try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "mirroring")) {
             while (zone.value().knownState() == ZoneJson.State.PLACING) {
-                bar.expect(zone.value().totalBytes());
-                bar.accept(zone.value().sentBytes());
+                if (zone.value().totalBytes() > 0) {
+                    bar.expect(zone.value().totalBytes());
+                    bar.accept(zone.value().sentBytes());
+                }
                 polling.pause();
                 zone = client.exchange(ZoneApi.show(stored.value().zoneId()));
             }

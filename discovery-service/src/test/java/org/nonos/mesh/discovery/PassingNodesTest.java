@@ -1,0 +1,71 @@
+package org.nonos.mesh.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.nonos.mesh.discovery.SimulatedDomain.Node;
+import org.nonos.mesh.protocol.discovery.Capability;
+import org.nonos.mesh.protocol.layer.Realm;
+
+/** One server, and nodes behind NAT that come and go. */
+class PassingNodesTest {
+
+    private final SimulatedDomain domain = new SimulatedDomain(1);
+    private Node server;
+
+    @BeforeEach
+    void start() {
+        domain.multicast = false;
+        server = domain.add();
+    }
+
+    private Node arrive(Set<Capability> capabilities) {
+        Node node = domain.add(
+                new DiscoverySettings(
+                        new Realm("sim"),
+                        Capability.bits(capabilities),
+                        10,
+                        13,
+                        List.of(),
+                        false,
+                        List.of(),
+                        8,
+                        BeaconTiming.DEFAULTS,
+                        DiscoveryLimits.DEFAULTS),
+                DiscoveryMemory.none(),
+                SimulatedDomain.key(domain.random));
+        node.behindNat = true;
+        domain.run(1_000);
+        domain.link(node, server);
+        domain.run(40_000);
+        return node;
+    }
+
+    @Test
+    void guestsAreNeitherPassedOnNorRemembered() {
+        Node owner = arrive(Capability.all());
+        for (int i = 0; i < 30; i++) {
+            Node guest = arrive(Set.of(Capability.GOSSIP, Capability.GUEST));
+            assertThat(guest.known).containsOnlyKeys(server.id, owner.id);
+            assertThat(server.known).containsOnlyKeys(owner.id, guest.id);
+            assertThat(owner.known).containsOnlyKeys(server.id);
+            domain.kill(guest);
+        }
+        assertThat(server.disk.rows(List.of(DiscoveryMemory.PEERS_TABLE))).hasSize(1);
+    }
+
+    @Test
+    void newcomersHearOfANodeThatHasLeftOnlyOnceItIsBack() {
+        Node owner = arrive(Capability.all());
+        domain.move(owner, 1);
+        Node newcomer = arrive(Capability.all());
+        assertThat(newcomer.known).containsOnlyKeys(server.id);
+
+        domain.move(owner, 0);
+        domain.run(120_000);
+        assertThat(newcomer.known).containsOnlyKeys(server.id, owner.id);
+    }
+}
