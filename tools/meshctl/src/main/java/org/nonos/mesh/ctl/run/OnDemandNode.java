@@ -16,6 +16,7 @@ import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.overlay.OverlayApi;
 import org.nonos.mesh.admin.overlay.OverlayJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 
@@ -72,6 +73,9 @@ public final class OnDemandNode implements AutoCloseable {
 
     private void join(Path file) throws IOException, InterruptedException {
         NodeFolder.make(own.data());
+        if (isNeeded(own)) {
+            requireOwner(own.data());
+        }
         FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         locks = channel;
@@ -83,6 +87,17 @@ public final class OnDemandNode implements AutoCloseable {
                         .requireReady("the node of " + own.data());
             }
             onDemand = isHeld(channel, ON_DEMAND);
+        }
+    }
+
+    /** Under sudo, the node would leave files that its real owner cannot open. */
+    private static void requireOwner(Path data) throws IOException {
+        String owner = Files.getOwner(data).getName();
+        String user = System.getProperty("user.name");
+        if (user.equals("root") && !owner.equals(user)) {
+            throw new CtlFailure(
+                    ExitCode.UNREACHABLE,
+                    "the node of " + data + " does not run; start it, or run this as its user " + owner);
         }
     }
 
