@@ -146,7 +146,11 @@ class PageSharingIT {
         user.press("#share-panel", "Copy link");
         user.sees("#share-panel", "Copied");
         assertThat(browser.clipboard()).isEqualTo(link);
+        user.sees("#share-panel", "Only people whose node is in your mesh", "too small to hide you");
         user.review("link");
+        user.press("#share-panel", "Invite outsiders");
+        user.sees("dialog", "invite=", "Nobody outside this network");
+        user.review("inviting-link");
 
         visit(friend);
         assertThat(getFolder("> Look: " + link.substring(0, 40) + "\n> " + link.substring(40) + "."))
@@ -189,7 +193,7 @@ class PageSharingIT {
         visit(friend);
         user.press("nav", "Mirrors");
         user.submit("[name=note]", "<em>Alice");
-        user.sees("dialog", "A ticket for <em>Alice");
+        user.sees("dialog", "A ticket for <em>Alice", "its address is private", "It leads to 127.0.0.1");
         user.review("ticket");
         String ticket = user.text("dialog code");
         visit(owner);
