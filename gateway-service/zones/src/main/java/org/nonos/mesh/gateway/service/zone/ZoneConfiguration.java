@@ -78,7 +78,7 @@ public class ZoneConfiguration {
 
     @Bean
     ContactDialer gatewayContactDialer(Links links, PinStore pins, RingSource rings, ZoneThreads threads) {
-        return new ContactDialer(links, pins.table(), rings, threads::execute);
+        return new ContactDialer(links, pins.table(), rings, threads);
     }
 
     @Bean
