@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,5 +104,28 @@ class FollowCommandTest extends WithFakeZone {
                 66,
                 "trying again",
                 "Following has ended");
+    }
+
+    @Test
+    void whatGetHasWrittenIsAdoptedAndAPrivateFileStaysPrivate() throws IOException {
+        serveFolder(1, "a=1", "d/", "d/gone=1");
+        done(mesh("get", LINK, "-o", out().toString()));
+        Files.setPosixFilePermissions(out().resolve("a"), PosixFilePermissions.fromString("rw-------"));
+        done(mesh("get", LINK, "-o", out().toString(), "--force"));
+        done(follow());
+        follow(2, "a=2");
+
+        assertThat(tree(out())).containsExactly("a=2");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(out().resolve("a"))))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    void anotherLinkIsNotFollowedIntoTheSameFolder() throws IOException {
+        follow(1, "a=1");
+        node.on("POST reads", 200, "{\"kind\":\"folder\",\"zoneId\":\"other\",\"version\":\"1.1\"}");
+
+        assertFails(follow(), 1, "follows another link");
+        assertThat(tree(out())).containsExactly("a=1");
     }
 }

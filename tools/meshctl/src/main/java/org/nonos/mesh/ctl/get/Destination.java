@@ -9,8 +9,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.zone.ReadJson;
@@ -152,11 +156,26 @@ public final class Destination {
             for (Path child : children(from)) {
                 merge(child, to.resolve(child.getFileName()));
             }
+        } else if (force && Files.isDirectory(from)) {
+            Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
         } else if (force) {
-            Files.move(from, to, Files.isDirectory(from) ? StandardCopyOption.REPLACE_EXISTING : ATOMIC_MOVE);
+            replace(from, to);
         } else {
             Files.move(from, to);
         }
+    }
+
+    /** Atomically. Whoever could not read or write the old file cannot do so with the new one. */
+    static void replace(Path file, Path old) throws IOException {
+        if (Files.isRegularFile(old, NOFOLLOW_LINKS)) {
+            String allowed = PosixFilePermissions.toString(Files.getPosixFilePermissions(old))
+                    .replaceAll("(r.).", "$1x");
+            Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(file));
+            if (mode.retainAll(PosixFilePermissions.fromString(allowed))) {
+                Files.setPosixFilePermissions(file, mode);
+            }
+        }
+        Files.move(file, old, ATOMIC_MOVE);
     }
 
     private static List<Path> children(Path folder) throws IOException {

@@ -52,6 +52,9 @@ public final class FollowedFolder implements AutoCloseable {
     /** Returns false if the folder had this version already. */
     public boolean update(ReadSession session, ReadJson read, boolean terminal)
             throws IOException, InterruptedException {
+        if (!current.zoneId().equals(read.zoneId())) {
+            forgetOtherZone();
+        }
         if (current.supersedes(read)) {
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
@@ -65,6 +68,19 @@ public final class FollowedFolder implements AutoCloseable {
         next.write(staging.resolve(NEXT));
         switchTo(next);
         return true;
+    }
+
+    /** Its files would count as obsolete, and its link may have ended. */
+    private void forgetOtherZone() throws IOException {
+        for (String name : current.paths()) {
+            if (isOurs(name)) {
+                throw new CtlFailure(
+                        ExitCode.FAILED,
+                        root
+                                + " follows another link, whose files would be deleted; name another folder with -o, or move this one away");
+            }
+        }
+        current = FileListing.EMPTY;
     }
 
     private boolean lacksFiles() throws IOException {
@@ -82,7 +98,10 @@ public final class FollowedFolder implements AutoCloseable {
             for (Iterator<Path> each = paths.skip(1).iterator(); each.hasNext(); ) {
                 Path staged = each.next();
                 String name = staging.content().relativize(staged).toString();
-                boolean foreign = Files.exists(root.resolve(name), NOFOLLOW_LINKS) && !isOurs(name);
+                // As after mesh get, or in a renamed folder. Later on, an equal file is one that the user has added.
+                boolean adopted =
+                        current.equals(FileListing.EMPTY) && isInside(name) && isSame(staged, root.resolve(name));
+                boolean foreign = !adopted && Files.exists(root.resolve(name), NOFOLLOW_LINKS) && !isOurs(name);
                 entries.put(name, foreign ? FileListing.FOREIGN : FileListing.fingerprint(staged));
             }
         }
@@ -133,7 +152,7 @@ public final class FollowedFolder implements AutoCloseable {
             Files.move(from, to);
         } else if (!isSame(from, to)) {
             if (!Files.isDirectory(to) && isOurs(name)) {
-                Files.move(from, to, ATOMIC_MOVE);
+                Destination.replace(from, to);
             } else {
                 kept.accept(name);
             }
