@@ -42,6 +42,7 @@ async function inspect({ includeSecrets, rootName }, node, prefix, rules) {
   const folder = 'list' in node;
   const path = prefix + node.name + (folder ? '/' : '');
   if (node.name === '.git') return { path, reason: 'version control' };
+  if (/^\.mesh-(get|follow|scratch)-[0-9a-f]+$/.test(node.name)) return { path, reason: 'a working folder of mesh' };
   if (rules?.ignores(path.normalize())) return { path, reason: `listed in ${IGNORE_FILE}` };
   if (!includeSecrets && hasSecretName(`${rootName}/${prefix}${node.name}`, folder)) return { path, reason: SECRET };
   if (node.name.includes('\\')) throw new Error(`${path} has a backslash in its name; rename it.`);

@@ -19,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -34,6 +35,9 @@ public final class FolderSelection {
     private static final int MAX_LINKED_ENTRIES = 1 << 20;
 
     private static final int MAX_LISTED_LINKS = 20;
+
+    /** They hold private downloads, and lists of what was read. */
+    private static final Pattern WORKING_FOLDER = Pattern.compile("\\.mesh-(get|follow|scratch)-[0-9a-f]+");
 
     final SortedMap<String, FileVersion> files = new TreeMap<>();
     final SortedSet<String> folders = new TreeSet<>();
@@ -185,6 +189,9 @@ public final class FolderSelection {
     private Optional<Omission> omission(Path path, String name, boolean folder, IgnoreRules rules) {
         if (path.endsWith(".git")) {
             return Optional.of(Omission.GIT);
+        }
+        if (WORKING_FOLDER.matcher(String.valueOf(path.getFileName())).matches()) {
+            return Optional.of(Omission.WORKING_FOLDER);
         }
         Optional<Boolean> byOption = options.excludes(name, folder);
         if (byOption.or(() -> rules.excludes(name, folder)).orElse(false)) {
