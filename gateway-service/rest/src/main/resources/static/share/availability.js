@@ -13,6 +13,7 @@ function describe({ state, name, mirrors, expiresAtMillis, sentBytes, totalBytes
     case 'placing': return ['', totalBytes ? `Copying to a mirror: ${size(sentBytes)} of ${size(totalBytes)}` : 'Going online…'];
     case 'unavailable': return ['bad', 'Not online yet: neither this node nor a mirror serves it'];
     case 'labels': return ['', `No files; its labels last ${until}`];
+    case 'withdrawn': return ['warn', 'Not yet withdrawn everywhere'];
     case 'expired': return ['', `Expired on ${day(expiresAtMillis)}`];
     default: return ['', state];
   }

@@ -27,7 +27,7 @@ function row(zone) {
 
 /** @param {{zones?: Api.Zone[]}} props */
 export function MyShares({ zones }) {
-  const live = zones?.filter(zone => !hasEnded(zone)).sort((a, b) => b.expiresAtMillis - a.expiresAtMillis);
+  const live = zones?.filter(zone => !hasEnded(zone) || (zone.state === 'withdrawn' && zone.warnings.length > 0)).sort((a, b) => b.expiresAtMillis - a.expiresAtMillis);
   return html`
     <${Panel} id="my-shares" title="My shares">
       <${List} items=${live} row=${row} empty="Nothing is shared. Your links appear here until they expire or you withdraw them." />

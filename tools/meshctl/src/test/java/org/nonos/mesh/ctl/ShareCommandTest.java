@@ -186,4 +186,28 @@ class ShareCommandTest extends WithFakeZone {
     void theQrCodeOfTheLongestLinkWithOneMirrorFitsEightyColumns() {
         assertThat(QrText.of("a".repeat(300), false).orElseThrow().lines()).allMatch(line -> line.length() <= 80);
     }
+
+    @Test
+    void anInterruptedDownloadIsNeitherSharedNorPublished() throws IOException {
+        Files.writeString(out(), "x");
+        Files.writeString(
+                Files.createDirectories(work.resolve(".mesh-get-0123456789abcdef/content"))
+                        .resolve("private"),
+                "x");
+
+        for (List<String> verb : List.of(List.of("share"), List.of("capsule", "publish"))) {
+            assertThat(done(mesh(verb, work.toString(), "--dry-run", "--include-secrets"))
+                            .out())
+                    .contains("out")
+                    .doesNotContain("content/private");
+        }
+    }
+
+    @Test
+    void aWithdrawalThatAMirrorHasNotConfirmedIsNoSuccess() {
+        node.on("POST zones/find", 200, zone("mirrored"))
+                .on("POST zones/z/withdraw", 200, "{\"state\":\"withdrawn\",\"warnings\":[\"may still work\"]}");
+
+        assertFails(mesh("withdraw", LINK), 75, "may still work", "not complete");
+    }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param single the archive holds one file, which is shared as a file
  * @param fresh neither compress nor reuse stored content
  * @param background answer as soon as the version is on this node's disk, in the state {@code placing}
+ * @param force even if the update removes all or nearly all of the zone
  */
 public record ShareOptions(
         @Nullable String name,
@@ -18,6 +19,18 @@ public record ShareOptions(
         @Nullable Integer copies,
         boolean single,
         boolean fresh,
-        boolean background) {
+        boolean background,
+        boolean force) {
     public static final ShareOptions DEFAULT = new ShareOptions(null, null, null, false, false, false);
+
+    /** Without force. */
+    public ShareOptions(
+            @Nullable String name,
+            @Nullable Long seconds,
+            @Nullable Integer copies,
+            boolean single,
+            boolean fresh,
+            boolean background) {
+        this(name, seconds, copies, single, fresh, background, false);
+    }
 }

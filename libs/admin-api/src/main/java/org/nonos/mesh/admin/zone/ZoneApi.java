@@ -28,6 +28,7 @@ public final class ZoneApi {
                 .query("single", options.single(), false)
                 .query("fresh", options.fresh(), false)
                 .query("background", options.background(), false)
+                .query("force", options.force(), false)
                 .bytes(tar)
                 .timeout(UPLOAD_TIMEOUT);
     }

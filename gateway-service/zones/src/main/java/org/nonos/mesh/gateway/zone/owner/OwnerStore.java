@@ -151,9 +151,26 @@ public final class OwnerStore {
         return compute(zone, old -> change.apply(old.orElseThrow(OwnerStore::notOwned)));
     }
 
-    /** Remembers a higher head that a lookup has found. */
+    /** Remembers a higher head that a lookup has found. A withdrawal that was signed without knowing it is signed again above it. */
     OwnedZone learn(Bytes32 zone, HeadAnswers answers) {
-        return update(zone, old -> answers.above(old.head()).map(old::with).orElse(old));
+        return update(
+                zone,
+                old -> answers.above(old.head())
+                        .map(higher -> old.head().isWithdrawn() && !old.isOvertaken() && !higher.isWithdrawn()
+                                ? old.key()
+                                        .withdraw(higher, context.nowMillis(), context.random())
+                                        .asOptional()
+                                        .orElse(higher)
+                                : higher)
+                        .map(old::with)
+                        .orElse(old));
+    }
+
+    synchronized void releaseIfWithdrawn(Petname name) {
+        named(name).filter(it -> it.head().isWithdrawn()).ifPresent(it -> {
+            table.put(it.hash(), new OwnedZone("", it.address(), it.keyBytes(), it.head(), it.written(), it.holders()));
+            byName.remove(name.text());
+        });
     }
 
     /** What this node wrote stays even when it is overtaken, so that a rotation can bring it back. */

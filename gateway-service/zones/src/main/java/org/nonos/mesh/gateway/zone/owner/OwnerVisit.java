@@ -113,7 +113,9 @@ final class OwnerVisit {
                     answers.lacking(owned.head()),
                     mirrors().stream()
                             .filter(node ->
-                                    answers.answered(node, it -> !it.head().equals(owned.head())))
+                                    answers.answered(node, it -> !it.head().equals(owned.head()))
+                                            || (owned.head().isWithdrawn()
+                                                    && !answers.reached().contains(node)))
                             .toList());
         }
     }
@@ -168,7 +170,7 @@ final class OwnerVisit {
             warn("No directory has taken this change yet; this node tries again while it runs.");
         }
         if (owned.head().isWithdrawn() && !stored.containsAll(mirrors)) {
-            warn("Not every mirror has confirmed; one that is offline deletes the files when it returns.");
+            warn("Not every mirror has confirmed, so the link may still work; this node tries again while it runs.");
         }
         finished &= directories > Math.max(1, all.size() / 2);
     }

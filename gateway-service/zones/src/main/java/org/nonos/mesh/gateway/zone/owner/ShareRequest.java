@@ -15,13 +15,15 @@ import org.nonos.mesh.zone.Petname;
  *
  * @param single share the one entry as a file, not as a folder
  * @param fresh neither compress nor reuse packs
+ * @param force even if nearly all of the previous version goes
  */
 public record ShareRequest(
         Optional<Petname> name,
         Optional<Long> lifetimeMillis,
         Optional<Integer> copies,
         boolean single,
-        boolean fresh) {
+        boolean fresh,
+        boolean force) {
     private static final long PLAIN_LIFETIME_MILLIS = 7 * Intervals.DAY;
     private static final int DEFAULT_COPIES = 5;
 
@@ -40,6 +42,15 @@ public record ShareRequest(
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_INPUT, "A zone has 0 to " + HeadSettings.MAX_COPIES + " copies.");
         }
+    }
+
+    public ShareRequest(
+            Optional<Petname> name,
+            Optional<Long> lifetimeMillis,
+            Optional<Integer> copies,
+            boolean single,
+            boolean fresh) {
+        this(name, lifetimeMillis, copies, single, fresh, false);
     }
 
     /** @param mirrors chooses so many */

@@ -44,6 +44,16 @@ public record WrittenVersion(
                 replacedUntilMillis);
     }
 
+    /** Whether it has no content where that one had some, or under a tenth of both its entries and its bytes. */
+    boolean empties(WrittenVersion before) {
+        boolean writtenElsewhere = before.entries == 0
+                && before.addedBytes == 0
+                && before.content.files().isPresent();
+        return bytes == 0
+                ? before.bytes > 0 || writtenElsewhere
+                : 10L * entries < before.entries && 10 * bytes < before.bytes;
+    }
+
     void write(ByteWriter out) {
         out.var(content.encodeSecret()).u32(entries).u63(bytes).u63(addedBytes).u63(retainedBytes);
         Fields.writeList(out, replacedPacks, out::bytes32);

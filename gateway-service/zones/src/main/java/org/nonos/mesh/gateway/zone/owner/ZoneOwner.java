@@ -48,8 +48,9 @@ public final class ZoneOwner {
         this.store = upkeep.store;
     }
 
-    /** The zone of that name, or a new one. */
+    /** The zone of that name, or a new one. A withdrawn zone gives its name up, since its link may have leaked. */
     public Target target(Optional<Petname> name) {
+        name.ifPresent(store::releaseIfWithdrawn);
         return name.flatMap(store::named).map(ZoneOwner::target).orElseGet(() -> {
             RootKey root = RootKey.generate(context.random());
             return new Target(
@@ -79,7 +80,9 @@ public final class ZoneOwner {
                 throw new ZoneFailure(ZoneFailure.Reason.NO_ROOM, upkeep.hosting.limitSentence());
             }
             VersionWriter writer = new VersionWriter(context, store.packs(), zone);
-            lookUp(zone).filter(_ -> !request.fresh()).ifPresent(answers -> {
+            Optional<HeadAnswers> found = lookUp(zone);
+            refuseWithdrawn(zone);
+            found.filter(_ -> !request.fresh()).ifPresent(answers -> {
                 ZoneHead head = store.require(zone).head();
                 writer.recover(
                         head.packs(),
@@ -92,7 +95,15 @@ public final class ZoneOwner {
                                         .<Destination>map(Destination.Mirror::new)
                                         .toList()));
             });
-            publish(target, writer.write(current(zone).content(), request, files), request, Optional.empty());
+            WrittenVersion before = current(zone);
+            WrittenVersion next = writer.write(before.content(), request, files);
+            if (next.empties(before) && !request.force()) {
+                throw new ZoneFailure(
+                        ZoneFailure.Reason.CONFLICT,
+                        "This update would remove all or nearly all of the zone, at its followers too, so nothing was shared."
+                                + " Check the source, such as whether its disk is mounted; mesh share --force shares it anyway.");
+            }
+            publish(target, next, request, Optional.empty());
             store.annotate(zone, _ -> new ZoneNotes(title.isBlank() ? writer.topNames() : title, 0));
         } finally {
             if (!store.zones().contains(zone)) {
@@ -107,6 +118,7 @@ public final class ZoneOwner {
     /** @param value empty removes the label */
     public Bytes32 setLabel(Target target, Label label, Optional<LabelTarget> value) {
         return change(target.zone(), target.name(), () -> {
+            refuseWithdrawn(target.zone());
             WrittenVersion before = current(target.zone());
             Map<Label, LabelTarget> labels = new HashMap<>(before.content().labels());
             if (labels.remove(label) == null && value.isEmpty()) {
@@ -188,6 +200,10 @@ public final class ZoneOwner {
                             ZoneFailure.Reason.UNREACHABLE,
                             "No node that knows the zone could be reached, so its epoch is unknown; try again later."));
             WrittenVersion own = old.map(OwnedZone::written).orElse(WrittenVersion.EMPTY);
+            // Only files of this node's own can replace a withdrawal, which may then be a thief's.
+            if (latest.isWithdrawn() && (adopt || own.content().equals(WrittenVersion.EMPTY.content()))) {
+                throw withdrawn();
+            }
             WrittenVersion next =
                     adopt ? own.with(latest.open(address).asOptional().orElse(WrittenVersion.EMPTY.content())) : own;
             publish(
@@ -197,6 +213,18 @@ public final class ZoneOwner {
                     ShareRequest.UNCHANGED,
                     Optional.of(latest));
         });
+    }
+
+    private void refuseWithdrawn(Bytes32 zone) {
+        if (store.find(zone).filter(it -> it.head().isWithdrawn()).isPresent()) {
+            throw withdrawn();
+        }
+    }
+
+    private static ZoneFailure withdrawn() {
+        return new ZoneFailure(
+                ZoneFailure.Reason.WITHDRAWN,
+                "This zone's link was withdrawn, and stays so; sharing again under its name makes a new link.");
     }
 
     private Bytes32 change(Bytes32 zone, String name, Runnable write) {

@@ -78,6 +78,9 @@ public final class ShareCommand implements Callable<Integer> {
             description = "neither compress nor reuse stored content, so that no deleted file stays readable")
     boolean fresh;
 
+    @Option(names = "--force", description = "update the zone even if that removes all or nearly all of it")
+    boolean force;
+
     @Option(names = "--qr", description = "also show the link as a QR code")
     boolean qr;
 
@@ -120,7 +123,7 @@ public final class ShareCommand implements Callable<Integer> {
         require(excludes.isEmpty() || !single, "--exclude applies to a folder, and " + paths.getFirst() + " is none");
         require(copies == null || (copies >= 0 && copies <= MAX_COPIES), "--copies takes 0 to " + MAX_COPIES);
         return new ShareOptions(
-                name == null ? null : NameCommand.name(name), seconds(lifetime), copies, single, fresh, true);
+                name == null ? null : NameCommand.name(name), seconds(lifetime), copies, single, fresh, true, force);
     }
 
     private boolean isSingleFile() {

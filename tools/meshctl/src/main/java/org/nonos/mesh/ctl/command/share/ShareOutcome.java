@@ -79,7 +79,9 @@ record ShareOutcome(NodeOptions node, NodeClient client, boolean onDemand) {
     private void explain(ZoneJson zone, boolean serves) {
         boolean update = zone.name() != null && !zone.version().equals(ZoneVersion.FIRST.toString());
         System.err.println("shared " + ZoneText.size(zone.entries(), zone.bytes())
-                + (update ? " as version " + zone.version() + ", which added " + Sizes.bytes(zone.addedBytes()) : "")
+                + (update
+                        ? " as version " + zone.version() + ", which added " + Sizes.bytes(zone.addedBytes())
+                        : zone.name() != null ? " under a new link" : "")
                 + "; " + LinkText.readers(zone) + " can get it until " + ZoneText.time(zone.expiresAtMillis()));
         if (zone.retainedBytes() > 0) {
             System.err.println(Sizes.bytes(zone.retainedBytes())

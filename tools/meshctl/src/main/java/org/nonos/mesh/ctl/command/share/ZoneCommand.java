@@ -232,6 +232,11 @@ public final class ZoneCommand {
                     ExitCode.TRY_LATER,
                     "the change is stored here, but readers may not see it yet, and no node runs to try again; repeat this command later, or run mesh up");
         }
+        if (zone.knownState() == ZoneJson.State.WITHDRAWN && !zone.warnings().isEmpty()) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the withdrawal is not complete; keep this node running and online, and repeat this command to check");
+        }
     }
 
     /** A link is a secret, so URLs have the zone's id. */

@@ -35,7 +35,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "shares a tar archive made by `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse. The header Mesh-Title, form-encoded, names the files in this node's list")
+                "shares a tar archive made by `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything. The header Mesh-Title, form-encoded, names the files in this node's list")
 record ShareFiles(NodeRoles roles, SecretGuard secrets) {
 
     /** An update of a large zone holds about 40 MiB. */
@@ -52,6 +52,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
             @RequestParam(defaultValue = "false") boolean single,
             @RequestParam(defaultValue = "false") boolean fresh,
             @RequestParam(defaultValue = "false") boolean background,
+            @RequestParam(defaultValue = "false") boolean force,
             ServerHttpRequest request) {
         if (WRITERS.getQueueLength() >= MAX_WAITING) {
             throw CallFailure.busy(MAX_WAITING + " shares are waiting on this node; try again later.");
@@ -62,7 +63,8 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
                         Optional.ofNullable(seconds).map(TimeUnit.SECONDS::toMillis),
                         Optional.ofNullable(copies),
                         single,
-                        fresh))
+                        fresh,
+                        force))
                 .flatMap(options -> Mono.fromFuture(
                         CompletableFuture.supplyAsync(() -> write(options, request), ZoneCalls.OWN_THREAD)))
                 .flatMap(zone ->
