@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.discovery.DiscoveryEffect.Changed;
 import org.nonos.mesh.discovery.DiscoveryEffect.Penalise;
@@ -186,6 +187,7 @@ class HostileInputTest {
 
     /** A hundred thousand names at 2,000 a second from ever new sources; one in 16 of them genuine. */
     @Test
+    @Tag("slow")
     void aFloodOfIdentitiesStaysWithinTheTableAndTheBudget() {
         DiscoveryLimits limits = new DiscoveryLimits(256, 64, 16, 64, 20, 200, 16);
         DiscoverySettings usual = SimulatedDomain.settings("sim");
@@ -283,6 +285,7 @@ class HostileInputTest {
     }
 
     @Test
+    @Tag("slow")
     void nobodyCanKeepANodeTalking() {
         long now = NOW;
         int sent = 0;

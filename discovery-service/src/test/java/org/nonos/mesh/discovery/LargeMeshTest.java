@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import org.nonos.mesh.discovery.SimulatedDomain.Node;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Forty nodes that beacons do not connect, a quarter of them behind NAT. */
+@Tag("slow")
 class LargeMeshTest {
 
     private static final long MINUTE = 60_000;

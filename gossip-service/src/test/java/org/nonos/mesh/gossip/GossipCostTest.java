@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.layer.GossipKind;
@@ -43,6 +44,7 @@ class GossipCostTest {
     }
 
     @Test
+    @Tag("slow")
     void twoHundredItemsAnHourTakeFewSteps() {
 
         for (int hour = 1; hour < HOURS; hour++) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class GossipSpreadTest {
     }
 
     @Test
+    @Tag("slow")
     void largeItemsGoOutLazily() {
         GossipNetwork network = new GossipNetwork(31);
         network.add(100, LIMITS);
@@ -124,6 +126,7 @@ class GossipSpreadTest {
     }
 
     @Test
+    @Tag("slow")
     void receiptsStayQuickWhileBulkFloods() {
         Flood quiet = new Flood(0);
         Flood flooded = new Flood(10);

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
 import org.nonos.mesh.kit.groth16.MemberProofs;
@@ -193,6 +194,7 @@ class ItemVerifiersTest {
 
     /** The culprit's node makes them as it makes all of its receipts, but for the slot. */
     @Test
+    @Tag("slow")
     void aMembersSlashingRecordIsGoodWhereKeyAndTreeAreKnown() {
         MemberProofs culprit = MemberProofs.of(GROTH16);
         MembershipTree tree = MembershipTree.of(GROTH16.depth(), List.of(LEAF.leaf()));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.Envelope;
@@ -121,6 +122,7 @@ class CreateAttackTest {
     }
 
     @Test
+    @Tag("slow")
     void aHundredThousandHalfOpenCircuitsOverManyLinksAreBoundedAndAnHonestOneIsBuilt() {
         int peers = 100;
         List<NodeId> hostile =

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.protocol.core.Write;
@@ -45,6 +46,7 @@ class GuardedCircuitsTest {
     }
 
     @Test
+    @Tag("slow")
     void aGuardThatDropsHalfIsDemotedAndNoNewOneIsDrawnWhileEveryRequestIsServed() {
         MiniMesh mesh = new MiniMesh(SIZE, 2);
         NodeId hostile = acquire(mesh, 1).path().hops().getFirst();

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -16,6 +17,7 @@ import org.nonos.mesh.routing.topology.DoorTable;
 import org.nonos.mesh.routing.topology.Nodes;
 
 /** Paths by the roll, doors, and the end of link-states. */
+@Tag("slow")
 class LargeMeshTest {
 
     private static final long HOUR = 3_600_000;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +96,7 @@ class ServiceCircuitsTest {
     }
 
     @Test
+    @Tag("slow")
     void relaysThatPeersMeasureAsSlowAreRareInEveryPositionWhateverTheySayThemselves() {
         mesh = new MiniMesh(9, SEED);
         List<NodeId> guards = new ArrayList<>();
@@ -203,6 +205,7 @@ class ServiceCircuitsTest {
     }
 
     @Test
+    @Tag("slow")
     void aVisitorsLaterCircuitsLackOnlyTheirLastHopAndStillSingleOutNobody() {
         int point = guard() == 1 ? 2 : 1;
         List<NodeId> seen = new ArrayList<>();

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -51,6 +52,7 @@ class HittingWalkTest {
     }
 
     @Test
+    @Tag("slow")
     void sybilsBehindAHundredEdgesGetWhatTheirWorkBuysWhateverTheirNumber() {
         double few = sybilShare(100, 0.1);
 

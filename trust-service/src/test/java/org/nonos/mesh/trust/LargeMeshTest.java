@@ -7,12 +7,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.trust.ring.RingFigures;
 
 /** Beyond a few nodes, trust is quiet: statements come in rare batches, one peer is asked a round, one ring serves all. */
+@Tag("slow")
 class LargeMeshTest {
 
     private static final long HOUR = 3_600_000;

@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.IdentityKey;
@@ -160,6 +161,7 @@ class RestoredFolderTest {
     }
 
     @Test
+    @Tag("slow")
     void aClockThatIsADayBehindDoesNoHarmAndNothingLastsWhenItIsSet() {
         work(10 * MINUTE);
         restored.setClockAhead(-DAY);
@@ -174,6 +176,7 @@ class RestoredFolderTest {
     }
 
     @Test
+    @Tag("slow")
     void aClockThatIsSetWhileTheNodeRunsHoldsNothingBack() {
         for (long off : new long[] {DAY, -DAY}) {
             work(5 * MINUTE);

@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.service.TestGateway.Line;
@@ -150,6 +151,7 @@ class GatewayLayersTest {
     }
 
     @Test
+    @Tag("slow")
     void readyOnceEveryLayerHasAttachedAndStillSoWhenOneGoes() throws Exception {
         try (TestGateway gateway = new TestGateway(temp.resolve("a"), Map.of());
                 HttpClient http = HttpClient.newHttpClient()) {

@@ -18,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gossip.GossipLimits;
 import org.nonos.mesh.gossip.ItemVerifiers;
@@ -60,6 +61,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** The whole service with a real local API, in one JVM with a gateway and a trust service of the test's own. */
+@Tag("slow")
 class GossipServiceTest {
 
     private static final IdentityKey PEER = new IdentityKey(seed(1));

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,7 @@ class ChurnAndLoadTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 30})
+    @Tag("slow")
     void twoHundredSimultaneousConnectionsShareOneSearchAndTheirCircuits(int nodes) {
         exposeAmong(nodes);
         assertAllConnect(200, 0, _ -> "browser");
@@ -90,6 +92,7 @@ class ChurnAndLoadTest {
     }
 
     @Test
+    @Tag("slow")
     void sixHundredVisitsAMinuteAreServedForOverFiveMinutes() {
         exposeAmong(3);
         assertAllConnect(3_100, 100, i -> "visitor" + i / 10);

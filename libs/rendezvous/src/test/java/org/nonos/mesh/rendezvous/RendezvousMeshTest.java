@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -292,6 +293,7 @@ class RendezvousMeshTest {
     }
 
     @Test
+    @Tag("slow")
     void aServiceIsReachedEveryHourAcrossAChangeOfPeriod() {
         caller.machine.moveClock(2 * MINUTE);
         expose();
@@ -363,6 +365,7 @@ class RendezvousMeshTest {
     }
 
     @Test
+    @Tag("slow")
     void aServiceHasABoundedNumberOfRendezvousUnderWay() {
         expose();
         assertConnects();

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
@@ -23,6 +24,7 @@ import org.nonos.mesh.protocol.capsule.SizeClasses;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** What updates and ranges cost at real sizes. The module's tests have a heap of 64 MiB. */
+@Tag("slow")
 class LargeZoneTest {
 
     private static final long GENERATION_BYTES = 4L * ShardLayout.CHUNK_BYTES;

@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -238,6 +239,7 @@ class ZoneFilesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {2, 3})
+    @Tag("slow")
     void randomEditsOverSmallPacksReadBack(long seed) throws IOException {
         random.setSeed(seed);
         IntStream.range(0, 600).forEach(i -> files.put("f" + i, text(i, i)));

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -410,6 +411,7 @@ class PathChooserTest {
     /** However many ask more or take nothing, and whatever those left weigh. */
     @ParameterizedTest
     @ValueSource(ints = {5, 14, 16, 25, 29})
+    @Tag("slow")
     void noRelaysShareMoreThanDoubles(int excluded) {
         pricedMesh(relay -> relay > excluded ? 1 : 3 * (relay % 2));
         IntStream.rangeClosed(1, 4).forEach(relay -> nodes.trust(id(relay), TrustLevel.TRUSTED, 1));

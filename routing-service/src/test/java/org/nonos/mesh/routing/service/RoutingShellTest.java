@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -46,6 +47,7 @@ import org.springframework.test.context.DynamicPropertySource;
             "mesh.routing.limits.acquire-millis=4000",
             "spring.main.web-application-type=reactive"
         })
+@Tag("slow")
 class RoutingShellTest {
 
     @SpringBootConfiguration

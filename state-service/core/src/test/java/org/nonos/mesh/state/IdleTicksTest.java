@@ -8,6 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -23,6 +24,7 @@ import org.nonos.mesh.state.api.Timing;
 import org.nonos.mesh.state.message.RootsFrame;
 
 /** Two cores get the same inputs: one with every tick, the other only with those that it asks for. */
+@Tag("slow")
 class IdleTicksTest {
 
     private static final long TICK_MILLIS = 200;

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.local.Calls;
@@ -138,6 +139,7 @@ public class StateServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void aFullDenyListOutlivesARestartAndTakesNoMore() throws Exception {
         ByteString id =
                 publish(first, "denied", "", new byte[] {1}).getCapsule().getCapsuleId();
@@ -228,6 +230,7 @@ public class StateServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void contentOutlivesTheRecordsByWhatPeersKnowAndByWhatLiesBesideIt() throws Exception {
         byte[] content = new byte[700_000];
         new Random(3).nextBytes(content);

@@ -9,10 +9,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The targets as plain tests: seeds, regressions, and what is near them. The campaign goes further. */
+@Tag("slow")
 class DecodersTest {
 
     private static final long SEED = 20_261_122;

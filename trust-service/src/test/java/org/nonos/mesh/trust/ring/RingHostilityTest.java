@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -23,6 +24,7 @@ class RingHostilityTest {
     private final Bench node = new Bench(1, 42).knowsUpTo(6);
 
     @Test
+    @Tag("slow")
     void tenThousandRecordsOfStrangersDisplaceNeitherTheRingNorWhatTrustedNodesWaitWith() {
         node.offer(ring(epoch(), 2, 1, 3, 4));
         node.opinions.put(id(5), TrustLevel.TRUSTED);

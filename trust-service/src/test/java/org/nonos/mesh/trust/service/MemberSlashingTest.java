@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
 import org.nonos.mesh.kit.groth16.KeySubscription;
@@ -56,6 +57,7 @@ import org.nonos.mesh.trust.ring.KeyCheck;
 import org.nonos.mesh.trust.ring.RingSettings;
 
 /** A member that proves two things in one slot under Groth16, and nodes that hear of it; virtual time, trees of depth 2. */
+@Tag("slow")
 class MemberSlashingTest {
 
     private static final RealmTag REALM = RealmTag.of(new Realm("nonos"));

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellCommand;
@@ -26,6 +27,7 @@ class FareViewTest {
     private final TestPlanes mesh = TestPlanes.withClearCells(ORIGINS + 3);
 
     @Test
+    @Tag("slow")
     void aThousandCircuitsOfOriginsWithDifferentPursesAndOrdersLookTheSame() {
         Set<List<String>> views = views(1_000);
 

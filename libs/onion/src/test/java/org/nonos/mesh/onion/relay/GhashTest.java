@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +50,7 @@ class GhashTest {
     /** The tag of GMAC is GHASH of data and length, plus the cipher's block for its number. */
     @ParameterizedTest
     @MethodSource("both")
+    @Tag("slow")
     void isTheHashInsideGmacWhateverTheLengthAndHoweverOftenTheKeyChanges(Ghash hash) throws GeneralSecurityException {
         for (int round = 0; round < 3_000; round++) {
             byte[] key = bytes(32);

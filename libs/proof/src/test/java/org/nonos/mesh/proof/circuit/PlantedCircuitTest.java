@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,6 +45,7 @@ class PlantedCircuitTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("slow")
     void everyPlantedMistakeIsFound(Mistake mistake) {
         PlantedCircuit circuit = new PlantedCircuit(mistake, input(DEPTH));
         assertThat(Stream.concat(circuit.undetermined().stream(), circuit.unbound().stream()))

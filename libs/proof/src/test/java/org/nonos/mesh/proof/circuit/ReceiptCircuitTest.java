@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Seeds;
 import org.nonos.mesh.proof.bls.Scalar;
@@ -74,6 +75,7 @@ class ReceiptCircuitTest {
 
     /** Every row that is left out frees a variable, or a bit from being a bit. */
     @Test
+    @Tag("slow")
     void aMissingRowIsFound() {
         List<Scalar> witness = circuit.witness(input);
         ConstraintSystem whole = circuit.system();

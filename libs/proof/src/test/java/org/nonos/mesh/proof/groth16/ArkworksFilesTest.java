@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.bls.Bls12381;
 import org.nonos.mesh.proof.bls.G1Point;
@@ -121,6 +122,7 @@ class ArkworksFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void noByteMayBeAnother() {
         byte[] inputs = ArkworksFiles.write(INPUTS);
         for (byte[] proof : List.of(ArkworksFiles.write(PROOF), uncompressed(PROOF))) {

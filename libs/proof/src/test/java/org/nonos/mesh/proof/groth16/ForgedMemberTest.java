@@ -13,6 +13,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Claim;
 import org.nonos.mesh.proof.ProofSystems;
@@ -40,6 +41,7 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** Members' proofs that must not hold, to a node that would accept any root, so that only the proof is to tell. */
+@Tag("slow")
 class ForgedMemberTest {
 
     private static final RealmTag ELSEWHERE = RealmTag.of(new Realm("elsewhere"));

@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.Claim;
@@ -232,6 +233,7 @@ class Groth16Test {
     }
 
     @Test
+    @Tag("slow")
     void batchesGiveEachClaimTheVerdictThatItGetsAlone() {
         List<Claim> claims = new ArrayList<>();
         for (int i = 0; i < 9; i++) {

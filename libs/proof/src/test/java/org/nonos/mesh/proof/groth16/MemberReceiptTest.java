@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.ProofSystems;
 import org.nonos.mesh.proof.ProverKey;
@@ -38,6 +39,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Receipts of members, from the tables that a node keeps; a tree of two places. */
+@Tag("slow")
 class MemberReceiptTest {
 
     private static final long CYCLE = 1_000;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.proof.Seeds;
@@ -18,6 +19,7 @@ import org.nonos.mesh.proof.ceremony.CeremonyKey;
 import org.nonos.mesh.proof.ceremony.TinyCircuit;
 
 /** Two implementations that share no code agree on keys and proofs of one circuit, set up by a ceremony of ours. */
+@Tag("slow")
 class SnarkjsCrossCheckTest {
 
     private static final TinyCircuit CIRCUIT = new TinyCircuit(5);

@@ -23,6 +23,7 @@ import static org.nonos.mesh.proof.receipt.Issued.wish;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.ProofSystems;
@@ -203,6 +204,7 @@ class ReceiptVerifierTest {
     }
 
     @Test
+    @Tag("slow")
     void noFlippedBitOfTheEncodingSurvives() {
         byte[] encoding = GOOD.encode();
         for (int bit = 0; bit < encoding.length * 8; bit++) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.ReceiptKind;
@@ -130,6 +131,7 @@ class UnnamedReceiptTest {
     }
 
     @Test
+    @Tag("slow")
     void noFlippedBitOfAnyByteSurvives() {
         byte[] encoding = Ringed.receipt(3, 1).encode();
         for (int at = 0; at < encoding.length; at++) {

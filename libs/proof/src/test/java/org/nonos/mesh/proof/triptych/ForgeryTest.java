@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.Claim;
@@ -209,6 +210,7 @@ class ForgeryTest {
     }
 
     @Test
+    @Tag("slow")
     void refusesAFlippedBitInEveryByte() {
         for (int at = 0; at < claim.proof().length(); at++) {
             byte[] flipped = claim.proof().toArray();

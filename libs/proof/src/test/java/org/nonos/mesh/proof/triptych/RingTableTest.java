@@ -8,6 +8,7 @@ import static org.nonos.mesh.proof.triptych.Operators.key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.bls.G1Point;
@@ -20,6 +21,7 @@ class RingTableTest {
     private final RingTable table = new RingTable();
 
     @Test
+    @Tag("slow")
     void keepsTheNewestRingsUpToTheLimit() {
         for (int size = 2; size <= 1 + RingTable.MAX_RINGS; size++) {
             put(operators.ring(size), 0);
@@ -36,6 +38,7 @@ class RingTableTest {
 
     /** Only a few hold their precomputed points; the others make them again. */
     @Test
+    @Tag("slow")
     void aRingThatWasNotUsedForLongServesAsBefore() {
         Ring first = operators.ring(5);
         Scalar[] factors = new Scalar[first.places()];

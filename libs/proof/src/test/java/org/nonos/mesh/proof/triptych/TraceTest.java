@@ -8,6 +8,7 @@ import static org.nonos.mesh.proof.triptych.Operators.key;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Claim;
 import org.nonos.mesh.proof.ProofVerdict;
@@ -25,6 +26,7 @@ class TraceTest {
     private final Ring ring = operators.ring(20);
 
     @Test
+    @Tag("slow")
     void twoThingsInOneSlotNameTheKey() {
         for (int number = 0; number < 20; number++) {
             Claim first = operators.claim(ring, key(number), 7, attestation(1), random);

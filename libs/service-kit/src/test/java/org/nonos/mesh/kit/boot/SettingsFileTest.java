@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,7 @@ class SettingsFileTest {
     }
 
     @Test
+    @Tag("slow")
     void noTextMakesItThrowAnythingButASentence() throws IOException {
         long seed = 7;
         Random random = new Random(seed);

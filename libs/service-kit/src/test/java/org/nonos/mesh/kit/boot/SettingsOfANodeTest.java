@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class SettingsOfANodeTest {
                 "mesh.realm=\"küche\" # our mesh",
                 "realm=küche\nmesh.realm=${realm}",
             })
+    @Tag("slow")
     void theFileNamesTheRealm(String file) throws IOException {
         assertThat(start(file).realm()).isEqualTo("küche");
         assertThat(start(home, ("\ufeff" + file).getBytes(StandardCharsets.UTF_16LE), Map.of())
@@ -245,6 +247,7 @@ class SettingsOfANodeTest {
                 "「home」",
                 "\"home”"
             })
+    @Tag("slow")
     void typographicQuotesAreReadLikeStraightOnesFromEverySource(String written) throws IOException {
         assertThat(start("mesh.realm = " + written).realm()).isEqualTo("home");
         assertThat(start(home, new byte[0], Map.of("MESH_REALM", written)).realm())

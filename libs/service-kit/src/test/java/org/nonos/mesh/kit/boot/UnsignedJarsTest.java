@@ -13,6 +13,7 @@ import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class UnsignedJarsTest {
     }
 
     @Test
+    @Tag("slow")
     void aJarThatDoesNotMatchItsSignatureIsRefusedAndKeepsIt() throws Exception {
         Path jar = copyOfTheJarOf(Ed25519.class);
         try (FileSystem inside = FileSystems.newFileSystem(jar)) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.store.Store;
@@ -96,6 +97,7 @@ class CoreLoopTest {
     }
 
     @Test
+    @Tag("slow")
     void whileTheDiskIsFullNothingIsAnsweredAndAfterwardsEverythingIs() {
         diskFull.set(true);
         try (var loop = new CoreLoop<>("test", core, () -> 0, handler, store, findings, 10).start()) {

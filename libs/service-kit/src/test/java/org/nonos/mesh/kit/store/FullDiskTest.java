@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.kit.health.Findings;
@@ -93,6 +94,7 @@ class FullDiskTest {
     }
 
     @Test
+    @Tag("slow")
     void aLayerHoldsItsAnswersBackWhileTheDiskIsFullAndGoesOnByItself() {
         List<String> answers = Collections.synchronizedList(new ArrayList<>());
         Findings findings = new Findings();

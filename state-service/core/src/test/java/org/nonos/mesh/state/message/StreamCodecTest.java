@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
@@ -116,6 +117,7 @@ class StreamCodecTest {
     }
 
     @Test
+    @Tag("slow")
     void shardsAndRecordsKeepTheirBytes() {
         byte[] content = new byte[65_536];
         new Random(1).nextBytes(content);

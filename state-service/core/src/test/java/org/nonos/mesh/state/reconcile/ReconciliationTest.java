@@ -3,6 +3,7 @@ package org.nonos.mesh.state.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -46,6 +47,7 @@ class ReconciliationTest {
     }
 
     @Test
+    @Tag("slow")
     void whereTooMuchDiffersForOneSketchItsPartsAreCompared() {
         give(0, 6_000, one, other);
         give(6_000, 16_000, one);

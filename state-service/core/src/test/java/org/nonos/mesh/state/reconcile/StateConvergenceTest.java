@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +63,7 @@ class StateConvergenceTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {8, 9})
+    @Tag("slow")
     void aNodeThatWasAwayCatchesUpFromOneNeighbour(long seed) {
         SimulatedMesh mesh = new SimulatedMesh(seed, 2);
         Node there = mesh.nodes.get(0);

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -48,6 +49,7 @@ import org.nonos.mesh.state.service.TwoNodes;
 
 /** Four real state layers in one JVM; three of them hold a ceremony, over their capsules. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class CeremonyServiceTest {
 
     private static final TinyCircuit CIRCUIT = new TinyCircuit(5);

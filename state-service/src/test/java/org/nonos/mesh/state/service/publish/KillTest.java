@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
@@ -20,6 +21,7 @@ import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.service.storage.ShardSource;
 
 /** kill -9 while capsules are being published: whatever was acknowledged is there, whole, with its receipt. */
+@Tag("slow")
 class KillTest {
 
     private static final int KILLS = 6;

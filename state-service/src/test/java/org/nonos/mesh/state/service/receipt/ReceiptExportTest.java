@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
@@ -34,6 +35,7 @@ import org.nonos.mesh.state.receipt.ProofRings;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 
 /** Real proofs, verified by those who never knew their ring. */
+@Tag("slow")
 class ReceiptExportTest {
     private static final long CYCLE = 1_000;
     private static final int THIRTY_DAYS = 43_200;

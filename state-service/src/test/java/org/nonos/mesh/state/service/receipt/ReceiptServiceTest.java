@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.groth16.Groth16Properties;
@@ -113,6 +114,7 @@ class ReceiptServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void twoThingsInOneSlotOfAMembersKeyMakeARecordThatNamesTheNodeToo() {
         MemberProofs members = MemberProofs.of(new Groth16Properties(true, 2, 1));
         ConstraintSystem circuit = members.circuit().orElseThrow().system();

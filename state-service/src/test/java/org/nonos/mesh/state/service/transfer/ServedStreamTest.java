@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.local.shared.Empty;
@@ -67,6 +68,7 @@ class ServedStreamTest {
     }
 
     @Test
+    @Tag("slow")
     void anIdleStreamIsClosed() {
         Far far = new Far();
         node.stateAsync().serveStream(far);

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 
 /** The small version of {@code scenarios/false-identities.txt}: 26 honest nodes, and an attacker with two networks. */
+@Tag("slow")
 class FalseIdentitiesTest {
     private static final long SEED = 38;
 

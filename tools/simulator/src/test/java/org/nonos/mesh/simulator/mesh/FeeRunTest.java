@@ -2,8 +2,10 @@ package org.nonos.mesh.simulator.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FeeRunTest {
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
@@ -31,6 +32,7 @@ import org.nonos.mesh.simulation.VirtualTime;
  * Whole nodes on links of 5 to 85 ms. A visitor names every node in turn as the rendezvous point, and times the host's part: a
  * circuit to the point, a stream on it, and one answer.
  */
+@Tag("slow")
 class HiddenHostTest {
 
     private static final long SEED = 34;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.topology.RadiusRule;
@@ -12,6 +13,7 @@ import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.simulator.mesh.Attempts.Outcome;
 
 /** Hidden services among whole nodes that die, on lines that are slow or silent. */
+@Tag("slow")
 class OpenMeshTest {
 
     private static final long SEED = 38;

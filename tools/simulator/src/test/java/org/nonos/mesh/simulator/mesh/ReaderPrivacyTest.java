@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class ReaderPrivacyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {6, 26})
+    @Tag("slow")
     void aReaderLooksLikeAnyOtherNodeAndStillAvoidsTheLiarAfterARestart(int nodes) {
         inMesh(nodes, PlantedFault.NONE, capsule -> {
             assertThat(read(capsule, true).progress().refusedShards()).isPositive();

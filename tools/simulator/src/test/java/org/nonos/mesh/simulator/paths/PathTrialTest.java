@@ -8,12 +8,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** The routing layer's own choice of paths, held against arithmetic. */
+@Tag("slow")
 class PathTrialTest {
 
     /** Of a true null hypothesis, one run in 90,000 lies further out. */

@@ -15,6 +15,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,7 @@ class IdentityCustodyTest {
     }
 
     @Test
+    @Tag("slow")
     void aWrongPassphraseIsOneSentence() throws Exception {
         NodeId first = open(passphrase("right horse\n"));
         assertThat(open(passphrase("right horse"))).isEqualTo(first);
@@ -92,6 +94,7 @@ class IdentityCustodyTest {
     }
 
     @Test
+    @Tag("slow")
     void aPassphraseThatIsNamedLaterReplacesTheGeneratedOne() throws Exception {
         NodeId node = open(null);
         Path own = temp.resolve("gateway/passphrase");
@@ -168,6 +171,7 @@ class IdentityCustodyTest {
     }
 
     @Test
+    @Tag("slow")
     void aPassphraseOpensInWhateverEncodingAnEditorSavesIt() throws Exception {
         NodeId node = open(passphrase("Schöner langer Satz 7\n"));
         for (String text : List.of("\ufeffSchöner langer Satz 7", "Schöner langer Satz 7\r\n")) {
@@ -181,6 +185,7 @@ class IdentityCustodyTest {
 
     /** Bytes that are not UTF-8 all counted as the same letter when such a key was made. */
     @Test
+    @Tag("slow")
     void aKeyMadeWithACodePageOpensAndFromThenOnWithThatFileAlone() throws Exception {
         NodeId node = sealedBefore(CYRILLIC.getBytes(WINDOWS_1251));
 
@@ -193,6 +198,7 @@ class IdentityCustodyTest {
     }
 
     @Test
+    @Tag("slow")
     void aKeyMadeWithACodePageOpensWithTheSameTextInUtf8AndThenNoMoreWithTheCodePage() throws Exception {
         NodeId node = sealedBefore(CYRILLIC.getBytes(WINDOWS_1251));
         open(saved(CYRILLIC, WINDOWS_1251));
@@ -204,6 +210,7 @@ class IdentityCustodyTest {
     }
 
     @Test
+    @Tag("slow")
     void aKeyMadeWithAByteOrderMarkOrUtf16OpensWithThatFileAndThenWithItsText() throws Exception {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             String text = "\ufeffSchöner langer Satz 7\r\n";

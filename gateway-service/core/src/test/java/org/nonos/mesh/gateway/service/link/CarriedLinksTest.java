@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.CarrierBudget;
@@ -38,6 +39,7 @@ import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
 
 /** Links through a SOCKS5 proxy of the test's own, which stands for a daemon. */
+@Tag("slow")
 class CarriedLinksTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -117,6 +118,7 @@ class LinksTest {
     }
 
     @Test
+    @Tag("slow")
     void aStormOfDialsFromBothSidesLeavesOneLinkThatBothAgreeOn() {
         for (int round = 0; round < 5; round++) {
             try (TestNode a = new TestNode(1);
@@ -228,6 +230,7 @@ class LinksTest {
     }
 
     @Test
+    @Tag("slow")
     void cellsArriveInOrderAndAReceiverThatDoesNotTakeThemStopsTheSender() {
         try (TestNode a = new TestNode(1);
                 TestNode b = new TestNode(2)) {

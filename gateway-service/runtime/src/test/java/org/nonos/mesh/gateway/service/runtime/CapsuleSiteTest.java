@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.gateway.service.site.Site;
@@ -63,6 +64,7 @@ class CapsuleSiteTest {
     }
 
     @Test
+    @Tag("slow")
     void whatIsWrongIsNamed() throws IOException {
         byte[] two = zip(Map.of("index.html", "1", "indey.html", "2"));
         Map.of(
