@@ -113,6 +113,11 @@
     <!-- Unit tests are compiled as a node is: C2 alone uses the CPU's AES and SHA instructions, and these options keep it cheap. -->
     <mesh.node.jit>-XX:+UnlockDiagnosticVMOptions "@${maven.multiModuleProjectDirectory}/docker/compiler-options"</mesh.node.jit>
     <mesh.test.jit>${mesh.node.jit}</mesh.test.jit>
+    <!-- Maven on an older JDK starts javac twice for each module. The first, in libs/protocol, records an AOT cache for the others. -->
+    <mesh.javac.cache-file>${maven.multiModuleProjectDirectory}/libs/protocol/target/javac.aot</mesh.javac.cache-file>
+    <mesh.javac.record-cache>-J-XX:AOTCacheOutput=${mesh.javac.cache-file}</mesh.javac.record-cache>
+    <mesh.javac.use-cache>-J-XX:AOTCache=${mesh.javac.cache-file}</mesh.javac.use-cache>
+    <mesh.javac.cache>${mesh.javac.use-cache}</mesh.javac.cache>
     <mesh.test-jar.phase>package</mesh.test-jar.phase>
     <!-- Looked for in the toolchain. -->
     <mesh.java>java</mesh.java>
@@ -520,6 +525,9 @@
             <!-- A compiler that is started for one module ends before optimising it would pay. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms256m</arg>
+            <arg>-J-Xlog:disable</arg>
+            <arg>${mesh.javac.cache}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -537,6 +545,9 @@
                 <arg>-Xlint:all,-path,-processing,-serial,-classfile,-requires-automatic</arg>
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms256m</arg>
+                <arg>-J-Xlog:disable</arg>
+                <arg>${mesh.javac.use-cache}</arg>
                 <arg>-Werror</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
@@ -788,6 +799,11 @@
     <profile>
       <!-- Error Prone and NullAway, as CI runs them. They see only what is compiled, so begin with "clean". -->
       <id>lint</id>
+      <properties>
+        <!-- No AOT cache fits a compiler whose packages are opened. -->
+        <mesh.javac.record-cache>-J-XX:AOTMode=auto</mesh.javac.record-cache>
+        <mesh.javac.use-cache>-J-XX:AOTMode=auto</mesh.javac.use-cache>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -58,6 +58,9 @@
         <configuration>
           <compilerArgs combine.self="override">
             <arg>-Xlint:none</arg>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms256m</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.self="override"/>
         </configuration>

@@ -12,6 +12,10 @@
   <artifactId>mesh-protocol</artifactId>
   <name>Mesh protocol</name>
 
+  <properties>
+    <mesh.javac.cache>${mesh.javac.record-cache}</mesh.javac.cache>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bouncycastle</groupId>
