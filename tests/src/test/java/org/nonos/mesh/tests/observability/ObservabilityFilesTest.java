@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.tests.observability.Observability.Query;
@@ -30,6 +31,7 @@ class ObservabilityFilesTest {
     Path folder;
 
     @Test
+    @Tag("slow")
     void prometheusAcceptsItsConfigurationAndTheAlerts() throws Exception {
         PrometheusTools.require("promtool");
 
@@ -41,6 +43,7 @@ class ObservabilityFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void everyQueryOfEveryDashboardParses() throws Exception {
         PrometheusTools.require("promtool");
         List<Query> queries = Observability.dashboardQueries("5m");
@@ -58,6 +61,7 @@ class ObservabilityFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void aQueryThatDoesNotParseWouldBeFound() throws Exception {
         PrometheusTools.require("promtool");
         Files.writeString(
@@ -70,6 +74,7 @@ class ObservabilityFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void alertsFireAndStaySilentAsTheirTestsSay() throws Exception {
         PrometheusTools.require("promtool");
         Path tests = Observability.PROMETHEUS.resolve("tests");

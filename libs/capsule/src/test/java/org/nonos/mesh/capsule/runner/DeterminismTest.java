@@ -23,6 +23,7 @@ import org.graalvm.polyglot.Value;
 import org.graalvm.polyglot.io.ByteSequence;
 import org.graalvm.polyglot.proxy.ProxyExecutable;
 import org.graalvm.polyglot.proxy.ProxyObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.nonos.mesh.protocol.wire.Hashes;
 import run.endive.wasm.Parser;
 
 /** A rewritten module gives one output, exit code, count of steps and memory: interpreted, as bytecode, on V8 and on GraalWasm. */
+@Tag("slow")
 class DeterminismTest {
     private static final List<String> SPECIAL =
             List.of("0", "-0", "-1.5", "inf", "-inf", "nan", "-nan", "nan:0x1", "-nan:0x200001");

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.capsule.Engine;
 import org.nonos.mesh.capsule.Invocation;
@@ -13,6 +14,7 @@ import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.TestModules;
 
 /** Which engine a run gets; without V8, unless a test says otherwise. */
+@Tag("slow")
 class PreparedModuleTest {
     /** Turns 100,000 times for each argument. */
     private static final String TURNS = """

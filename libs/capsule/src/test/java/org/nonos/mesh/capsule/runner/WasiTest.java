@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.capsule.Engine;
@@ -18,6 +19,7 @@ import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.TestModules;
 
 /** What programs get from WASI. */
+@Tag("slow")
 class WasiTest {
     private static final Path SOURCES = Path.of("src/test/resources");
 

@@ -3,6 +3,7 @@ package org.nonos.mesh.capsule.wasm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.capsule.RunProfile;
@@ -10,6 +11,7 @@ import org.nonos.mesh.capsule.TestModules;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 
+@Tag("slow")
 class ModuleRewriterTest {
     private static String verdict(byte[] module, RunProfile profile) {
         return ModuleRewriter.rewrite(module, 256, profile)
