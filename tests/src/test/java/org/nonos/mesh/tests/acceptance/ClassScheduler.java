@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.nonos.mesh.tests.acceptance.Uses.Resource;
 
 /**
- * Runs test classes side by side: one for each processor, and one at a time of those that {@link Uses use} the same resource.
+ * Runs test classes side by side: one more than there are processors, since all of them also wait, and
+ * one at a time of those that {@link Uses use} the same resource.
  * JUnit's own limit counts threads, while the load here is in child processes, and its resource locks have no order.
  *
  * <p>A class waits in an execution condition, so that its reported time does not include the wait.
@@ -23,7 +24,7 @@ public final class ClassScheduler implements ExecutionCondition {
 
     /** Each class may need 2 GB for its nodes, hence the upper bound. */
     private static final int MAX_CLASSES = Integer.getInteger(
-            "it.parallelism", Math.min(4, Runtime.getRuntime().availableProcessors()));
+            "it.parallelism", Math.min(4, Runtime.getRuntime().availableProcessors() + 1));
 
     private final Set<Class<?>> waiting =
             new TreeSet<>(Comparator.comparing(ClassScheduler::resource).thenComparing(Class::getName));
@@ -79,9 +80,9 @@ public final class ClassScheduler implements ExecutionCondition {
     private boolean canRun(Class<?> test) {
         Resource wanted = resource(test);
         boolean resourceFree = wanted == Resource.NOTHING || users(running, wanted) == 0;
-        boolean processorFree = running.size() - users(running, Resource.NAMESPACES) < MAX_CLASSES;
+        boolean processorFree = running.size() < MAX_CLASSES;
         boolean undisturbed = running.stream().noneMatch(other -> disturbs(test, other) || disturbs(other, test));
-        return resourceFree && undisturbed && (processorFree || wanted == Resource.NAMESPACES);
+        return resourceFree && undisturbed && processorFree;
     }
 
     private static boolean disturbs(Class<?> test, Class<?> other) {

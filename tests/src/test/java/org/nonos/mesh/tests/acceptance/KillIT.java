@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -85,7 +86,8 @@ class KillIT {
         Random random = new Random(SEED);
         for (int kill = 1; kill <= KILLS; kill++) {
             TestNode victim = mesh.node(1 + random.nextInt(NODES));
-            killAndRestartUnderLoad(victim, 300 + random.nextInt(1_200), kill == KILLS ? LAST_BACKLOG : BACKLOG);
+            killWhileAllPublish(victim, 300 + random.nextInt(1_200));
+            restartUnderLoad(victim, kill == KILLS ? LAST_BACKLOG : BACKLOG);
         }
         System.out.println(acknowledged.size() + " publications acknowledged");
         assertThat(acknowledged).hasSizeGreaterThan((KILLS - 1) * BACKLOG + LAST_BACKLOG);
@@ -177,45 +179,47 @@ class KillIT {
         return true;
     }
 
-    private void killAndRestartUnderLoad(TestNode victim, int afterMillis, int backlog) throws Exception {
-        List<TestNode> others =
-                mesh.nodes().stream().filter(node -> node != victim).toList();
-        await("a publication to lose").until(() -> publish(victim));
-        try (AutoCloseable _ = publishing(others, PUBLISH_PAUSE_MILLIS)) {
-            // Without a pause, so that the signal meets a publication under way.
-            try (AutoCloseable _ = publishing(List.of(victim), 0)) {
+    /** The victim publishes without a pause, so that the signal meets a publication under way. */
+    private void killWhileAllPublish(TestNode victim, int afterMillis) throws Exception {
+        await("a publication to lose").atMost(TestMesh.LIMIT).until(() -> publish(victim));
+        AtomicBoolean over = new AtomicBoolean();
+        List<Future<?>> publishers = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (TestNode node : mesh.nodes()) {
+                publishers.add(threads.submit(() -> {
+                    while (!over.get()) {
+                        publish(node);
+                        TimeUnit.MILLISECONDS.sleep(node == victim ? 0 : PUBLISH_PAUSE_MILLIS);
+                    }
+                    return null;
+                }));
+            }
+            try {
                 TimeUnit.MILLISECONDS.sleep(afterMillis);
                 victim.process().kill();
+            } finally {
+                over.set(true);
             }
-            int atKill = acknowledged.size();
-            await("a backlog of " + backlog).until(() -> acknowledged.size() >= atKill + backlog);
-            victim.start();
-            await("node " + victim.number() + " publishes as early as it can").until(() -> publish(victim));
-            victim.awaitReady();
+        }
+        for (Future<?> publisher : publishers) {
+            publisher.get();
         }
     }
 
-    /** These nodes publish until the result is closed. */
-    private AutoCloseable publishing(List<TestNode> nodes, long pauseMillis) {
-        AtomicBoolean over = new AtomicBoolean();
-        List<Future<?>> publishers = new ArrayList<>();
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        for (TestNode node : nodes) {
-            publishers.add(threads.submit(() -> {
-                while (!over.get()) {
-                    publish(node);
-                    TimeUnit.MILLISECONDS.sleep(pauseMillis);
-                }
-                return null;
-            }));
-        }
-        return () -> {
-            over.set(true);
-            threads.close();
-            for (Future<?> publisher : publishers) {
-                publisher.get();
-            }
-        };
+    private void restartUnderLoad(TestNode victim, int backlog) throws IOException {
+        int atKill = acknowledged.size();
+        othersPublishUntil("has missed " + backlog, victim, () -> acknowledged.size() >= atKill + backlog);
+        victim.start();
+        othersPublishUntil("publishes as early as it can", victim, () -> publish(victim));
+        othersPublishUntil("is back", victim, victim::isReady);
+    }
+
+    /** In turn, so that the load follows the machine's speed and cannot starve the node that starts. */
+    private void othersPublishUntil(String what, TestNode victim, Callable<Boolean> condition) {
+        await("node " + victim.number() + " " + what).atMost(TestMesh.LIMIT).until(() -> {
+            mesh.nodes().stream().filter(node -> node != victim).forEach(this::publish);
+            return condition.call();
+        });
     }
 
     /** Whether the node acknowledged it; otherwise it does not count. */

@@ -214,9 +214,9 @@ class OperatingIT {
 
     @Test
     void settingsAreCheckedWithoutAStartAndANewerFolderIsRefused() throws Exception {
-        first.mesh("config", "check").done();
+        first.process().launcher("config", "check").done();
         Files.writeString(folder.resolve("mesh.properties"), "mesh.gateway.link-port=70000");
-        assertThat(mesh(folder, "config", "check"))
+        assertThat(Typed.launcher(folder, "config", "check"))
                 .matches(it -> it.status() == 78 && it.err().contains("link-port"));
         DataFolder.open(folder.resolve("layer")).close();
         Files.writeString(folder.resolve("layer/format"), "4\n");

@@ -41,6 +41,7 @@ public final class ProcessNode extends TestNode {
 
     /** Runs {@code ./mesh WORDS} for this node in another process. */
     public Typed launcher(Object... words) throws IOException {
+        rememberSettings();
         return Typed.launcher(folder(), words);
     }
 

@@ -62,8 +62,9 @@ class SiteComparisonIT {
                         "Library Reference",
                         "library/os.html",
                         "os.environ",
-                        "search.html?q=qzxqzx",
-                        "did not match"));
+                        // One hit, whose summary is the last thing that the search fetches.
+                        "search.html?q=reptiles",
+                        "nothing to do with reptiles"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.nonos.mesh.tests.acceptance;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.run.FolderSettings;
 
 /** A node of a {@link TestMesh}. It keeps its folder and ports from one start to the next. */
 public abstract sealed class TestNode permits InProcessNode, ProcessNode {
@@ -41,9 +43,17 @@ public abstract sealed class TestNode permits InProcessNode, ProcessNode {
         return folder;
     }
 
-    /** Runs {@code mesh WORDS} for this node's folder in this JVM, whether the node runs or not. */
+    /** Runs {@code mesh WORDS} for this node's folder in this JVM. If the node is stopped, the command may start one. */
     public Typed mesh(Object... words) {
+        rememberSettings();
         return Typed.mesh(folder, words);
+    }
+
+    /** As {@code mesh up} does. A node that a command starts in this folder then stays on loopback and in this mesh. */
+    final synchronized void rememberSettings() {
+        if (Files.isDirectory(folder) && !FolderSettings.of(folder).arguments().equals(arguments())) {
+            FolderSettings.remember(folder, arguments());
+        }
     }
 
     /** The same with these bytes as standard input. */
@@ -64,10 +74,14 @@ public abstract sealed class TestNode permits InProcessNode, ProcessNode {
      * @param more settings for this start only
      */
     public void start(String... more) throws IOException {
-        // Of two arguments with one name, Spring would keep both values.
+        launch(arguments(more));
+    }
+
+    /** Of two arguments with one name, Spring would keep both values. */
+    private List<String> arguments(String... more) {
         Map<String, String> byName = new LinkedHashMap<>();
         Stream.concat(settings.stream(), Stream.of(more)).forEach(it -> byName.put(it.split("=")[0], it));
-        launch(List.copyOf(byName.values()));
+        return List.copyOf(byName.values());
     }
 
     public void awaitReady() {

@@ -16,7 +16,7 @@ public @interface Uses {
 
     /** In the order in which their users start: the longest chains first. */
     enum Resource {
-        /** Scripts with network namespaces. They mostly wait, so they do not count as using a processor. */
+        /** Scripts with network namespaces. */
         NAMESPACES,
         /** The container images. */
         IMAGES,
