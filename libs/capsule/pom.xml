@@ -63,6 +63,7 @@
             <configuration>
               <includes>
                 <include>**/TestModules.class</include>
+                <include>**/TestPackages.class</include>
               </includes>
             </configuration>
           </execution>
