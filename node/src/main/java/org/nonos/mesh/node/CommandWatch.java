@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 
 /** Stops a node that a command has started once no command uses it. The command line's {@code OnDemandNode} takes the other locks. */
 final class CommandWatch {
@@ -28,7 +29,7 @@ final class CommandWatch {
                     .execute(() -> Runtime.getRuntime().halt(1));
             System.exit(0);
         } catch (IOException | InterruptedException e) {
-            System.err.println("cannot lock " + lockFile + ": " + e.getMessage());
+            LoggerFactory.getLogger(CommandWatch.class).error("cannot lock {}: {}", lockFile, e.getMessage());
             System.exit(1);
         }
     }
