@@ -73,7 +73,7 @@ class RepositoryTest {
                 .isNotEmpty()
                 .allMatch(line -> line.endsWith(":-" + version + "}"));
         assertThat(lines("CHANGELOG.md"))
-                .filteredOn(line -> line.startsWith("## "))
+                .filteredOn(line -> line.startsWith("## ") && !line.equals("## [Unreleased]"))
                 .first()
                 .asString()
                 .startsWith("## [" + version + "]");
