@@ -143,6 +143,7 @@ class HostileInputTest {
     }
 
     @Test
+    @Tag("slow")
     void randomDatagramsAndFramesNeverThrow() {
         core.step(new DiscoveryInput.LinkUp(peer.nodeId(), "192.0.2.9:40511", false, List.of("x", ":", "[::]:1")), NOW);
         for (int i = 0; i < 20_000; i++) {
@@ -245,6 +246,7 @@ class HostileInputTest {
     }
 
     @Test
+    @Tag("slow")
     void oneIntroducerFillsOnlyItsShareOfTheTable() {
         core.step(new DiscoveryInput.LinkUp(peer.nodeId(), "192.0.2.9:40511", false, List.of()), NOW);
         long now = NOW;

@@ -94,6 +94,7 @@ class GossipCostTest {
     }
 
     @Test
+    @Tag("slow")
     void trustHearsOfEveryFirstDeliveryInFewObservations() {
         hour();
         hour();

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
+@Tag("slow")
 class GossipSpreadTest {
 
     private static final GossipLimits LIMITS = GossipLimits.defaults();
@@ -42,7 +43,6 @@ class GossipSpreadTest {
     }
 
     @Test
-    @Tag("slow")
     void largeItemsGoOutLazily() {
         GossipNetwork network = new GossipNetwork(31);
         network.add(100, LIMITS);
@@ -126,7 +126,6 @@ class GossipSpreadTest {
     }
 
     @Test
-    @Tag("slow")
     void receiptsStayQuickWhileBulkFloods() {
         Flood quiet = new Flood(0);
         Flood flooded = new Flood(10);

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.budget.WorkBudget;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
@@ -30,6 +31,7 @@ class VerificationFloodTest {
     private final Map<Bytes32, Long> published = new HashMap<>();
 
     @Test
+    @Tag("slow")
     void honestReceiptsStayPromptUnderATenfoldFloodOfFalseOnes() {
         long quiet = p99(0);
         long flooded = p99(10);

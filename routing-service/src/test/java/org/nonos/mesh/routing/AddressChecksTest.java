@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.discovery.Endpoint;
@@ -85,6 +86,7 @@ class AddressChecksTest {
     }
 
     @Test
+    @Tag("slow")
     void aNetworkHasOneShareOfTheMiddleHopsAndInventedAddressesHaveNone() {
         IntStream.range(50, 100).forEach(i -> node.tell(new RoutingInput.RollLineIn(answer(i, "12.0." + i + ".1:1"))));
         IntStream.range(100, 200).forEach(i -> node.line(i, "13." + i + ".0.1:1"));

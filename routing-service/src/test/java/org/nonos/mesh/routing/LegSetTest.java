@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
@@ -36,6 +37,7 @@ class LegSetTest {
     }
 
     @Test
+    @Tag("slow")
     void circuitsThatStandAlreadyBecomeLegsOnlyIfTheyShareNoRelay() {
         for (int seed = 1; seed <= 20; seed++) {
             MiniMesh mesh = new MiniMesh(9, seed);

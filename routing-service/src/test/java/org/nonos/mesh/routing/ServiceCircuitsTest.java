@@ -85,6 +85,7 @@ class ServiceCircuitsTest {
     }
 
     @Test
+    @Tag("slow")
     void aPointSeesTheHostAndItsGuardAsOftenAsAnyNode() {
         int point = guard() == 1 ? 2 : 1;
         List<NodeId> seen = Stream.generate(() -> join(point).get(2)).limit(150).toList();

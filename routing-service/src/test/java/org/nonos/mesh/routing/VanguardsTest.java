@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
@@ -58,6 +59,7 @@ class VanguardsTest {
     }
 
     @Test
+    @Tag("slow")
     void aThousandVisitsUseFourSecondHopsAndEveryThirdHop() {
         List<List<NodeId>> paths = paths("blog", 1_000);
         assertThat(hops(paths, 1)).hasSize(4);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ class PrivateTallyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4, 20})
+    @Tag("slow")
     void everyFrameStatementRingAndScoreIsTheSameWithAndWithoutIt(int size) {
         assertThat(effects(size, true))
                 .hasAtLeastOneElementOfType(TrustEffect.Send.class)

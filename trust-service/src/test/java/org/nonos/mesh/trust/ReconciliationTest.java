@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -75,6 +76,7 @@ class ReconciliationTest {
     }
 
     @Test
+    @Tag("slow")
     void aNewcomerLearnsALotWithoutAnyonesRateBeingExceeded() {
         SimulatedMesh mesh = new SimulatedMesh(2, 11, SETTINGS, TrustLimits.defaults());
         for (int issuer = 0; issuer < 7; issuer++) {

@@ -70,6 +70,7 @@ class RestoredFolderTest {
     }
 
     @Test
+    @Tag("slow")
     void whatOnlyAPeerKnowsThatComesLateContradictsNothingEither() {
         work(10 * MINUTE);
         List<Write> copy = restored.disk.rows();
@@ -86,6 +87,7 @@ class RestoredFolderTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeAloneGoesOnAndIsBelievedWhenItMeetsOthers() {
         work(10 * MINUTE);
         List<Write> copy = restored.disk.rows();

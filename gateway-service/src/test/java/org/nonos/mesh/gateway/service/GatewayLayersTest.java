@@ -31,6 +31,7 @@ import org.nonos.mesh.protocol.identity.SignatureDomain;
 import org.nonos.mesh.protocol.identity.Signatures;
 import org.nonos.mesh.protocol.layer.Layer;
 
+@Tag("slow")
 class GatewayLayersTest {
 
     @TempDir
@@ -151,7 +152,6 @@ class GatewayLayersTest {
     }
 
     @Test
-    @Tag("slow")
     void readyOnceEveryLayerHasAttachedAndStillSoWhenOneGoes() throws Exception {
         try (TestGateway gateway = new TestGateway(temp.resolve("a"), Map.of());
                 HttpClient http = HttpClient.newHttpClient()) {

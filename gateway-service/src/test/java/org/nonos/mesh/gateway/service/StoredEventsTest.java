@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.gateway.service.event.OperatorEventService;
 
 /** Whole gateways without gossip: what one sent earlier reaches the other over their link, and stays. */
+@Tag("slow")
 class StoredEventsTest {
     @TempDir
     Path temp;

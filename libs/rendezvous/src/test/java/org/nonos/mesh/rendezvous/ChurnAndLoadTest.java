@@ -99,6 +99,7 @@ class ChurnAndLoadTest {
     }
 
     @Test
+    @Tag("slow")
     void visitsSucceedWithAThirdOfTheNodesDead() {
         exposeAmong(30);
         mesh.nodes.subList(20, 30).forEach(node -> node.machine.kill());

@@ -120,6 +120,7 @@ class RendezvousMeshTest {
     }
 
     @Test
+    @Tag("slow")
     void everyOtherNodeBecomesARendezvousPointTheClientToo() {
         for (int i = 0; i < 60; i++) {
             if (i % 10 == 0) {

@@ -51,6 +51,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.catalogue.DenyList;
 import org.nonos.mesh.state.service.storage.ContentRecovery;
 
+@Tag("slow")
 public class StateServiceTest {
 
     @TempDir
@@ -139,7 +140,6 @@ public class StateServiceTest {
     }
 
     @Test
-    @Tag("slow")
     void aFullDenyListOutlivesARestartAndTakesNoMore() throws Exception {
         ByteString id =
                 publish(first, "denied", "", new byte[] {1}).getCapsule().getCapsuleId();
@@ -230,7 +230,6 @@ public class StateServiceTest {
     }
 
     @Test
-    @Tag("slow")
     void contentOutlivesTheRecordsByWhatPeersKnowAndByWhatLiesBesideIt() throws Exception {
         byte[] content = new byte[700_000];
         new Random(3).nextBytes(content);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,7 @@ class ClearingTest {
     }
 
     @Test
+    @Tag("slow")
     void norWhereTheKilledStaysAwayForHours() {
         assertThat(afterKills(-1, 6 * 3_600_000)).isEmpty();
     }
@@ -99,6 +101,7 @@ class ClearingTest {
     /** Random use, crashes and lost links among eight nodes. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("slow")
     void allBalancesAddUpToZeroAndRingsChangeNone(int seed) {
         FeeMesh mesh = new FeeMesh(8, seed, _ -> FeeSettings.DEFAULT);
         Random random = new Random(seed);

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ class WalletClientTest {
             CHECKING | 200 | {"paid":true}            | /w/check | Later
             CHECKING | 200 | <html>                   | /w/check | Later
             """)
+    @Tag("slow")
     void onlyAnAnswerAsAgreedIsFinal(Bill.State state, int status, String body, String path, String answer)
             throws Exception {
         List<String> calls = new CopyOnWriteArrayList<>();

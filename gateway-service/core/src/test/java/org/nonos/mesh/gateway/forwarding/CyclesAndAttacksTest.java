@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.forwarding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,6 +144,7 @@ class CyclesAndAttacksTest {
         "-900,1",
         "-86400,3"
     })
+    @Tag("slow")
     void aClockThatJumpsEndsNothingThatIsInUseAndNobodyIsBlamed(long seconds, String nodes) {
         mesh.padAllLinks();
         Bystander bystander = new Bystander(mesh, 1, 2, 3);
@@ -160,6 +162,7 @@ class CyclesAndAttacksTest {
     /** Two nodes' clocks differ by up to a cycle and more, and the end of one comes at any time after the link. */
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 137, -300, 20_000, -59_900, 60_000, -61_000, 119_800})
+    @Tag("slow")
     void aLinkCarriesHoweverShortlyBeforeTheEndOfACycleItBegan(long aheadMillis) {
         long cycle = TestPlanes.CYCLES.lengthMillis();
         for (long early = 0; early <= 1_500; early += 60) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -259,6 +260,7 @@ class FaresTest {
     /** Credit, purse and direction change at random while cells flow and keys change; the first run has real ones. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
+    @Tag("slow")
     void bothEndsAgreeOverAnySchedule(int seed) {
         mesh = seed == 1 ? new TestPlanes(4) : mesh;
         Random random = new Random(seed);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CongestionLimits;
@@ -15,6 +16,7 @@ class FlowAndMemoryTest {
     private final TestPlanes mesh = new TestPlanes(4);
 
     @Test
+    @Tag("slow")
     void manyCellsCrossInOrderAndTheWindowGrows() {
         mesh.build(1, 1, 2, 3);
         mesh.openStream(5, 1);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ class AirtimeTest {
     /** A node that starts again and again never rests between two frames, so only the saved budget holds it back. */
     @ParameterizedTest
     @CsvSource({"EU868, 9, 0", "EU868, 9, 3000", "EU865, 12, 0", "EU865, 12, 20000"})
+    @Tag("slow")
     void noHourExceedsTheLawOverRestartsAndJumpsOfTheClock(Region region, int spreadingFactor, long restartMillis) {
         RNode modem = new RNode(region, spreadingFactor, 14);
         Transmitter transmitter = transmitter(modem, region, new byte[0], 0);

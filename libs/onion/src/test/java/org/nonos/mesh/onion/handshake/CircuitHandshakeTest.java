@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.cell.ControlBody;
 import org.nonos.mesh.onion.cell.RelayMessage;
@@ -67,6 +68,7 @@ class CircuitHandshakeTest {
     }
 
     @Test
+    @Tag("slow")
     void everyChangedByteOfARequestIsRefused() {
         byte[] request =
                 ok(origin.begin(relay, keys.publicKey(), filled(5), REALM)).request();

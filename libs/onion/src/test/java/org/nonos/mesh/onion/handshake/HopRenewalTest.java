@@ -8,6 +8,7 @@ import static org.nonos.mesh.onion.handshake.Handshakes.seeded;
 
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.cell.RelayMessage;
 import org.nonos.mesh.onion.relay.RelayCryptography;
@@ -48,6 +49,7 @@ class HopRenewalTest {
     }
 
     @Test
+    @Tag("slow")
     void everyChangedByteOfEitherMessageIsRefused() {
         var pending = origin.begin(SECRET, CYCLE);
         byte[] reply =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.onion.cell.CellCommand;
@@ -36,6 +37,7 @@ class TaggingTest {
     }
 
     @Test
+    @Tag("slow")
     void tenThousandMarkedCellsAreNoiseAtTheThirdHopAndEveryCircuitDies() {
         assertThat(Mark.values().length * CELLS_OF_A_KIND).isGreaterThanOrEqualTo(10_000);
         Arrays.stream(Mark.values()).parallel().forEach(TaggingTest::isNoise);

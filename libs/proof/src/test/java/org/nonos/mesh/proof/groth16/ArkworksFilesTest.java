@@ -148,6 +148,7 @@ class ArkworksFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void whatIsCutOrLongerIsRefused() {
         for (byte[] key : List.of(ArkworksFiles.write(KEY), uncompressed(KEY))) {
             cutAndPadded(key)

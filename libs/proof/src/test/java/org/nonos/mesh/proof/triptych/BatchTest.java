@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Claim;
 import org.nonos.mesh.proof.ProofVerdict;
@@ -34,6 +35,7 @@ class BatchTest {
     }
 
     @Test
+    @Tag("slow")
     void falseClaimsAreNamedWhereverTheyAre() {
         for (int falseClaims : new int[] {1, 2, 5, 48}) {
             List<Claim> claims = new ArrayList<>(honest);

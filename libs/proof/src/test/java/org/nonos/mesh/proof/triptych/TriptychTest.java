@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.proof.Attestation;
 import org.nonos.mesh.proof.Claim;
@@ -41,6 +42,7 @@ class TriptychTest {
     private final Claim claim = operators.claim(ring, key(4), 3, attestation(1), STUCK);
 
     @Test
+    @Tag("slow")
     void everyKeyOfEveryKindOfRingCanProve() {
         for (int size : new int[] {2, 3, 16}) {
             Ring each = operators.ring(size);
@@ -57,6 +59,7 @@ class TriptychTest {
     }
 
     @Test
+    @Tag("slow")
     void sizesFollowTheFormula() {
         int[][] keysAndDigits = {{2, 2}, {16, 2}, {17, 3}, {64, 3}, {65, 4}, {256, 4}, {1_024, 5}};
         for (int[] expected : keysAndDigits) {

@@ -105,6 +105,7 @@ class SettingsFileTest {
 
     /** Whatever java.util.Properties writes means what it meant to release 0.1.0. */
     @Test
+    @Tag("slow")
     void writtenByJavaEveryValueComesBack() throws IOException {
         long seed = 20261219;
         Random random = new Random(seed);

@@ -208,6 +208,7 @@ class SettingsOfANodeTest {
             strings = {
                 "a, b", "a#b", "a;b", "a[1]", "50% neu", "Büro", "a*b", "what?", "file:x", "a #b", "${x}", "%20", "~"
             })
+    @Tag("slow")
     void aDataFolderMayHaveAnyName(String name) throws IOException {
         Path folder = home.resolve(name);
         MeshProperties read = start(folder, "mesh.realm=orchard".getBytes(StandardCharsets.UTF_8), Map.of());
@@ -271,6 +272,7 @@ class SettingsOfANodeTest {
     }
 
     @Test
+    @Tag("slow")
     void anOldNodeKeepsItsQuotesUntilItsOperatorRemovesThem() throws IOException {
         makeIdentity();
         assertThat(start("mesh.realm=“home”").realm()).isEqualTo("“home”");

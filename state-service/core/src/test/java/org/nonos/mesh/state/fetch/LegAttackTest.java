@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -127,6 +128,7 @@ class LegAttackTest {
 
     @ParameterizedTest
     @EnumSource(Lie.class)
+    @Tag("slow")
     void aLyingLegIsNamedAndReplacedWhileTheTransferGoesOn(Lie lie) {
         holder.liar = lie.liar();
         asking.step(fetch(3, Profile.FRUGAL));

@@ -32,6 +32,7 @@ class ReconciliationTest {
     }
 
     @Test
+    @Tag("slow")
     void scatteredDifferencesAreFoundBySketchesInTwoRoundTrips() {
         give(0, 10_000, one, other);
         give(10_000, 10_500, one);

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class SketchTest {
         "1000, 12, 1.33, 1.45",
         "10000, 3, 1.33, 1.38"
     })
+    @Tag("slow")
     void cellsForEachDifferenceAreAsPublished(int differences, int runs, double least, double most) {
         Random random = new Random(differences);
         long cells = 0;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.proof.RealmTag;
@@ -88,6 +89,7 @@ class CeremonyStoreTest {
     }
 
     @Test
+    @Tag("slow")
     void badVerdictsPushOutOnlyBadOnes() {
         KeptVerdicts verdicts = CeremonyStore.open(folder).verdicts(CEREMONY);
         verdicts.keep(CEREMONY, true);

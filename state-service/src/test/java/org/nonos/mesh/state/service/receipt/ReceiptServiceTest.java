@@ -38,6 +38,7 @@ import org.nonos.mesh.state.receipt.ReceiptChecker.DoubleSignal;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 
 /** Receipts with real proofs: with a ring and without, and what a key that uses one slot twice leads to. */
+@Tag("slow")
 class ReceiptServiceTest {
 
     private static final long CYCLE = 1_000;
@@ -114,7 +115,6 @@ class ReceiptServiceTest {
     }
 
     @Test
-    @Tag("slow")
     void twoThingsInOneSlotOfAMembersKeyMakeARecordThatNamesTheNodeToo() {
         MemberProofs members = MemberProofs.of(new Groth16Properties(true, 2, 1));
         ConstraintSystem circuit = members.circuit().orElseThrow().system();

@@ -25,6 +25,7 @@ import org.nonos.mesh.state.service.TwoNodes;
 import org.nonos.mesh.state.tree.Prefix;
 
 /** Far nodes that send nonsense, too much, or nothing. */
+@Tag("slow")
 class ServedStreamTest {
 
     @TempDir
@@ -68,7 +69,6 @@ class ServedStreamTest {
     }
 
     @Test
-    @Tag("slow")
     void anIdleStreamIsClosed() {
         Far far = new Far();
         node.stateAsync().serveStream(far);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ class PaidDownloadTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0.7, 0.9", "1, 0.22, 0.35"})
+    @Tag("slow")
     void onANarrowLinkAFareBuysThreeQuartersAndFreeTrafficKeepsOne(int fare, double minFreeShare, double maxFreeShare) {
         inMesh(() -> {
             holder.links().get(neighbour.id()).cap(CAP_BYTES_PER_SECOND);

@@ -27,6 +27,7 @@ import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferState;
 
 /** Whole nodes: one reads a capsule without listing it, meets a lying holder, and is compared with those that read nothing. */
+@Tag("slow")
 class ReaderPrivacyTest {
 
     private static final long SEED = 34;
@@ -41,7 +42,6 @@ class ReaderPrivacyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {6, 26})
-    @Tag("slow")
     void aReaderLooksLikeAnyOtherNodeAndStillAvoidsTheLiarAfterARestart(int nodes) {
         inMesh(nodes, PlantedFault.NONE, capsule -> {
             assertThat(read(capsule, true).progress().refusedShards()).isPositive();

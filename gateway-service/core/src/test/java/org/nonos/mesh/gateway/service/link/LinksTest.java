@@ -142,6 +142,7 @@ class LinksTest {
     }
 
     @Test
+    @Tag("slow")
     void aDialIsUnderWayUntilItsLinkCanBeFoundSoThatNoSecondOneBegins() {
         try (TestNode a = new TestNode(1);
                 TestNode b = new TestNode(2)) {

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nonos.mesh.gateway.service.link.NativeSockets;
@@ -106,6 +107,7 @@ class TcpBridgeTest {
     }
 
     @Test
+    @Tag("slow")
     void aProgramThatReadsNothingHoldsTheOtherBackAndLosesNothing() throws Exception {
         byte[] there = random(3);
         AtomicLong most = new AtomicLong();
@@ -134,6 +136,7 @@ class TcpBridgeTest {
     }
 
     @Test
+    @Tag("slow")
     void aProgramThatHasEndedItsHalfAndReadsSlowlyGetsAllOfTheOther() throws Exception {
         byte[] back = random(5);
         left.shutdownOutput();

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -218,6 +219,7 @@ class StaticFilesTest implements Site {
                 "If-Range: " + MODIFIED + "|206",
                 "If-Range: " + EARLIER + "|200"
             })
+    @Tag("slow")
     void preconditionsFollowRfc9110(String headers, int status) {
         String tag = header(get("/digits"), "ETag");
         assertThat(get("/digits", (headers.replace("TAG", tag) + ";Range: bytes=0-0").split(";", -1))
