@@ -948,6 +948,10 @@
                 <goals>
                   <goal>makeAggregateBom</goal>
                 </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <outputName>bom</outputName>
+                </configuration>
               </execution>
             </executions>
           </plugin>
