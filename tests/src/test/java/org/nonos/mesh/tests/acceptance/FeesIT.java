@@ -188,7 +188,7 @@ class FeesIT {
         first.awaitPaidOnce();
 
         Settlement second = new Settlement();
-        payersWallet.atNext("/pay", _ -> payersWallet.answers("/pay", first.id).getFirst());
+        payersWallet.payWith(second.id, payersWallet.answers("/pay", first.id).getLast());
         second.pay();
         awaitBill(payee, second.id, "refused");
         assertThat(payeesWallet.answers("/check", second.id)).containsOnly("{\"paid\":\"no\"}");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Stands between a node and its wallet program: remembers the answers, and lets a test step in before the node has one. */
 final class WalletTap implements AutoCloseable {
@@ -29,6 +30,7 @@ final class WalletTap implements AutoCloseable {
     private final HttpServer server;
     private final List<Call> calls = new CopyOnWriteArrayList<>();
     private final Map<String, Step> steps = new ConcurrentHashMap<>();
+    private final Map<String, String> falsePayments = new ConcurrentHashMap<>();
 
     WalletTap(EcashProgram wallet) throws IOException {
         this.wallet = wallet;
@@ -49,6 +51,11 @@ final class WalletTap implements AutoCloseable {
         steps.put(path, step);
     }
 
+    /** At every call about this bill: a node asks again after a call has failed, and must not get the true proof then. */
+    void payWith(String bill, String answer) {
+        falsePayments.put(bill, answer);
+    }
+
     /** What the wallet has answered to the calls about one bill. */
     List<String> answers(String path, String bill) {
         return calls.stream()
@@ -63,7 +70,9 @@ final class WalletTap implements AutoCloseable {
             String asked = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             HttpResponse<String> answer = wallet.send(path, asked);
             Step step = steps.remove(path);
-            byte[] body = (step == null ? answer.body() : step.answer(answer.body())).getBytes(UTF_8);
+            String bill = JsonMapper.shared().readTree(asked).required("bill").asString();
+            String given = path.equals("/pay") ? falsePayments.getOrDefault(bill, answer.body()) : answer.body();
+            byte[] body = (step == null ? given : step.answer(given)).getBytes(UTF_8);
             calls.add(new Call(path, asked, answer.body()));
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(answer.statusCode(), body.length);
