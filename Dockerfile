@@ -14,8 +14,9 @@ RUN docker/build-layers
 FROM eclipse-temurin:25-jre AS base
 RUN groupadd --gid 10001 mesh \
  && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/nonos-mesh --shell /usr/sbin/nologin mesh \
- && install -d -m 0700 -o 10001 -g 10001 /var/lib/nonos-mesh /run/nonos-mesh /run/nonos-mesh-runtime
-COPY docker/check-mesh docker/*-options docker/healthcheck docker/runtime /opt/mesh/
+ && install -d -m 0700 -o 10001 -g 10001 /var/lib/nonos-mesh /run/nonos-mesh /run/nonos-mesh-runtime \
+ && ln -s /opt/mesh/mesh /usr/local/bin/mesh
+COPY docker/check-mesh docker/*-options docker/healthcheck docker/mesh docker/runtime /opt/mesh/
 WORKDIR /opt/mesh
 # What every service is started with, whatever JDK_JAVA_OPTIONS says.
 RUN cat access-options cache-options memory-options >java-options

@@ -2,7 +2,7 @@
 #
 #   docker-compose up -d                                      a node (compiles it on first use)
 #   docker-compose --profile observability up -d              with Prometheus and Grafana
-#   docker-compose exec gateway cat /var/lib/nonos-mesh/gateway/admin-token
+#   docker-compose exec gateway mesh status                   or another mesh command
 #
 # Reads under docker-compose 1.29 and Compose v2. What can be set from outside is named in docs/deploy.md.
 
@@ -95,7 +95,6 @@ services:
     environment:
       <<: *settings
       MESH_DISCOVERY_UNICASTTARGETS: ${MESH_UNICAST_TARGETS:-}
-      MESH_DISCOVERY_ADVERTISEDENDPOINTS: ${MESH_ADVERTISED:-}
     networks: [local]
     volumes:
       - discovery:/var/lib/nonos-mesh

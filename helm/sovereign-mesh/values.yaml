@@ -124,7 +124,8 @@ ingress:
 externalLinks:
   enabled: false
   type: LoadBalancer
-  # What each node tells others, in the order of the pods: the address:port that its service got.
+  # The public address of each node's service, in the order of the pods: 203.0.113.7, "[2001:db8::7]" or a host name,
+  # with :PORT unless that is 40511. The node advertises it, and writes it into its tickets.
   endpoints: []
   annotations: {}
 

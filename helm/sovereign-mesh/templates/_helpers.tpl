@@ -101,7 +101,7 @@ state: 8645
 {{- /* All pods have one template, so each gets every endpoint, and the node picks that of its pod's name. */ -}}
 {{- range $ordinal, $endpoint := .root.Values.externalLinks.endpoints -}}
 {{- $_ := set $settings (printf "EXTERNAL_%s_%d" $name $ordinal | upper | replace "-" "_") (printf "%s," $endpoint) -}}
-{{- $_ := set $settings "MESH_GATEWAY_ADVERTISEDENDPOINTS" "${EXTERNAL_$(POD_NAME):}$(POD_IP)" -}}
+{{- $_ := set $settings "MESH_GATEWAY_ADVERTISEDENDPOINTS" "${EXTERNAL_$(POD_NAME):}$(POD_IP):40511" -}}
 {{- end -}}
 {{- end -}}
 {{- if and (eq .service "gateway") .root.Values.identity.passphrase.existingSecret -}}

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.run.FreePorts;
 import org.testcontainers.DockerClientFactory;
@@ -20,9 +21,13 @@ import org.testcontainers.containers.DockerComposeContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.containers.wait.strategy.WaitStrategy;
 import org.testcontainers.lifecycle.Startable;
+import org.testcontainers.lifecycle.Startables;
 
 /** One node as docker-compose.yml describes it: six containers on networks of their own, plus one that nodes share. */
 final class NodeCluster implements AutoCloseable {
+
+    /** Resolves on the joint network. */
+    static final String HOST_NAME = "mirror.example";
 
     private static final Duration START_LIMIT = Duration.ofMinutes(8);
 
@@ -37,11 +42,11 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /**
-     * Describes a node; {@link #start} runs it.
+     * Describes a node; {@link #startAll} runs it.
      *
      * @param name of the compose project
      * @param jointNetwork name of an existing Docker network that the gateway also joins
-     * @param optsIn to Groth16, and to mirroring for strangers
+     * @param optsIn to Groth16, and to mirroring for strangers under {@link #HOST_NAME}
      */
     static NodeCluster of(String name, String realm, String jointNetwork, boolean optsIn) throws IOException {
         DockerHere.buildImages();
@@ -57,6 +62,8 @@ final class NodeCluster implements AutoCloseable {
                 String.valueOf(optsIn),
                 "MESH_MIRROR_QUOTA",
                 optsIn ? MirroredShare.QUOTA : "",
+                "MESH_ADVERTISED",
+                optsIn ? HOST_NAME : "",
                 "MESH_LINK_PORT",
                 String.valueOf(FreePorts.tcp()),
                 "MESH_BEACON_PORT",
@@ -92,10 +99,9 @@ final class NodeCluster implements AutoCloseable {
         return Wait.forHealthcheck().withStartupTimeout(START_LIMIT);
     }
 
-    /** Returns once all six services are healthy. */
-    NodeCluster start() {
-        compose.start();
-        return this;
+    /** Returns once all services of all nodes are healthy. */
+    static void startAll(NodeCluster... nodes) {
+        Startables.deepStart(Stream.of(nodes).map(node -> node.compose)).join();
     }
 
     /** The admin API, as an operator on the Docker host reaches it. */

@@ -39,13 +39,18 @@ import org.nonos.mesh.admin.peer.PeerJson;
 import org.nonos.mesh.admin.run.RunApi;
 import org.nonos.mesh.admin.run.RunJson;
 import org.nonos.mesh.admin.run.RunOptions;
+import org.nonos.mesh.admin.zone.MirrorApi;
+import org.nonos.mesh.admin.zone.MirrorJson;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoProgram;
+import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.tests.acceptance.TestMesh;
 import org.nonos.mesh.tests.acceptance.Uses;
 import org.nonos.mesh.tests.observability.Observability;
 import org.nonos.mesh.tests.observability.Observability.Query;
+import org.nonos.mesh.zone.Ticket;
 import org.testcontainers.DockerClientFactory;
+import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.Network;
 
 /**
@@ -58,7 +63,7 @@ import org.testcontainers.containers.Network;
 @Uses(Uses.Resource.IMAGES)
 class TwoClustersIT {
 
-    private static final Duration LIMIT = TestMesh.LIMIT;
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int CAPSULE_BYTES = 3 * 512 * 1024 + 17;
 
     private static Network joint;
@@ -82,11 +87,12 @@ class TwoClustersIT {
                 .withNetworkId(network)
                 .exec()
                 .getName();
-        blue = NodeCluster.of("blue" + run, "cluster-" + run, jointName, false).start();
+        blue = NodeCluster.of("blue" + run, "cluster-" + run, jointName, false);
+        green = NodeCluster.of("green" + run, "cluster-" + run, jointName, true);
+        NodeCluster.startAll(blue, green);
         if (ClusterPrometheus.isInstalled()) {
             prometheus = ClusterPrometheus.start(blue.localNetwork());
         }
-        green = NodeCluster.of("green" + run, "cluster-" + run, jointName, true).start();
         blueClient = blue.client();
         greenClient = green.client();
     }
@@ -210,7 +216,7 @@ class TwoClustersIT {
 
         blue.kill("gossip");
 
-        await().atMost(LIMIT).untilAsserted(() -> {
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             long begun = System.nanoTime();
             Map<String, String> now = layerStates(blueClient.send(NodeApi.status()));
             assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(1));
@@ -272,6 +278,30 @@ class TwoClustersIT {
     @Order(9)
     void whereOneVariableMadeAMirrorASharedFileIsStoredAndRead() throws IOException {
         MirroredShare.check(blueClient, greenClient);
+    }
+
+    @Test
+    @Order(10)
+    void theCommandInTheGatewaysContainerPrintsATicketThatWorks() throws Exception {
+        ExecResult invited = green.container("gateway").execInContainer("mesh", "mirror", "invite", "--quota", "5G");
+
+        assertThat(invited.getExitCode()).as(invited.getStderr()).isZero();
+        assertThat(invited.getStderr()).doesNotContain("JDK_JAVA_OPTIONS", "MESH_ADVERTISED");
+        String ticket = invited.getStdout().strip();
+        assertThat(Ticket.parse(ticket).asOptional().flatMap(Ticket::contact).map(Contact::addresses))
+                .contains(NodeCluster.HOST_NAME + ":40511");
+        MirrorJson mirror = blueClient.send(MirrorApi.use(ticket));
+        assertThat(mirror.reached()).isTrue();
+        assertThat(mirror.quotaBytes()).isEqualTo(5_000_000_000L);
+    }
+
+    @Test
+    @Order(11)
+    void aBackupOfOneContainerIsRefused() throws Exception {
+        ExecResult backup = green.container("gateway").execInContainer("mesh", "backup", "/tmp/node.zip");
+
+        assertThat(backup.getExitCode()).isEqualTo(64);
+        assertThat(backup.getStderr()).contains("copy the volumes");
     }
 
     private static List<String> findings(NodeClient client, String layer) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,5 +50,29 @@ class ChartMirrorTest {
                                 .map(EnvVar::getValue)
                                 .collect(Collectors.joining()))
                         .isEqualTo(container.getName().equals("gateway") ? quotaBytes : ""));
+    }
+
+    @Test
+    void aPublicAddressMayBeOfAnyKindAndNeedsNoPort() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("values.yaml"),
+                "externalLinks: {endpoints: [203.0.113.7, '[2001:db8::7]', 'mirror.example:443']}");
+        StatefulSet set = (StatefulSet) StrictKubernetes.parse(MeshChart.only(MeshChart.render(file), "StatefulSet"));
+        // Where "kubectl exec POD -- mesh" runs.
+        String container = set.getSpec()
+                .getTemplate()
+                .getMetadata()
+                .getAnnotations()
+                .get("kubectl.kubernetes.io/default-container");
+
+        assertThat(set.getSpec().getTemplate().getSpec().getContainers().stream()
+                        .filter(it -> it.getName().equals(container))
+                        .flatMap(it -> it.getEnv().stream())
+                        .map(it -> it.getName() + "=" + it.getValue()))
+                .contains(
+                        "EXTERNAL_BLUE_SOVEREIGN_MESH_0=203.0.113.7,",
+                        "EXTERNAL_BLUE_SOVEREIGN_MESH_1=[2001:db8::7],",
+                        "EXTERNAL_BLUE_SOVEREIGN_MESH_2=mirror.example:443,",
+                        "MESH_GATEWAY_ADVERTISEDENDPOINTS=${EXTERNAL_$(POD_NAME):}$(POD_IP):40511");
     }
 }

@@ -41,6 +41,7 @@ class ChartSchemaTest {
                     {service: {port: 70000}}                        | port
                     {service: {type: ExternalName}}                 | type
                     {discovery: {unicastTargets: ["no-port"]}}      | unicastTargets
+                    {externalLinks: {endpoints: ["http://a/"]}}     | endpoints
                     {podDisruptionBudget: {maxUnavailable: many}}   | maxUnavailable
                     {networkPolicy: {egressTo: [{cidr: anywhere}]}} | cidr
                     {serviceMonitor: {interval: 15}}                | interval
