@@ -39,7 +39,7 @@ public final class LayerCalls {
      */
     public static final Duration LONG = Duration.ofSeconds(60);
 
-    private static final Duration QUICK_CONNECT = Duration.ofSeconds(1);
+    private static final Duration QUICK_CONNECT = Duration.ofMillis(800);
 
     private final Function<Layer, Channel> channels;
     private final LayerReach.Timer timer;

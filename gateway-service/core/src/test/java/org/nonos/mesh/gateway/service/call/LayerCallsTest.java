@@ -106,9 +106,9 @@ class LayerCallsTest {
     }
 
     @Test
-    void aLayerOnASilentHostIsNamedAfterASecond() throws IOException {
+    void aLayerOnASilentHostIsNamedWithinASecond() throws IOException {
         CompletableFuture<LayerStatus> answer = ask(silentHost(), LayerCalls.QUICK);
-        time.passMillis(999);
+        time.passMillis(799);
         assertThat(answer).isNotDone();
         time.passMillis(1);
         assertThat(Status.fromThrowable(assertNamedAsDown(answer)).getCode())
