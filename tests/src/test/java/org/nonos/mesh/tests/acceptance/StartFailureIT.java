@@ -157,6 +157,8 @@ class StartFailureIT {
 
     private Process process(String... settings) throws IOException {
         List<String> command = new ArrayList<>(NodeProcess.command());
+        // In a shared folder, SQLite's loader logs an exception when another node's exit races with its clean-up.
+        command.add(1, "-Dorg.sqlite.tmpdir=" + home);
         command.addAll(List.of(
                 "--mesh.data-dir=" + data,
                 "--mesh.realm=start-" + UUID.randomUUID(),
