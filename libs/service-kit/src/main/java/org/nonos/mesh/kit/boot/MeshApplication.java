@@ -135,6 +135,8 @@ public final class MeshApplication {
         defaults.put("logging.level.org.springdoc", "error");
         // Its warnings would name the services that a browser visits.
         defaults.put("logging.level.reactor.netty.http.client", "off");
+        // It logs a stack trace when another node exits during its clean-up. A failure to load is thrown anyway.
+        defaults.put("logging.level.org.sqlite.SQLiteJDBCLoader", "off");
         defaults.put("logging.pattern.console", "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %msg%n");
         return defaults;
     }
