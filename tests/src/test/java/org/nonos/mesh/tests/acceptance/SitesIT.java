@@ -231,7 +231,7 @@ class SitesIT {
 
     @Test
     void programsReachZonesAndServicesByName() throws IOException {
-        assertThat(reader.curl("http://Alice.mesh./", "http://" + aliceLink.substring(5) + ".mesh/"))
+        assertThat(reader.curl("http://Alice.mesh./", "http://" + aliceLink.split("[:+]")[1] + ".mesh/"))
                 .isEqualTo("<title>Alice</title>".repeat(2));
         assertThat(reader.curl("-d", "posted", "http://app.alice.mesh/")).isEqualTo("<title>App</title>posted");
         assertThat(reader.curl("-i", "-d", "posted", reader.open("app.alice")))

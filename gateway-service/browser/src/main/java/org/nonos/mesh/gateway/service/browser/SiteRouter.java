@@ -22,8 +22,9 @@ record SiteRouter(SiteNames names, AliasTable aliases, ZoneSites zones, CapsuleS
     static final String LOCALHOST = ".localhost";
     static final String MESH = ".mesh";
 
-    private static final Pattern LINK =
-            Pattern.compile("(?is)/\\.mesh/(?:mesh:)?([a-z0-9.-]{1,240}?)(?:\\.mesh)?(?:/|(?=\\?)|$)(.*)");
+    /** A link's contacts are dropped: a web page has no say in whom the node asks. */
+    private static final Pattern LINK = Pattern.compile(
+            "(?is)/\\.mesh/(?:mesh:)?([a-z0-9.-]{1,240}?)(?:\\+[a-z2-7+]++)?(?:\\.mesh)?(?:/|(?=\\?)|$)(.*)");
 
     /** @param suffix of the request's host: {@link #LOCALHOST} or {@link #MESH} */
     void route(Exchange exchange, String suffix) throws IOException {
