@@ -88,13 +88,6 @@
 
   <build>
     <plugins>
-      <!-- No other module is left to build by now, so LayeringTest's long import runs beside the other classes. -->
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
       <!-- Tests named *IT start whole nodes, in their own JVM or from the jars that the package phase has made. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
