@@ -2,15 +2,11 @@ package org.nonos.mesh.gateway.zone.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.function.Function;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.FileSource;
@@ -23,39 +19,25 @@ import org.nonos.mesh.zone.ZoneEntry;
  * @param scanners makes one for a file of that name
  */
 public record TarSource(InputStream archive, Function<String, SecretScanner> scanners) implements FileSource {
-    private static final int RECORD_BYTES = TarConstants.DEFAULT_RCDSIZE;
+
     private static final int OWNER_EXECUTE = 0100;
 
     @Override
     public void writeTo(EntrySink sink) throws IOException {
-        TarArchiveInputStream tar = new TarArchiveInputStream(archive, UTF_8.name());
+        StrictTarReader tar = new StrictTarReader(archive);
         SecretScanner names = scanners.apply("");
-        long contentEnd = 0;
-        for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        for (TarArchiveEntry entry = tar.nextMember(); entry != null; entry = tar.nextMember()) {
             String path = entry.getName().replaceAll("^\\./|/\\z", "");
             if (!path.isEmpty() || !entry.isDirectory()) {
                 byte[] line = (path + "\n").getBytes(UTF_8);
                 names.update(line, 0, line.length);
                 add(path, entry, tar, sink);
             }
-            contentEnd = tar.getBytesRead();
         }
         refuseSecret(names);
-        // Without the closing records, an archive that was cut between two files would pass as complete.
-        if (tar.getBytesRead() < contentEnd + 2 * RECORD_BYTES) {
-            throw new EOFException();
-        }
-        archive.transferTo(OutputStream.nullOutputStream());
     }
 
     private void add(String path, TarArchiveEntry entry, InputStream tar, EntrySink sink) throws IOException {
-        byte type = entry.getLinkFlag();
-        if (!entry.isCheckSumOK()
-                || !(entry.isDirectory() || type == TarConstants.LF_NORMAL || type == TarConstants.LF_OLDNORM)) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.BAD_INPUT,
-                    "The archive holds something that is neither a file nor a folder; tar --dereference --hard-dereference copies links.");
-        }
         ZoneEntry.Kind file = (entry.getMode() & OWNER_EXECUTE) == 0 ? ZoneEntry.Kind.FILE : ZoneEntry.Kind.EXECUTABLE;
         SecretScanner scanner = scanners.apply(path);
         try {
@@ -65,7 +47,7 @@ public record TarSource(InputStream archive, Function<String, SecretScanner> sca
         } catch (IllegalArgumentException e) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_INPUT,
-                    "A path in the archive is not relative, has a backslash, is out of order or lacks its folder; use tar --sort=name -C FOLDER -c . to make it.");
+                    "A path in the archive is not relative, has a backslash, is out of order or lacks its folder; make it with GNU tar (gtar on macOS): tar --sort=name -C FOLDER -c .");
         }
         refuseSecret(scanner);
     }
