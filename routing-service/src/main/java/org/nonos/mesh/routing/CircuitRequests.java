@@ -81,6 +81,10 @@ final class CircuitRequests {
                 clocks.steadyMillis() + limits.acquireMillis(),
                 clocks.steadyMillis() + Math.min(PATIENCE_MILLIS, limits.hopMillis()));
         waiting.add(request);
+        if (purpose == CircuitPurpose.DIRECT) {
+            paths.toDial(path.destination())
+                    .ifPresent(node -> out.add(new RoutingEffect.Dial(node.id(), node.endpoints())));
+        }
         build(request, clocks, out);
     }
 

@@ -36,7 +36,10 @@ final class RelayEvidence {
     }
 
     void built(Path path, Clocks clocks) {
-        guards.completed(path.hops().getFirst(), path.destination(), clocks.wallMillis());
+        // A mirror must not move up among the guards by being used directly.
+        if (!path.isDirect()) {
+            guards.completed(path.hops().getFirst(), path.destination(), clocks.wallMillis());
+        }
     }
 
     /**
@@ -45,7 +48,7 @@ final class RelayEvidence {
      */
     void failed(Path path, NodeId hop, boolean ownDoing, Clocks clocks, Effects<RoutingEffect> out) {
         suspects.add(hop, clocks.steadyMillis());
-        if (ownDoing) {
+        if (ownDoing || path.isDirect()) {
             return;
         }
         NodeId first = path.hops().getFirst();
@@ -67,7 +70,7 @@ final class RelayEvidence {
                 out.add(new RoutingEffect.Observe(suspect, 0, 1, "blamed-by-user"));
             }
         });
-        if (release.outcome() == CircuitOutcome.SILENT) {
+        if (release.outcome() == CircuitOutcome.SILENT && !circuit.path.isDirect()) {
             silent(circuit, out);
         } else if (release.outcome() == CircuitOutcome.WORKED && !circuit.hasHeld) {
             circuit.hasHeld = true;
@@ -92,7 +95,7 @@ final class RelayEvidence {
     }
 
     void closed(OriginCircuit circuit, CircuitEnd end) {
-        if (!circuit.isIdle() && !end.isOwnDoing()) {
+        if (!circuit.isIdle() && !end.isOwnDoing() && !circuit.path.isDirect()) {
             guards.diedInUse(circuit.firstHop());
         }
     }

@@ -52,7 +52,10 @@ final class RoutingReport {
     RoutingFacts facts(boolean onionKeyReady, Clocks clocks) {
         long nowMillis = clocks.wallMillis();
         int nodesKnown = nodes.hops() + 1;
-        Optional<Path> weakest = pool.circuits().map(circuit -> circuit.path).max(Path.BY_ANONYMITY);
+        Optional<Path> weakest = pool.circuits()
+                .map(circuit -> circuit.path)
+                .filter(path -> !path.isDirect())
+                .max(Path.BY_ANONYMITY);
         boolean bypassed = nodesKnown > PathChooser.FEW_NODES && requests.wasBypassed(clocks.steadyMillis());
         return new RoutingFacts(
                 requests.isLineUp(),

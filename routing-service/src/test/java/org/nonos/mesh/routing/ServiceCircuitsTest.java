@@ -73,7 +73,9 @@ class ServiceCircuitsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "GENERAL")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"GENERAL", "DIRECT"})
     void everyNodeIsReachedOverAsManyHopsThisOneToo(CircuitPurpose purpose) {
         for (int point = 0; point < NODES; point++) {
             Path path = use(point, purpose).path();
@@ -234,6 +236,37 @@ class ServiceCircuitsTest {
     private boolean wasBegunAhead(LentCircuit circuit) {
         return mesh.effects(0, RoutingEffect.CreateOrigin.class).stream()
                 .noneMatch(create -> create.handle() == circuit.handle());
+    }
+
+    @Test
+    void aDirectCircuitHasOneHopServesNobodyElseAndPromotesNoGuard() {
+        int usual = guard();
+        mesh = new MiniMesh(NODES, SEED);
+        for (int mirror = 1; mirror < NODES; mirror++) {
+            if (mirror != usual) {
+                LentCircuit direct = use(mirror, CircuitPurpose.DIRECT);
+                assertThat(direct.path().hops()).containsExactly(id(mirror));
+                assertThat(mesh.destroyed()).contains(direct.handle());
+            }
+        }
+        assertThat(guard()).isEqualTo(usual);
+    }
+
+    @Test
+    void aDirectCircuitDialsTheAddressThatItsMirrorHasSigned() {
+        List<String> signed = List.of("127.0.0.1:5");
+        unlink((a, b) -> a == 0 && b == 5);
+        mesh.give(0, new RoutingInput.RecordSeen(id(5), mesh.keys.get(5).publicKey(), signed));
+        mesh.pass(20_000);
+
+        ask(5, CircuitPurpose.DIRECT);
+        assertThat(mesh.effects(0, RoutingEffect.Dial.class)).containsExactly(new RoutingEffect.Dial(id(5), signed));
+        assertThat(mesh.lentSets(0)).isEmpty();
+
+        mesh.give(0, new RoutingInput.LinkUp(id(5), signed.getFirst()));
+        mesh.pass(500);
+        assertThat(mesh.lentSets(0).getLast().legs().getFirst().path().hops()).containsExactly(id(5));
+        assertThat(mesh.facts(0).reduced()).isFalse();
     }
 
     @Test

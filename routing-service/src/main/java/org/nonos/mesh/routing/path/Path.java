@@ -19,6 +19,8 @@ public record Path(List<NodeId> hops, boolean reduced, String anonymity) {
     public static final int FULL_HOPS = 3;
     public static final int MAX_HOPS = 5;
 
+    private static final String DIRECT = "no anonymity: direct by choice";
+
     /** The one that hides most first. */
     public static final Comparator<Path> BY_ANONYMITY = Comparator.comparing(Path::reduced)
             .thenComparing(path -> path.hops().size(), Comparator.reverseOrder());
@@ -34,6 +36,15 @@ public record Path(List<NodeId> hops, boolean reduced, String anonymity) {
     private static boolean turnsBack(List<NodeId> hops) {
         return IntStream.range(1, hops.size())
                 .anyMatch(i -> hops.subList(Math.max(0, i - 2), i).contains(hops.get(i)));
+    }
+
+    /** The single hop that a user has chosen in the place of a full path. */
+    public static Path direct(NodeId destination) {
+        return new Path(List.of(destination), true, DIRECT);
+    }
+
+    public boolean isDirect() {
+        return anonymity.equals(DIRECT);
     }
 
     /** A full path, with more hops. */

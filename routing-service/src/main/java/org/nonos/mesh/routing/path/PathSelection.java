@@ -64,6 +64,11 @@ public final class PathSelection {
             Set<NodeId> failed,
             Collection<Path> present,
             Clocks clocks) {
+        if (purpose == CircuitPurpose.DIRECT) {
+            return nodes.find(request.destination())
+                    .filter(node -> node.linked() && node.hasOnionKey())
+                    .map(node -> Path.direct(node.id()));
+        }
         Set<NodeId> suspected = suspects.at(clocks.steadyMillis());
         // Among few relays, sparing the busy ones would leave just the slow.
         boolean fewAreFast = isSmallMesh() && nodes.all().stream().anyMatch(node -> chooser.isSlow(node.id()));
@@ -146,7 +151,12 @@ public final class PathSelection {
 
     /** The path is short, and a full one may soon be known. */
     public boolean isWorthWaiting(Path path, long nowMillis) {
-        return path.hops().size() < Path.FULL_HOPS && awaitsLinkStates(nowMillis);
+        return !path.isDirect() && path.hops().size() < Path.FULL_HOPS && awaitsLinkStates(nowMillis);
+    }
+
+    /** The node, if it has no link and can be dialled at the addresses that it has signed. */
+    public Optional<Relay> toDial(NodeId node) {
+        return nodes.find(node).filter(it -> !it.linked() && nodes.isDiallable(it));
     }
 
     public boolean isSelf(NodeId destination) {

@@ -85,6 +85,21 @@ public final class MirrorApi {
         return Call.delete("mirrors/{node}", node);
     }
 
+    /** Later shares and reads use this mirror without relays, so it sees the node. */
+    public static Call<NoContent> rememberDirect(String node) {
+        return Call.put(NoContent.class, "direct-mirrors/{node}", node);
+    }
+
+    /** Undoes {@link #rememberDirect}. */
+    public static Call<NoContent> forgetDirect(String node) {
+        return Call.delete("direct-mirrors/{node}", node);
+    }
+
+    /** The mirrors of {@link #rememberDirect}. */
+    public static PagedList<DirectMirrorJson> direct() {
+        return new PagedList<>(DirectMirrorJson.class, "direct-mirrors");
+    }
+
     /** Deletes and refuses zones and capsules; answers with their hashes. */
     public static Call<DenyListJson> deny(List<String> entries) {
         return Call.post(DenyListJson.class, "denied").json(new DenyListJson(new ArrayList<>(entries)));

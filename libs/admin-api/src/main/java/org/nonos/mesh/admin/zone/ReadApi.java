@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.zone;
 
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.Content;
 import org.nonos.mesh.admin.NoContent;
@@ -22,6 +23,16 @@ public final class ReadApi {
                 .json(new TargetJson(target))
                 .timeout(Call.LONG_TIMEOUT)
                 .repeatable();
+    }
+
+    /** @param direct true: from one mirror without relays, so it sees the node; false: over circuits; null: as remembered */
+    public static Call<ReadJson> open(String target, boolean stale, boolean whole, @Nullable Boolean direct) {
+        return open(target, stale, whole).query("direct", direct);
+    }
+
+    /** The way that the read's files take. */
+    public static Call<RouteJson> route(String readId) {
+        return Call.get(RouteJson.class, "reads/{id}/route", readId);
     }
 
     /** Dials the link's contacts, which learn the node's identity and address. Meant for a temporary node. */

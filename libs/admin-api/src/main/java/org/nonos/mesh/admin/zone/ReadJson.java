@@ -15,6 +15,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param entries files and folders in the archive
  * @param fetchedBytes from other nodes so far
  * @param failure why the last download broke off
+ * @param directMirror the mirror that is read without relays, and so sees this node
  */
 public record ReadJson(
         String readId,
@@ -30,7 +31,43 @@ public record ReadJson(
         long bytes,
         long fetchedBytes,
         Map<String, String> labels,
-        @Nullable String failure) {
+        @Nullable String failure,
+        @Nullable String directMirror) {
+
+    /** Over circuits. */
+    public ReadJson(
+            String readId,
+            String kind,
+            @Nullable String target,
+            String path,
+            @Nullable String zoneId,
+            @Nullable String version,
+            long expiresAtMillis,
+            boolean confirmed,
+            String contentId,
+            int entries,
+            long bytes,
+            long fetchedBytes,
+            Map<String, String> labels,
+            @Nullable String failure) {
+        this(
+                readId,
+                kind,
+                target,
+                path,
+                zoneId,
+                version,
+                expiresAtMillis,
+                confirmed,
+                contentId,
+                entries,
+                bytes,
+                fetchedBytes,
+                labels,
+                failure,
+                null);
+    }
+
     @Override
     public String toString() {
         return "ReadJson[" + kind + "]";

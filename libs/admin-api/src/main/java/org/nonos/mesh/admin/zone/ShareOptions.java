@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param fresh neither compress nor reuse stored content
  * @param background answer as soon as the version is on this node's disk, in the state {@code placing}
  * @param force even if the update removes all or nearly all of the zone
+ * @param direct true: to invited mirrors without relays, so they see the node; false: over circuits; null: as remembered
  */
 public record ShareOptions(
         @Nullable String name,
@@ -20,8 +21,21 @@ public record ShareOptions(
         boolean single,
         boolean fresh,
         boolean background,
-        boolean force) {
+        boolean force,
+        @Nullable Boolean direct) {
     public static final ShareOptions DEFAULT = new ShareOptions(null, null, null, false, false, false);
+
+    /** Direct only where that is remembered. */
+    public ShareOptions(
+            @Nullable String name,
+            @Nullable Long seconds,
+            @Nullable Integer copies,
+            boolean single,
+            boolean fresh,
+            boolean background,
+            boolean force) {
+        this(name, seconds, copies, single, fresh, background, force, null);
+    }
 
     /** Without force. */
     public ShareOptions(

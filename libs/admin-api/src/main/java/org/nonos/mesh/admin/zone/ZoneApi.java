@@ -29,6 +29,7 @@ public final class ZoneApi {
                 .query("fresh", options.fresh(), false)
                 .query("background", options.background(), false)
                 .query("force", options.force(), false)
+                .query("direct", options.direct())
                 .bytes(tar)
                 .timeout(UPLOAD_TIMEOUT);
     }
@@ -51,6 +52,11 @@ public final class ZoneApi {
     /** One of them. */
     public static Call<ZoneJson> show(String zone) {
         return Call.get(ZoneJson.class, "zones/{zone}", zone);
+    }
+
+    /** The way that the zone's latest upload takes. */
+    public static Call<RouteJson> route(String zone) {
+        return Call.get(RouteJson.class, "zones/{zone}/route", zone);
     }
 
     /** Like {@link #show}, but also takes a link or a petname. */

@@ -20,7 +20,9 @@ public enum CircuitPurpose {
     /** From either to a descriptor directory. */
     DIRECTORY("directory"),
     /** To a mirror of a zone. */
-    MIRROR("mirror");
+    MIRROR("mirror"),
+    /** One hop to a mirror, which sees the origin. Only by the choice of the origin's user. */
+    DIRECT("direct");
 
     private final String code;
 

@@ -22,6 +22,7 @@ import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.run.OwnNode;
 import org.nonos.mesh.ctl.run.TemporaryNode;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.ZoneLink;
 
@@ -44,6 +45,9 @@ public final class ReadSession implements AutoCloseable {
     private final boolean whole;
     private final DialConsent consent;
     private final SilenceNotice notice;
+    private final SlowNotice slow = new SlowNotice();
+    private @Nullable Boolean direct;
+    private String routeNote = "";
     private @Nullable TemporaryNode temporary;
     private @Nullable NodeClient client;
     private @Nullable OnDemandNode running;
@@ -58,6 +62,24 @@ public final class ReadSession implements AutoCloseable {
         this.whole = whole;
         this.consent = consent;
         this.notice = new SilenceNotice(!whole);
+    }
+
+    /** @param chosen whether to read without relays; null: as the node remembers for the mirror */
+    public void chooseDirect(@Nullable Boolean chosen) {
+        if (Boolean.TRUE.equals(chosen) && whole) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--direct stays out of the cache, which --whole needs; leave out one of the two");
+        }
+        if (Boolean.TRUE.equals(chosen) && target.capsuleId().isPresent()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--direct reads from a link's mirror, and a capsule has none; leave it out");
+        }
+        direct = chosen;
+    }
+
+    /** Has the bar of a download say why it is slow, and returns it. */
+    public ProgressBar watch(ProgressBar bar, ReadJson read) {
+        return slow.watch(bar, () -> client().send(ReadApi.route(read.readId())));
     }
 
     /** Uses the user's data folder if there is one, even if its node has to be started for that. */
@@ -193,7 +215,21 @@ public final class ReadSession implements AutoCloseable {
     }
 
     private Answer<ReadJson> lookUp(String text) {
-        return client().exchange(ReadApi.open(text, stale, whole));
+        Answer<ReadJson> answer = client().exchange(ReadApi.open(text, stale, whole, direct));
+        String mirror = answer.value().directMirror();
+        if (mirror != null) {
+            noteRoute("reading directly: the mirror " + PeerText.plain(mirror) + " sees who reads this");
+        } else if (Boolean.TRUE.equals(direct)) {
+            noteRoute("note: there is no mirror to read directly, so circuits are used");
+        }
+        return answer;
+    }
+
+    private void noteRoute(String note) {
+        if (!note.equals(routeNote)) {
+            routeNote = note;
+            System.err.println(note);
+        }
     }
 
     private Optional<ZoneLink> petname(Petname name) {

@@ -60,7 +60,7 @@ final class ZoneDownload {
         if (kept > 0 && idleAttempts == 0) {
             System.err.println("resuming after " + Sizes.bytes(kept) + " of " + Sizes.bytes(read.bytes()));
         }
-        try (ProgressBar bar = ProgressBar.logging(terminal, "getting")) {
+        try (ProgressBar bar = session.watch(ProgressBar.logging(terminal, "getting"), read)) {
             bar.expect(read.bytes() - kept);
             extraction.run(session.client(), done -> bar.accept(done - kept));
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.view;
 
 import java.io.PrintStream;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /** One line that fills: redrawn in place on a terminal, printed once at its end elsewhere. */
@@ -16,6 +17,7 @@ public final class ProgressBar implements LongConsumer, AutoCloseable {
     private volatile long expectedBytes = -1;
     private long lastDraw;
     private boolean logs;
+    private BiConsumer<Long, Long> observer = (_, _) -> {};
     private long lastLogNanos = System.nanoTime();
 
     public ProgressBar(PrintStream out, boolean terminal, String label) {
@@ -53,9 +55,15 @@ public final class ProgressBar implements LongConsumer, AutoCloseable {
         expectedBytes = bytes;
     }
 
+    /** @param next is told the bytes so far and those expected, at each {@link #accept} */
+    public void observe(BiConsumer<Long, Long> next) {
+        observer = next;
+    }
+
     /** Shows the bytes so far, and their rate. */
     @Override
     public void accept(long doneBytes) {
+        observer.accept(doneBytes, expectedBytes);
         if (isDue()) {
             long millis = (System.nanoTime() - begunNanos) / 1_000_000;
             String of = expectedBytes < 0 ? "" : " of " + Sizes.bytes(expectedBytes);

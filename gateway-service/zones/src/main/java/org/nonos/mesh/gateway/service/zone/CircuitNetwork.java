@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,12 +17,14 @@ import org.nonos.mesh.gateway.service.forwarding.FramedStream;
 import org.nonos.mesh.gateway.service.forwarding.MeshStream;
 import org.nonos.mesh.gateway.service.forwarding.NoPathToSelf;
 import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
+import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.gateway.service.forwarding.StreamServices;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.remote.BytePipe;
 import org.nonos.mesh.gateway.zone.remote.Destination;
 import org.nonos.mesh.gateway.zone.remote.InProcessConnection;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.Route;
 import org.nonos.mesh.gateway.zone.remote.WireConnection;
 import org.nonos.mesh.gateway.zone.remote.ZoneConnection;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
@@ -38,6 +41,9 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
     private static final String SERVICE = "zone";
     private static final int MAX_SCOPES = 256;
 
+    /** For a dial and one handshake. */
+    private static final long DIRECT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final SharedCircuits circuits;
     private final OnionServices hidden;
     private final RingSource rings;
@@ -45,6 +51,7 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
     private final ScheduledExecutorService timer;
     private final CompletableFuture<NodeRoles> roles = new CompletableFuture<>();
     private final Map<Isolation, List<NodeId>> relays = new BoundedMap<>(MAX_SCOPES);
+    private final Map<String, Route> routes = new BoundedMap<>(MAX_SCOPES);
 
     CircuitNetwork(
             SharedCircuits circuits,
@@ -97,13 +104,11 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
                     switch (destination) {
                         case Destination.Directory(NodeId node) ->
                             circuits.open(node, CircuitPurpose.DIRECTORY, SERVICE, token, avoid, deadline);
-                        case Destination.Mirror(NodeId node) ->
-                            remember(
-                                    isolation,
-                                    circuits.open(node, CircuitPurpose.MIRROR, SERVICE, token, avoid, deadline));
+                        case Destination.Mirror(NodeId node) -> toMirror(node, isolation, token, deadline);
                         case Destination.Owner(ServiceAddress address) ->
                             remember(
                                     isolation,
+                                    Route.OWNER,
                                     hidden.connect(address, OnionServices.FEATURE_PORT, token, avoid, deadline));
                     }));
         } catch (NoPathToSelf e) {
@@ -111,14 +116,45 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
         }
     }
 
+    private ByteStream toMirror(NodeId mirror, Isolation isolation, String token, long deadlineNanos)
+            throws StreamFailure {
+        boolean direct = isolation.direct().contains(mirror);
+        if (direct) {
+            try {
+                return remember(
+                        isolation,
+                        Route.DIRECT,
+                        circuits.open(
+                                mirror,
+                                CircuitPurpose.DIRECT,
+                                SERVICE,
+                                token,
+                                Set.of(),
+                                System.nanoTime() + DIRECT_TIMEOUT_NANOS));
+            } catch (StreamFailure e) {
+                // Circuits also reach a mirror that cannot be dialled.
+            }
+        }
+        ByteStream stream =
+                circuits.open(mirror, CircuitPurpose.MIRROR, SERVICE, token, relaysBefore(isolation), deadlineNanos);
+        Route relayed = direct ? Route.FALLBACK : Route.RELAYED;
+        return remember(isolation, stream.carrier().relays().isEmpty() ? Route.DIRECT : relayed, stream);
+    }
+
+    @Override
+    public synchronized Route route(Isolation isolation) {
+        return routes.getOrDefault(isolation.scope(), Route.NONE);
+    }
+
     private synchronized Set<NodeId> relaysBefore(Isolation isolation) {
         return IntStream.range(0, isolation.leg())
-                .mapToObj(leg -> relays.getOrDefault(new Isolation(isolation.scope(), leg), List.of()))
+                .mapToObj(leg -> relays.getOrDefault(isolation.withLeg(leg), List.of()))
                 .flatMap(List::stream)
                 .collect(Collectors.toSet());
     }
 
-    private synchronized ByteStream remember(Isolation isolation, ByteStream stream) {
+    private synchronized ByteStream remember(Isolation isolation, Route route, ByteStream stream) {
+        routes.put(isolation.scope(), route);
         relays.put(isolation, stream.carrier().relays());
         return stream;
     }

@@ -17,6 +17,7 @@ import org.nonos.mesh.gateway.zone.owner.OwnerUpkeep;
 import org.nonos.mesh.gateway.zone.owner.SelfHosting;
 import org.nonos.mesh.gateway.zone.owner.TicketTable;
 import org.nonos.mesh.gateway.zone.owner.ZoneOwner;
+import org.nonos.mesh.gateway.zone.reader.DirectLookup;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.reader.PetnameTable;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
@@ -46,6 +47,7 @@ public record NodeRoles(
         ZoneOwner owner,
         PetnameTable names,
         ZoneResolver resolver,
+        DirectLookup lookup,
         ReadTable reads) {
 
     public static NodeRoles open(
@@ -92,6 +94,7 @@ public record NodeRoles(
                 new ZoneOwner(ownerUpkeep),
                 names,
                 resolver,
+                new DirectLookup(context.self(), resolver, tickets.direct()),
                 new ReadTable(context, network, storage.ownPacks(), storage.cache(), denied));
         // A crash may have come between listing and deleting.
         denied.all().forEach(roles::delete);

@@ -8,6 +8,8 @@ public enum Exposure {
             "The mesh is too small to hide you: its nodes, mirrors included, see your IP address and your readers'."),
     CIRCUITS(
             "Circuits hide you and readers within the mesh, but a mirror sees whose ticket is used, and whoever dials it to join."),
+    DIRECT(
+            "Circuits hide readers within the mesh, but a mirror that you use directly sees your node and its IP address."),
     OVERLAY("The overlay hides your IP address, but not that of a reader who dials without it.");
 
     private final String sentence;
@@ -16,11 +18,14 @@ public enum Exposure {
         this.sentence = sentence;
     }
 
-    static Exposure of(ZoneNetwork network) {
+    static Exposure of(ZoneNetwork network, boolean direct) {
         if (network.isHidden()) {
             return OVERLAY;
         }
-        return network.ring().isSmall() ? SMALL_MESH : CIRCUITS;
+        if (network.ring().isSmall()) {
+            return SMALL_MESH;
+        }
+        return direct ? DIRECT : CIRCUITS;
     }
 
     /** For the owner. */

@@ -5,8 +5,10 @@ import java.util.Optional;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.Schedule;
 import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.gateway.zone.remote.HeadClient;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.Route;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -56,8 +58,12 @@ public final class OwnerUpkeep {
         return statuses;
     }
 
-    public Exposure exposure() {
-        return Exposure.of(network);
+    public Exposure exposure(Bytes32 zone) {
+        return Exposure.of(network, !tickets.direct().of(zone).isEmpty());
+    }
+
+    public Route route(Bytes32 zone) {
+        return network.route(heads(zone).isolation());
     }
 
     public void tick() {
@@ -71,7 +77,10 @@ public final class OwnerUpkeep {
     }
 
     HeadClient heads(Bytes32 zone) {
-        return new HeadClient(context, network, Isolation.of("own", zone));
+        return new HeadClient(
+                context,
+                network,
+                Isolation.of("own", zone).directTo(tickets.direct().of(zone)));
     }
 
     private long visit(Bytes32 zone) {
@@ -83,6 +92,7 @@ public final class OwnerUpkeep {
                         && context.nowMillis() > found.get().head().expiresAtMillis() + LISTED_MILLIS)) {
             found.ifPresent(_ -> store.remove(zone));
             hosting.stop(zone);
+            tickets.chooseRoute(zone, DirectChoice.CIRCUITS);
             statuses.remove(zone);
             return Schedule.NEVER;
         }

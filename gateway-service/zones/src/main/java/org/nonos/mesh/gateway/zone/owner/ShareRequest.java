@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.zone.HeadSettings;
@@ -23,7 +24,8 @@ public record ShareRequest(
         Optional<Integer> copies,
         boolean single,
         boolean fresh,
-        boolean force) {
+        boolean force,
+        DirectChoice direct) {
     private static final long PLAIN_LIFETIME_MILLIS = 7 * Intervals.DAY;
     private static final int DEFAULT_COPIES = 5;
 
@@ -51,6 +53,16 @@ public record ShareRequest(
             boolean single,
             boolean fresh) {
         this(name, lifetimeMillis, copies, single, fresh, false);
+    }
+
+    public ShareRequest(
+            Optional<Petname> name,
+            Optional<Long> lifetimeMillis,
+            Optional<Integer> copies,
+            boolean single,
+            boolean fresh,
+            boolean force) {
+        this(name, lifetimeMillis, copies, single, fresh, force, DirectChoice.REMEMBERED);
     }
 
     /** @param mirrors chooses so many */

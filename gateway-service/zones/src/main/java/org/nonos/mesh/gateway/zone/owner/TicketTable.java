@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -12,8 +14,10 @@ import org.nonos.mesh.gateway.zone.message.Fields;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.remote.Destination;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.store.DirectTable;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.discovery.Contact;
@@ -47,11 +51,35 @@ public final class TicketTable {
     private final ZoneContext context;
     private final ZoneNetwork network;
     private final RowTable<HeldTicket> table;
+    private final DirectTable direct;
 
     public TicketTable(ZoneContext context, ZoneNetwork network, RowTable.Source tables) {
         this.context = context;
         this.network = network;
         this.table = tables.open("tickets", FORMAT);
+        this.direct = new DirectTable(tables);
+    }
+
+    public DirectTable direct() {
+        return direct;
+    }
+
+    /** Only invited mirrors are used directly: they know the ticket's user already, and open ones are strangers. */
+    void chooseRoute(Bytes32 zone, DirectChoice choice) {
+        Set<NodeId> invited = table.keys().stream().map(NodeId::new).collect(Collectors.toSet());
+        if (choice == DirectChoice.DIRECT && invited.isEmpty()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "A direct share goes to a mirror that has invited you, and there is none; run mesh mirror use TICKET, or leave out --direct.");
+        }
+        direct.choose(
+                zone,
+                switch (choice) {
+                    case DIRECT -> invited;
+                    case CIRCUITS -> Set.of();
+                    case REMEMBERED ->
+                        direct.remembered().stream().filter(invited::contains).collect(Collectors.toSet());
+                });
     }
 
     /** A ticket whose mirror does not answer is kept; one that it rejects is not. */
@@ -137,6 +165,7 @@ public final class TicketTable {
                     ZoneFailure.Reason.NOT_FOUND,
                     "This node has no ticket of that mirror; mesh mirror list shows those that it has.");
         }
+        direct.forget(mirror);
         table.remove(mirror.key());
     }
 

@@ -10,6 +10,7 @@ import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.remote.ChunkFetcher;
 import org.nonos.mesh.gateway.zone.remote.Destination;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -71,6 +72,7 @@ public final class ZoneOwner {
         Target target = target(request.name());
         Bytes32 zone = target.zone();
         try (var _ = store.lock(zone, target.name())) {
+            upkeep.tickets.chooseRoute(zone, request.direct());
             // Started now, the service is reachable by the time that the files are written.
             boolean unmirrored = request.copies().equals(Optional.of(0))
                     || upkeep.tickets
@@ -108,6 +110,7 @@ public final class ZoneOwner {
         } finally {
             if (!store.zones().contains(zone)) {
                 upkeep.hosting.stop(zone);
+                upkeep.tickets.chooseRoute(zone, DirectChoice.CIRCUITS);
             }
         }
         context.count(ZoneEvent.SHARED);

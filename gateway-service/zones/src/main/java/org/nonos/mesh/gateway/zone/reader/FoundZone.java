@@ -1,7 +1,10 @@
 package org.nonos.mesh.gateway.zone.reader;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.remote.Destination;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
 
@@ -10,5 +13,23 @@ import org.nonos.mesh.zone.ZoneHead;
  *
  * @param confirmed whether an answer of the lookup was as high
  * @param holders best first
+ * @param direct the mirror that is read without relays
  */
-public record FoundZone(ZoneHead head, ZoneContent content, boolean confirmed, List<Destination> holders) {}
+public record FoundZone(
+        ZoneHead head, ZoneContent content, boolean confirmed, List<Destination> holders, Optional<NodeId> direct) {
+
+    FoundZone(ZoneHead head, ZoneContent content, boolean confirmed, List<Destination> holders) {
+        this(head, content, confirmed, holders, Optional.empty());
+    }
+
+    FoundZone directFrom(NodeId mirror) {
+        return new FoundZone(
+                head,
+                content,
+                confirmed,
+                Stream.concat(Stream.of(new Destination.Mirror(mirror)), holders.stream())
+                        .distinct()
+                        .toList(),
+                Optional.of(mirror));
+    }
+}

@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.nonos.mesh.gateway.zone.ZoneContext;
@@ -20,6 +21,7 @@ import org.nonos.mesh.gateway.zone.remote.ReadAhead;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.store.ChunkCache;
 import org.nonos.mesh.gateway.zone.store.DenyList;
+import org.nonos.mesh.gateway.zone.store.MemoryChunkCache;
 import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -35,6 +37,9 @@ public final class ReadTable {
 
     /** Of all requests of browsers together: 32 MiB. */
     private static final int MAX_CHUNKS_AHEAD = 512;
+
+    /** 4 MiB, for the index that a read opens twice. */
+    private static final int DIRECT_CACHE_CHUNKS = 64;
 
     /**
      * @param selection empty for a zone without files
@@ -70,6 +75,10 @@ public final class ReadTable {
     private final ZoneNetwork network;
     private final PackStore own;
     private final ChunkCache cache;
+
+    /** A mirror sees which chunks a reader lacks, so a common cache would tie anonymous reads to direct ones. */
+    private final ChunkCache directCache = new MemoryChunkCache(DIRECT_CACHE_CHUNKS);
+
     private final DenyList denied;
     private final Map<String, Read> reads = Collections.synchronizedMap(new BoundedMap<>(MAX_READS));
     private final DownloadQueue downloads;
@@ -116,7 +125,10 @@ public final class ReadTable {
 
     private ChunkFetcher fetcherOf(FoundZone zone) {
         ZoneId id = zone.head().zone();
-        return new ChunkFetcher(context, network, Isolation.of(ZoneResolver.ROLE, id.hash()), id, zone.holders());
+        Isolation isolation = zone.direct()
+                .map(mirror -> Isolation.of(DirectLookup.ROLE, id.hash()).directTo(Set.of(mirror)))
+                .orElseGet(() -> Isolation.of(ZoneResolver.ROLE, id.hash()));
+        return new ChunkFetcher(context, network, isolation, id, zone.holders());
     }
 
     public Read require(String id) {
@@ -147,7 +159,12 @@ public final class ReadTable {
 
     private void withSource(FoundZone zone, ReadAhead ahead, SourceUser work) {
         try (CachingSource source = new CachingSource(
-                zone.head(), own, cache, denied, ahead, zone.head().zone().hash())) {
+                zone.head(),
+                own,
+                zone.direct().isPresent() ? directCache : cache,
+                denied,
+                ahead,
+                zone.head().zone().hash())) {
             work.run(source);
         } catch (ZoneException e) {
             throw ZoneFailure.of(e.code(), String.valueOf(e.getMessage()), ZoneFailure.Reason.MALFORMED);

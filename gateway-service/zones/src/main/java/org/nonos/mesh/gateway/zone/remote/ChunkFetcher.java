@@ -53,7 +53,11 @@ public final class ChunkFetcher {
         this.network = network;
         this.isolation = isolation;
         this.zone = zone;
-        this.core = new FetchCore(holders);
+        this.core = new FetchCore(new HolderRanking(holders, !isolation.direct().isEmpty()));
+    }
+
+    public Route route() {
+        return network.route(isolation);
     }
 
     public Pending request(ChunkId id) {

@@ -56,9 +56,8 @@ final class FetchCore {
     private long receivedAtMillis = Long.MIN_VALUE;
     private long wakeAtMillis = NEVER;
 
-    /** @param holders best first */
-    FetchCore(List<Destination> holders) {
-        this.holders = new HolderRanking(holders);
+    FetchCore(HolderRanking holders) {
+        this.holders = holders;
     }
 
     /** @param now milliseconds of the steady clock */

@@ -44,9 +44,14 @@ final class HolderRanking {
 
     /** @param holders best first; an owner that is not the first is used only when the others fail or stall */
     HolderRanking(List<Destination> holders) {
+        this(holders, false);
+    }
+
+    /** @param onlyFirst whether that goes for all but the first */
+    HolderRanking(List<Destination> holders, boolean onlyFirst) {
         for (Destination holder : holders) {
-            candidates.add(new Candidate(
-                    holder, holder instanceof Destination.Owner && !candidates.isEmpty() ? MAX_LEGS_EACH : 0));
+            boolean reserve = !candidates.isEmpty() && (onlyFirst || holder instanceof Destination.Owner);
+            candidates.add(new Candidate(holder, reserve ? MAX_LEGS_EACH : 0));
         }
     }
 

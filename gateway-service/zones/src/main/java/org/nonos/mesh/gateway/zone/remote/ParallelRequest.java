@@ -12,7 +12,7 @@ import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.protocol.identity.NodeId;
 
-/** One request to several nodes at once. What is unanswered when the caller stops waiting goes on by itself. */
+/** One request to several nodes at once, always over circuits. What is unanswered when the caller stops waiting goes on by itself. */
 final class ParallelRequest {
 
     record Outcome(NodeId node, Optional<ZoneReply> reply) {}
@@ -31,7 +31,7 @@ final class ParallelRequest {
         this.context = context;
         this.network = network;
         this.outcomes = context.executor().newMailbox();
-        this.isolation = isolation;
+        this.isolation = isolation.directTo(Set.of());
         this.request = request;
         this.startMillis = context.steadyMillis();
     }

@@ -26,6 +26,11 @@ public interface ZoneNetwork {
         return Map.of();
     }
 
+    /** Of the latest stream to a holder in this scope. */
+    default Route route(Isolation isolation) {
+        return Route.NONE;
+    }
+
     /** Whether all links run over an overlay. */
     default boolean isHidden() {
         return false;

@@ -30,6 +30,7 @@ import org.nonos.mesh.protocol.discovery.Stamp;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneLink;
@@ -83,7 +84,7 @@ class InvitedMirrorsTest extends WithMesh {
         assertThat(owner.owned(link).holders()).containsExactly(mirror.id);
         assertThat(owner.roles.tickets().contactsFor(owner.owned(link)))
                 .containsExactly(ticket.contact().orElseThrow());
-        assertThat(owner.roles.ownerUpkeep().exposure()).isEqualTo(Exposure.SMALL_MESH);
+        assertThat(owner.roles.ownerUpkeep().exposure(Bytes32.ZERO)).isEqualTo(Exposure.SMALL_MESH);
     }
 
     @Test
@@ -96,7 +97,7 @@ class InvitedMirrorsTest extends WithMesh {
         owner.share("", FIRST);
 
         assertThat(dialled).containsOnly(reader.id);
-        assertThat(owner.roles.ownerUpkeep().exposure()).isEqualTo(Exposure.CIRCUITS);
+        assertThat(owner.roles.ownerUpkeep().exposure(Bytes32.ZERO)).isEqualTo(Exposure.CIRCUITS);
     }
 
     @Test

@@ -16,6 +16,12 @@ import org.nonos.mesh.gateway.zone.remote.ZoneRing;
 
 /** What one node of a {@link VirtualMesh} can reach. A reply that is tampered to null breaks the stream. */
 record VirtualNetwork(VirtualMesh mesh, VirtualNode from) implements ZoneNetwork {
+    record Sent(Destination to, Isolation isolation, Class<?> kind) {
+        boolean isDirect() {
+            return to instanceof Destination.Mirror it && isolation.direct().contains(it.node());
+        }
+    }
+
     /** Without a stack trace for each of millions of attempts. */
     private static final class Unreachable extends IOException {
         private static final long serialVersionUID = 1L;
@@ -38,6 +44,9 @@ record VirtualNetwork(VirtualMesh mesh, VirtualNode from) implements ZoneNetwork
             @Override
             public void send(List<? extends ZoneRequest> requests) {
                 unanswered.addAll(requests);
+                if (mesh.folder.isPresent()) {
+                    requests.forEach(it -> from.sent.add(new Sent(destination, isolation, it.getClass())));
+                }
             }
 
             @Override

@@ -8,6 +8,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +29,7 @@ import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.gateway.zone.remote.ZoneNode;
 import org.nonos.mesh.gateway.zone.remote.ZoneServer;
 import org.nonos.mesh.gateway.zone.store.PackStore;
@@ -53,6 +57,8 @@ public final class VirtualNode implements HiddenServices {
     final NodeId id;
     final Map<ServiceAddress, ZoneServer> services = new ConcurrentHashMap<>();
     final VirtualNetwork network;
+    final List<VirtualNetwork.Sent> sent = Collections.synchronizedList(new ArrayList<>());
+    DirectChoice choice = DirectChoice.REMEMBERED;
     public NodeRoles roles;
     ZoneContext context;
     public ZoneStorage storage;
@@ -154,7 +160,13 @@ public final class VirtualNode implements HiddenServices {
             Bytes32 zone = roles.owner()
                     .share(
                             new ShareRequest(
-                                    Petname.parse(name).asOptional(), Optional.empty(), Optional.empty(), false, false),
+                                    Petname.parse(name).asOptional(),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    false,
+                                    false,
+                                    false,
+                                    choice),
                             sink -> {
                                 for (Map.Entry<String, byte[]> file : files.entrySet()) {
                                     ZoneEntry.Kind kind =
@@ -196,7 +208,7 @@ public final class VirtualNode implements HiddenServices {
 
     ReadTable.Read open(String target) {
         ZoneLink link = roles.resolver().linkOf(target);
-        return roles.reads().open(roles.resolver().find(link, false), link.path(), false);
+        return roles.reads().open(roles.lookup().find(link, false, choice), link.path(), false);
     }
 
     /** All files, joined. */

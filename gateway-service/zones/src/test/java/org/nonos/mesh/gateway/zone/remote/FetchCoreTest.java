@@ -35,7 +35,7 @@ class FetchCoreTest {
     private final Map<Long, Integer> holderOfLeg = new HashMap<>();
     private final List<Timed> log = new ArrayList<>();
     private Conduct[] conduct = {};
-    private FetchCore core = new FetchCore(List.of());
+    private FetchCore core = new FetchCore(new HolderRanking(List.of()));
     private long requests;
 
     private void fetchFrom(Conduct... each) {
@@ -44,7 +44,7 @@ class FetchCoreTest {
             holders.add(new Destination.Mirror(
                     new IdentityKey(Hashes.sha256(new byte[] {(byte) i}).toArray()).nodeId()));
         }
-        core = new FetchCore(holders);
+        core = new FetchCore(new HolderRanking(holders));
     }
 
     private void tell(FetchInput input) {

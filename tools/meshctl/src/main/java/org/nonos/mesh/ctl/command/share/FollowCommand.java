@@ -43,6 +43,9 @@ public final class FollowCommand implements Callable<Integer> {
     @Mixin
     DialConsent consent = new DialConsent();
 
+    @Mixin
+    DirectOption direct = new DirectOption();
+
     @Parameters(arity = "1..*", paramLabel = "NAME", description = "a name or link; - reads it from standard input")
     List<String> words = List.of();
 
@@ -76,6 +79,7 @@ public final class FollowCommand implements Callable<Integer> {
                         path -> System.err.println("warning: keeping " + PeerText.plain(path)
                                 + ", which was changed or added here; delete it to follow the owner's"));
                 ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
+            session.chooseDirect(direct.chosen);
             folder.recover();
             session.preferOwnNode();
             while (true) {

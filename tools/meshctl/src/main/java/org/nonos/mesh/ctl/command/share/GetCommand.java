@@ -43,6 +43,9 @@ public final class GetCommand implements Callable<Integer> {
     @Mixin
     DialConsent consent = new DialConsent();
 
+    @Mixin
+    DirectOption direct = new DirectOption();
+
     @Parameters(
             arity = "1..*",
             paramLabel = "TARGET",
@@ -71,6 +74,7 @@ public final class GetCommand implements Callable<Integer> {
         ReadTarget target = ReadTarget.parse(TextInput.pasted(words));
         GetOutput to = new GetOutput(output, force, node);
         try (ReadSession session = new ReadSession(node.own(), target, stale, whole, consent)) {
+            session.chooseDirect(direct.chosen);
             if (target.capsuleId().isPresent()) {
                 session.connect();
                 new CapsuleGet(session.client(), target.capsuleId().get(), to).run(target.capsulePath(), whole);
@@ -108,7 +112,7 @@ public final class GetCommand implements Callable<Integer> {
         if (to.isStream()) {
             try (Download download = session.client()
                     .download(folder ? ReadApi.archive(read.readId(), 0, 0) : ReadApi.content(read.readId()))) {
-                return to.stream(read.bytes(), (stream, bar) -> stream.save(download, bar));
+                return to.stream(read.bytes(), (stream, bar) -> stream.save(download, session.watch(bar, read)));
             } catch (CtlFailure e) {
                 throw session.explain(read, e);
             }

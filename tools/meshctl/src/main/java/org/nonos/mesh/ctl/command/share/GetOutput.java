@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.file.Target;
 import org.nonos.mesh.ctl.get.Destination;
@@ -22,7 +21,7 @@ final class GetOutput {
     /** Writes content. */
     @FunctionalInterface
     interface Saver {
-        void save(Target target, LongConsumer progress) throws IOException;
+        void save(Target target, ProgressBar progress) throws IOException;
     }
 
     GetOutput(@Nullable Path output, boolean force, NodeOptions node) throws IOException {

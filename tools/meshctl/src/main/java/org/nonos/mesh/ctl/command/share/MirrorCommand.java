@@ -29,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Being a mirror, and using mirrors. */
 @Command(
         name = "mirror",
+        subcommands = MirrorDirectCommand.class,
         mixinStandardHelpOptions = true,
         description = "Stores others' encrypted files, or has a friend's node store yours.",
         footerHeading = "%nExamples:%n",

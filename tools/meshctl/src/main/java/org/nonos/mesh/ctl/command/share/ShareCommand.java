@@ -18,6 +18,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.get.SlowNotice;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.publish.Preview;
@@ -87,6 +88,9 @@ public final class ShareCommand implements Callable<Integer> {
     @Mixin
     LinkForm form = new LinkForm();
 
+    @Mixin
+    DirectOption direct = new DirectOption();
+
     @Option(
             names = "--exclude",
             paramLabel = "PATTERN",
@@ -123,7 +127,14 @@ public final class ShareCommand implements Callable<Integer> {
         require(excludes.isEmpty() || !single, "--exclude applies to a folder, and " + paths.getFirst() + " is none");
         require(copies == null || (copies >= 0 && copies <= MAX_COPIES), "--copies takes 0 to " + MAX_COPIES);
         return new ShareOptions(
-                name == null ? null : NameCommand.name(name), seconds(lifetime), copies, single, fresh, true, force);
+                name == null ? null : NameCommand.name(name),
+                seconds(lifetime),
+                copies,
+                single,
+                fresh,
+                true,
+                force,
+                direct.chosen);
     }
 
     private boolean isSingleFile() {
@@ -196,6 +207,8 @@ public final class ShareCommand implements Callable<Integer> {
         Answer<ZoneJson> zone = stored;
         Polling polling = new Polling();
         try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "mirroring")) {
+            new SlowNotice()
+                    .watch(bar, () -> client.send(ZoneApi.route(stored.value().zoneId())));
             while (zone.value().knownState() == ZoneJson.State.PLACING) {
                 if (zone.value().totalBytes() > 0) {
                     bar.expect(zone.value().totalBytes());

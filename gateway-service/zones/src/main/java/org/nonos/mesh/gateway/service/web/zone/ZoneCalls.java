@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.service.web.zone;
 
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.Page;
+import org.nonos.mesh.admin.zone.RouteJson;
 import org.nonos.mesh.admin.zone.TargetJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
@@ -20,6 +22,7 @@ import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.TypedNames;
+import org.nonos.mesh.gateway.zone.remote.Route;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneContent;
 import reactor.core.publisher.Mono;
@@ -100,5 +103,9 @@ public final class ZoneCalls {
             case CONFLICT -> CallFailure.conflict(ErrorCodes.CONFLICT, detail);
             case NO_ROOM -> new CallFailure(CallFailure.Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, detail);
         };
+    }
+
+    public static RouteJson route(Route route) {
+        return new RouteJson(route.name().toLowerCase(Locale.ROOT), route.explanation());
     }
 }

@@ -23,6 +23,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.archive.TarSource;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneException;
 import org.springframework.http.HttpStatus;
@@ -35,7 +36,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "shares a tar archive made by `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything. The header Mesh-Title, form-encoded, names the files in this node's list")
+                "shares a tar archive made by `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything; direct: true uploads to invited mirrors without relays, so they see this node; false overrides what is remembered. The header Mesh-Title, form-encoded, names the files in this node's list")
 record ShareFiles(NodeRoles roles, SecretGuard secrets) {
 
     /** An update of a large zone holds about 40 MiB. */
@@ -53,6 +54,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
             @RequestParam(defaultValue = "false") boolean fresh,
             @RequestParam(defaultValue = "false") boolean background,
             @RequestParam(defaultValue = "false") boolean force,
+            @RequestParam(required = false) @Nullable Boolean direct,
             ServerHttpRequest request) {
         if (WRITERS.getQueueLength() >= MAX_WAITING) {
             throw CallFailure.busy(MAX_WAITING + " shares are waiting on this node; try again later.");
@@ -64,7 +66,8 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
                         Optional.ofNullable(copies),
                         single,
                         fresh,
-                        force))
+                        force,
+                        DirectChoice.of(direct)))
                 .flatMap(options -> Mono.fromFuture(
                         CompletableFuture.supplyAsync(() -> write(options, request), ZoneCalls.OWN_THREAD)))
                 .flatMap(zone ->

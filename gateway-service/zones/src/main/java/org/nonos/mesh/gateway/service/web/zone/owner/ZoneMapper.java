@@ -76,7 +76,7 @@ final class ZoneMapper {
                         .toList(),
                 bare.secretText(),
                 Reach.of(link.endpoints()).id(),
-                roles.ownerUpkeep().exposure().sentence(),
+                roles.ownerUpkeep().exposure(hash).sentence(),
                 notes.title(),
                 notes.checkedAtMillis());
     }

@@ -1,10 +1,16 @@
 package org.nonos.mesh.gateway.service.web.zone.reader;
 
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.admin.zone.TargetJson;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.reader.FoundZone;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.zone.Resolution;
 import org.nonos.mesh.zone.ZoneLink;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -14,17 +20,25 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "looks a link or name up, and leaves no public trace. stale: an expired version will do; whole: all of the zone is fetched first, so that no mirror sees which part is read")
+                "looks a link or name up, and leaves no public trace. stale: an expired version will do; whole: all of the zone is fetched first, so that no mirror sees which part is read; direct: true reads from one mirror without relays, so it sees this node; false overrides what is remembered")
 record OpenRead(NodeRoles roles) {
 
     @PostMapping("/reads")
     Mono<ReadJson> openRead(
             @RequestParam(defaultValue = "false") boolean stale,
             @RequestParam(defaultValue = "false") boolean whole,
+            @RequestParam(required = false) @Nullable Boolean direct,
             @RequestBody TargetJson body) {
-        return ZoneCalls.call(() -> switch (roles.resolver().resolve(ZoneCalls.text(body), stale)) {
+        if (whole && Boolean.TRUE.equals(direct)) {
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST,
+                    "A direct read stays out of the cache, which a whole read needs; leave out one of the two.");
+        }
+        DirectChoice choice = whole ? DirectChoice.CIRCUITS : DirectChoice.of(direct);
+        Function<ZoneLink, FoundZone> lookup = link -> roles.lookup().find(link, stale, choice);
+        return ZoneCalls.call(() -> switch (roles.resolver().resolve(ZoneCalls.text(body), lookup)) {
             case Resolution.Zone(ZoneLink link) ->
-                ReadMapper.of(roles.reads().open(roles.resolver().find(link, stale), link.path(), whole));
+                ReadMapper.of(roles.reads().open(lookup.apply(link), link.path(), whole));
             case Resolution.Target target -> ReadMapper.of(target);
             case Resolution.Pending _ -> throw new IllegalStateException("a label is unresolved");
         });

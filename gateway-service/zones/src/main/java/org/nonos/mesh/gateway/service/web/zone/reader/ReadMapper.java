@@ -37,7 +37,8 @@ final class ReadMapper {
                 selection.bytes(),
                 read.fetcher().fetchedBytes(),
                 ZoneCalls.labels(zone.content()),
-                failure.isEmpty() ? null : failure);
+                failure.isEmpty() ? null : failure,
+                zone.direct().map(it -> it.onionAddress().text()).orElse(null));
     }
 
     static ReadJson of(Resolution.Target target) {
