@@ -92,10 +92,9 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <zxing.version>3.5.4</zxing.version>
     <axe-core.version>4.11.1</axe-core.version>
-    <!-- The page's index.html and libraries.js have these three in their paths. -->
+    <!-- The page's index.html has these two in its paths. -->
     <preact.version>10.26.4</preact.version>
     <htm.version>3.1.1</htm.version>
-    <ignore.version>5.3.2</ignore.version>
 
     <mesh.test.timeouts>
       junit.jupiter.execution.timeout.default = 10 m
@@ -405,11 +404,6 @@
         <groupId>org.mvnpm</groupId>
         <artifactId>htm</artifactId>
         <version>${htm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>ignore</artifactId>
-        <version>${ignore.version}</version>
       </dependency>
       <dependency>
         <groupId>com.deque.html.axe-core</groupId>

@@ -17,6 +17,11 @@
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-protocol</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>

@@ -14,7 +14,25 @@ const choose = (roots, includeSecrets = false, signal = new AbortController().si
   select(roots, { includeSecrets, signal, onProgress: () => {} });
 /** @param {{path: string}[]} entries */
 const paths = entries => entries.map(entry => entry.path);
-const KEY = `AGE-SECRET-KEY-1${'A'.repeat(58)}`;
+
+/** @type {string[]} */
+const requests = [];
+
+// Plays a node that leaves out private/ by name, and notes by content.
+Reflect.set(globalThis, 'XMLHttpRequest', class {
+  upload = {};
+  status = 200;
+  response = {};
+  onload() {}
+  open() {}
+  setRequestHeader() {}
+  async send(/** @type {Blob} */ body) {
+    const text = await body.text();
+    requests.push(text);
+    this.response = { leftOut: { 'private/': 'meshignore', '.env': 'secret', ...text.includes('a key') && { notes: 'secret' } } };
+    this.onload();
+  }
+});
 
 test('a folder is shared as its content, depth first and by code point', async () => {
   const names = ['\u{1f600}', '\uff21', 'a.txt', 'B'];
@@ -29,28 +47,21 @@ test('only a file that is chosen alone is shared as a file', async () => {
   assert.deepEqual([several.single, several.title], [false, 'a and 1 more']);
 });
 
-test('secrets are left out by name, parent or content', async () => {
+test('the node decides, and what it leaves out by name is not read', async () => {
   const { entries, omitted } = await choose([
-    file('.ENV'), file('.env.example'), folder('.aws', file('config'), file('credentials')),
-    file('notes', KEY), file('program', `\0${KEY}`), folder('passphrase'),
+    { name: 'private', list: assert.fail }, { name: '.env', open: assert.fail }, file('notes', 'a key'), file('constructor'),
   ]);
-  assert.deepEqual(omitted, ['.ENV', '.aws/credentials', 'notes'].map(path => ({ path, reason: SECRET })));
-  assert.deepEqual(paths(entries), ['.aws/', '.aws/config', '.env.example', 'passphrase/', 'program']);
+  assert.deepEqual(omitted, [{ path: '.env', reason: SECRET }, { path: 'notes', reason: SECRET }, { path: 'private/', reason: 'listed in .meshignore' }]);
+  assert.deepEqual(paths(entries), ['constructor']);
 });
 
-test('the chosen folder counts as a parent', async () => {
-  assert.deepEqual(paths((await choose([folder('.ssh', file('work'), file('work.pub'))])).entries), ['work.pub']);
-});
-
-test('secrets can be included, version control cannot', async () => {
-  const { entries } = await choose([file('.env'), file('notes', KEY), folder('.git', file('HEAD'))], true);
-  assert.deepEqual(paths(entries), ['.env', 'notes']);
-});
-
-test('an ignore file that cannot be understood stops the share', async () => {
-  await assert.rejects(choose([file('.meshignore', './private')]), /can match nothing/);
-  await assert.rejects(choose([file('.meshignore', 'a\0b\0')]), /not UTF-8/);
-  await assert.rejects(choose([file('.meshignore', 'a'.repeat(2 ** 20 + 1))]), /more than 1 MiB/);
+test('every batch begins with the ignore files that apply to it', async () => {
+  const many = Array.from({ length: 300 }, (_, index) => file(`page${index}`));
+  const { entries } = await choose([folder('d', ...many, file('.meshignore', 'inner')), file('.meshignore', 'outer')]);
+  assert.equal(entries.length, 303);
+  const batches = requests.filter(text => text.includes('d/page'));
+  assert.equal(batches.length, 6);
+  batches.forEach(text => assert.deepEqual(text.match(/outer|inner|page/g)?.slice(0, 3), ['outer', 'inner', 'page']));
 });
 
 test('what cannot be shared is named', async () => {

@@ -1,79 +1,105 @@
-// Chooses what of a tree is shared, in the order that the node takes.
+// Walks a tree, and asks the node what to leave out: first by name, so that what is excluded is never read, then by content.
 
+import { upload } from '../api.js';
 import { count } from '../format.js';
-import { IGNORE_FILE, readRules } from './ignore-rules.js';
-import { hasSecretName, isPrivateKey } from './secrets.js';
+import { tar } from './tar.js';
 
 /** @import { TreeNode } from './tree.js' */
-/** @import { IgnoreRules } from './ignore-rules.js' */
 /** @typedef {{path: string, file?: File}} Entry a folder's path ends in a slash */
 /** @typedef {{title: string, single: boolean, entries: Entry[], omitted: {path: string, reason: string}[]}} Selection */
 /** @typedef {{includeSecrets: boolean, signal: AbortSignal, onProgress: (entries: number) => void}} Options */
 /** @typedef {Options & {selection: Selection, rootName: string}} Walk */
+/** @typedef {Entry & {node: TreeNode, ignoreFiles: Entry[], head?: File}} Candidate with the ignore files that apply, outermost first */
 
 export const SECRET = 'may be secret';
+const IGNORE_FILE = '.meshignore';
+/** @type {Record<string, string>} */
+const REASONS = { git: 'version control', mesh: 'a working folder of mesh', meshignore: `listed in ${IGNORE_FILE}`, secret: SECRET };
 const MAX_ENTRIES = 100_000;
-const PARALLEL_READS = 32;
+const BATCH_ENTRIES = 128;
+const HEAD_BYTES = 64 * 1024;
+const MAX_IGNORE_FILE_BYTES = 1 << 20;
+const UNREAD = new File([], '');
 
 /**
- * By code point; the operator < compares UTF-16 units.
- * @param {TreeNode} a
- * @param {TreeNode} b
+ * The node's order: depth first and by code point, whereas the operator < compares UTF-16 units.
+ * @param {{path: string}} a
+ * @param {{path: string}} b
  */
-function byName({ name: a }, { name: b }) {
+function byPath({ path: a }, { path: b }) {
   let at = 0;
   while (at < a.length && a[at] === b[at]) at++;
-  return (a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1);
+  const rank = (/** @type {string} */ path) => path[at] === '/' ? 0 : path.codePointAt(at) ?? -1;
+  return rank(a) - rank(b);
 }
 
 /** @param {string} path */
 const unreadable = path => (/** @type {unknown} */ cause) => {
-  throw new Error(`The browser cannot read ${path}. Check its permissions, or use mesh share.`, { cause });
+  throw new Error(`The browser cannot read ${path}. Check its permissions and choose it again, or use mesh share.`, { cause });
 };
 
 /**
- * @param {Walk} walk
- * @param {TreeNode} node
- * @param {string} prefix
- * @param {IgnoreRules} [rules]
- * @returns {Promise<Entry & {reason?: string}>} with a reason if it is left out
+ * @param {{open: () => Promise<File>}} node
+ * @param {number} maxBytes
  */
-async function inspect({ includeSecrets, rootName }, node, prefix, rules) {
-  const folder = 'list' in node;
-  const path = prefix + node.name + (folder ? '/' : '');
-  if (node.name === '.git') return { path, reason: 'version control' };
-  if (/^\.mesh-(get|follow|scratch)-[0-9a-f]+$/.test(node.name)) return { path, reason: 'a working folder of mesh' };
-  if (rules?.ignores(path.normalize())) return { path, reason: `listed in ${IGNORE_FILE}` };
-  if (!includeSecrets && hasSecretName(`${rootName}/${prefix}${node.name}`, folder)) return { path, reason: SECRET };
+async function readHead(node, maxBytes) {
+  const file = await node.open();
+  return { file, head: new File([await (file.size > maxBytes ? file.slice(0, maxBytes) : file).arrayBuffer()], '') };
+}
+
+/**
+ * @param {TreeNode[]} children
+ * @param {string} prefix
+ * @param {Entry[]} inherited
+ * @returns {Promise<Candidate[]>}
+ */
+async function candidatesIn(children, prefix, inherited) {
+  const own = children.find(node => node.name === IGNORE_FILE);
+  const path = prefix + IGNORE_FILE;
+  const read = own && 'open' in own && await readHead(own, MAX_IGNORE_FILE_BYTES + 1).catch(unreadable(path));
+  const ignoreFiles = read ? [...inherited, { path, file: read.head }] : inherited;
+  return children.map(node => ({ node, ignoreFiles, ...'list' in node ? { path: `${prefix}${node.name}/` } : { path: prefix + node.name, head: UNREAD } }));
+}
+
+/**
+ * Notes what the node leaves out, and returns the rest.
+ * @param {Walk} walk
+ * @param {Candidate[]} batch
+ */
+async function accepted({ selection, includeSecrets, signal, rootName }, batch) {
+  const ignoreFiles = new Map(batch.flatMap(each => each.ignoreFiles).map(entry => [entry.path, entry]));
+  const others = batch.filter(({ path }) => !ignoreFiles.has(path)).map(({ path, head }) => ({ path, file: head }));
+  const answer = await upload(`selections?includeSecrets=${includeSecrets}`, tar([...ignoreFiles.values(), ...others]), { signal, title: rootName });
+  const leftOut = new Map(Object.entries(answer.leftOut));
+  selection.omitted.push(...batch.filter(({ path }) => leftOut.has(path)).map(({ path }) => ({ path, reason: REASONS[leftOut.get(path)] })));
+  return batch.filter(({ path }) => !leftOut.has(path));
+}
+
+/** @param {Candidate} candidate */
+async function withHead(candidate) {
+  const { node, path } = candidate;
   if (node.name.includes('\\')) throw new Error(`${path} has a backslash in its name; rename it.`);
-  if (folder) return { path };
-  const file = await node.open().catch(unreadable(path));
-  return await isPrivateKey(file).catch(unreadable(path)) && !includeSecrets ? { path, reason: SECRET } : { path, file };
+  return 'open' in node ? { ...candidate, ...await readHead(node, HEAD_BYTES).catch(unreadable(path)) } : candidate;
 }
 
 /**
  * @param {Walk} walk
- * @param {TreeNode[]} children
- * @param {string} prefix
- * @param {IgnoreRules} [inherited]
+ * @param {TreeNode[]} children of the root
  */
-async function addFolder(walk, children, prefix, inherited) {
+async function addTree(walk, children) {
   const { entries, omitted } = walk.selection;
-  const own = children.find(node => node.name === IGNORE_FILE);
-  const rules = own && 'open' in own ? await readRules(await own.open(), prefix, inherited) : inherited;
-  const sorted = children.toSorted(byName);
-  for (let from = 0; from < sorted.length; from += PARALLEL_READS) {
-    const batch = sorted.slice(from, from + PARALLEL_READS);
-    const found = await Promise.all(batch.map(node => inspect(walk, node, prefix, rules)));
-    walk.signal.throwIfAborted();
-    for (const [index, node] of batch.entries()) {
-      const { path, file, reason } = found[index];
-      if (reason) omitted.push({ path, reason }); else entries.push({ path, file });
-      if (!reason && 'list' in node) await addFolder(walk, await node.list().catch(unreadable(path)), path, rules);
+  const waiting = await candidatesIn(children, '', []);
+  while (waiting.length > 0) {
+    const byName = await accepted(walk, waiting.splice(-BATCH_ENTRIES));
+    for (const { node, path, file, ignoreFiles } of await accepted(walk, await Promise.all(byName.map(withHead)))) {
+      entries.push({ path, file });
+      if ('list' in node) (await candidatesIn(await node.list().catch(unreadable(path)), path, ignoreFiles)).forEach(each => waiting.push(each));
     }
     if (entries.length > MAX_ENTRIES) throw new Error(`A link holds up to ${count(MAX_ENTRIES)} files and folders; share a part, or an archive.`);
     walk.onProgress(entries.length);
   }
+  entries.sort(byPath);
+  omitted.sort(byPath);
 }
 
 /**
@@ -89,6 +115,6 @@ export async function select(roots, options) {
   /** @type {Selection} */
   const selection = { title, single: alone && 'open' in first, entries: [], omitted: [] };
   const children = alone && 'list' in first ? await first.list().catch(unreadable(first.name)) : roots;
-  await addFolder({ ...options, selection, rootName: children === roots ? '' : first.name }, children, '');
+  await addTree({ ...options, selection, rootName: children === roots ? '' : first.name }, children);
   return selection;
 }

@@ -1,5 +1,5 @@
-import { send, upload } from '../api.js';
-import { checkedParts, refuseChanged } from '../files/changes.js';
+import { send } from '../api.js';
+import { uploadUnchanged } from '../files/changes.js';
 import { size } from '../format.js';
 import { html } from '../libraries.js';
 import { useAnswer, useList } from '../polling.js';
@@ -14,12 +14,7 @@ const STORAGE_POLL_MILLIS = 5000;
 /** @param {{file: File}} fields */
 async function publish({ file }) {
   await send('POST', `storage/room?bytes=${file.size}`);
-  try {
-    await upload(`capsules?${new URLSearchParams({ name: file.name, version: '1' })}`, new Blob(checkedParts(file)));
-  } catch (error) {
-    await refuseChanged([file], 'published');
-    throw error;
-  }
+  await uploadUnchanged(`capsules?${new URLSearchParams({ name: file.name, version: '1' })}`, file, [file]);
   return 'published';
 }
 

@@ -1,4 +1,5 @@
-import { apiUrl, get, send, upload } from '../api.js';
+import { apiUrl, get, send } from '../api.js';
+import { uploadUnchanged } from '../files/changes.js';
 import { tar } from '../files/tar.js';
 import { html } from '../libraries.js';
 import { Action } from '../ui/action.js';
@@ -43,7 +44,7 @@ function RunForm({ capsuleId, asks }) {
     const { files } = /** @type {HTMLInputElement} */ (document.getElementById('run-files'));
     const archive = tar([...files ?? []].map(file => ({ path: `in/${file.name}`, file })));
     if (archive.size > MAX_INPUT_BYTES) throw new Error('Choose input files of at most 16 MiB together.');
-    await showRun(await upload(`capsules/${capsuleId}/runs?${query}`, archive));
+    await showRun(await uploadUnchanged(`capsules/${capsuleId}/runs?${query}`, archive, [...files ?? []]));
   }
   return html`
     <${Form} id="run-form" label="Run" work=${run}>

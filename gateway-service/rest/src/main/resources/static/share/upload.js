@@ -1,5 +1,4 @@
-import { ApiError, upload } from '../api.js';
-import { refuseChanged } from '../files/changes.js';
+import { uploadUnchanged } from '../files/changes.js';
 import { tar } from '../files/tar.js';
 
 /** @param {Event} event */
@@ -18,10 +17,8 @@ export async function share({ entries, single, title }, parameters, signal, onPr
   addEventListener('beforeunload', askBeforeLeaving);
   try {
     const archive = tar(entries);
-    return await upload(`zones?${query}`, archive, { signal, title, onProgress: sentBytes => onProgress(sentBytes / archive.size) });
-  } catch (error) {
-    if (!(error instanceof ApiError)) await refuseChanged(entries.flatMap(entry => entry.file ?? []), 'shared', signal);
-    throw error;
+    const files = entries.flatMap(entry => entry.file ?? []);
+    return await uploadUnchanged(`zones?${query}`, archive, files, { signal, title, onProgress: sentBytes => onProgress(sentBytes / archive.size) });
   } finally {
     removeEventListener('beforeunload', askBeforeLeaving);
   }

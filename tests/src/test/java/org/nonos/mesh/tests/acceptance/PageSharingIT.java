@@ -276,11 +276,11 @@ class PageSharingIT {
     @Test
     void aPickedFolderLosesWhatTheCommandLeavesOut() throws IOException {
         Map<String, String> files = new TreeMap<>(Map.of(
-                ".meshignore", "*.log\r\n/top\r\ndrafts/\r\n",
+                ".meshignore", "*.log\r\n/top\r\ndrafts/\r\n[!a].csv\n[[:digit:]]\n",
                 "s[u]b/.meshignore", "!kept.log\n/here\nany\n",
                 "notes.txt", "-----BEGIN PRIVATE KEY-----\n" + "A".repeat(64)));
         List.of(
-                        "a.log top any drafts/a s[u]b/top s[u]b/kept.log s[u]b/b.log s[u]b/here s[u]b/c/here s[u]b/c/any .ENV .env.example"
+                        "a.csv b.csv 1 a.log top any drafts/a s[u]b/top s[u]b/kept.log s[u]b/b.log s[u]b/here s[u]b/c/here s[u]b/c/any .ENV .env.example"
                                 .split(" "))
                 .forEach(name -> files.put(name, "x"));
         List.of(".ssh/config .ssh/a.pub .aws/credentials .gnupg/a python/.env/a id_rsa passphrase".split(" "))

@@ -129,6 +129,26 @@ class SafePublishingTest extends WithFakeNode {
     }
 
     @Test
+    void anExcludeThatMatchesNothingIsReported() throws IOException {
+        write("pay.csv", "x");
+        write("b", "x");
+        Ran ran = publish(folder, "--exclude", "pay.cvs", "--exclude", "b", "--exclude", "b*");
+        assertThat(ran.status()).isZero();
+        assertThat(ran.err()).contains("warning: --exclude \"pay.cvs\"").containsOnlyOnce("matches nothing");
+    }
+
+    @Test
+    void aPatternThatMissesThePathWhichItSpellsIsRefused() throws IOException {
+        write("[2024] tax/t", "x");
+        Ran ran = publish(folder, "--exclude", "[2024] tax");
+        assertThat(ran.status()).isEqualTo(64);
+        assertThat(ran.err()).contains("write \"\\[2024\\] tax\"");
+        write(".meshignore", "t # mine");
+        assertThat(publish(folder).err()).contains(".meshignore, line 1", "does not match [2024] tax/t");
+        assertThat(uploads()).isEmpty();
+    }
+
+    @Test
     void aDryRunListsSizesAndAsksNoNode() throws IOException {
         write("a", "x".repeat(1_500));
         write("b/c", "x");

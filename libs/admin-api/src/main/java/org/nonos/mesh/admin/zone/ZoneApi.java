@@ -44,6 +44,14 @@ public final class ZoneApi {
         return Call.post(ZoneJson.class, "zones/{zone}/invite", zone).repeatable();
     }
 
+    /** Which entries of the archive {@code mesh share} would leave out of a folder of this name. Stores nothing. */
+    public static Call<SelectionJson> select(HttpRequest.BodyPublisher tar, String folderName, boolean includeSecrets) {
+        return Call.post(SelectionJson.class, "selections")
+                .query("includeSecrets", includeSecrets, false)
+                .bytes(tar)
+                .header(TITLE_HEADER, URLEncoder.encode(folderName, UTF_8));
+    }
+
     /** The zones that the node owns. */
     public static PagedList<ZoneJson> list() {
         return new PagedList<>(ZoneJson.class, "zones");

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.zone.selection.SelectionRules;
 
 /**
  * A symbolic link that was met in a folder. It is published as a copy of its target.
@@ -14,7 +15,7 @@ import org.nonos.mesh.ctl.view.PeerText;
  * @param rules those of the folder in which it lies
  * @param followed the links that led to that folder
  */
-record FolderLink(String name, Path path, IgnoreRules rules, List<Path> followed) {
+record FolderLink(String name, Path path, SelectionRules rules, List<Path> followed) {
 
     /** Why it cannot be followed, as a sentence that begins with its path. */
     Optional<String> problem(Path root) throws IOException {

@@ -1,6 +1,8 @@
 package org.nonos.mesh.ctl.publish;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -19,11 +21,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.zone.selection.PatternException;
+import org.nonos.mesh.zone.selection.SelectionRules;
 
 /**
  * What of a folder is chosen by names and patterns, before its content is read; {@link ScannedFolder} is the next step. Names are
@@ -36,23 +42,23 @@ public final class FolderSelection {
 
     private static final int MAX_LISTED_LINKS = 20;
 
-    /** They hold private downloads, and lists of what was read. */
-    private static final Pattern WORKING_FOLDER = Pattern.compile("\\.mesh-(get|follow|scratch)-[0-9a-f]+");
-
     final SortedMap<String, FileVersion> files = new TreeMap<>();
     final SortedSet<String> folders = new TreeSet<>();
     final SortedMap<String, Omission> omitted = new TreeMap<>();
     final SortedSet<String> dataFolders = new TreeSet<>();
     final boolean includeSecrets;
 
-    private final IgnoreRules options;
+    private final SelectionRules options;
     private final Deque<FolderLink> links = new ArrayDeque<>();
 
     /** What is left out where it lies is left out behind a link too. */
     private final Map<Path, Omission> omittedPaths = new HashMap<>();
 
-    private FolderSelection(IgnoreRules options, boolean includeSecrets) {
-        this.options = options;
+    private final Set<String> unmatchedExcludes;
+
+    private FolderSelection(List<String> excludes, boolean includeSecrets) {
+        this.options = checked(() -> SelectionRules.of(excludes, includeSecrets));
+        this.unmatchedExcludes = new LinkedHashSet<>(excludes);
         this.includeSecrets = includeSecrets;
     }
 
@@ -69,8 +75,8 @@ public final class FolderSelection {
                     folder
                             + " is a node's data folder, which is never published; mesh backup makes a private copy of it");
         }
-        FolderSelection selection = new FolderSelection(IgnoreRules.ofOptions(excludes), includeSecrets);
-        selection.walk(folder.toRealPath(), "", IgnoreRules.NONE, List.of());
+        FolderSelection selection = new FolderSelection(excludes, includeSecrets);
+        selection.walk(folder.toRealPath(), "", selection.options, List.of());
         selection.followLinks(folder.toRealPath());
         excludes.forEach(pattern -> selection.refuseShellPath(folder, pattern));
         return selection;
@@ -79,7 +85,7 @@ public final class FolderSelection {
     /** Files and folders under their own names, as if they lay in one folder. */
     public static FolderSelection ofSeveral(List<Path> paths, List<String> excludes, boolean includeSecrets)
             throws IOException {
-        FolderSelection selection = new FolderSelection(IgnoreRules.ofOptions(excludes), includeSecrets);
+        FolderSelection selection = new FolderSelection(excludes, includeSecrets);
         Map<String, Path> byName = new HashMap<>();
         for (Path path : paths) {
             Path absolute = path.toAbsolutePath().normalize();
@@ -95,7 +101,7 @@ public final class FolderSelection {
                         other + " and " + path
                                 + " have the same name; rename one, or share the folders that hold them");
             }
-            selection.visit(name, path.toRealPath(), IgnoreRules.NONE.enter(parent, ""), List.of());
+            selection.visit(name, path.toRealPath(), enter(selection.options, parent, ""), List.of());
             selection.followLinks(path.toRealPath());
         }
         paths.stream()
@@ -109,14 +115,14 @@ public final class FolderSelection {
         return Objects.toString(path.toAbsolutePath().normalize().getFileName(), "");
     }
 
-    private void walk(Path folder, String prefix, IgnoreRules inherited, List<Path> followed) throws IOException {
-        IgnoreRules rules = inherited.enter(folder, prefix);
+    private void walk(Path folder, String prefix, SelectionRules inherited, List<Path> followed) throws IOException {
+        SelectionRules rules = enter(inherited, folder, prefix);
         for (Path path : children(folder)) {
             visit(prefix + path.getFileName(), path, rules, followed);
         }
     }
 
-    private void visit(String name, Path path, IgnoreRules rules, List<Path> followed) throws IOException {
+    private void visit(String name, Path path, SelectionRules rules, List<Path> followed) throws IOException {
         boolean isFolder = Files.isDirectory(path);
         Optional<Omission> omission =
                 omission(path, name, isFolder, rules).or(() -> Optional.ofNullable(omittedPaths.get(path)));
@@ -130,7 +136,7 @@ public final class FolderSelection {
         }
     }
 
-    private void add(String name, Path path, IgnoreRules rules, List<Path> followed) throws IOException {
+    private void add(String name, Path path, SelectionRules rules, List<Path> followed) throws IOException {
         BasicFileAttributes attributes =
                 Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         refuseOdd(name, path, attributes);
@@ -186,20 +192,38 @@ public final class FolderSelection {
         }
     }
 
-    private Optional<Omission> omission(Path path, String name, boolean folder, IgnoreRules rules) {
-        if (path.endsWith(".git")) {
-            return Optional.of(Omission.GIT);
+    private Optional<Omission> omission(Path path, String name, boolean folder, SelectionRules rules) {
+        options.matchingOptions(name, folder).forEach(unmatchedExcludes::remove);
+        return checked(() -> rules.exclusion(name, path.toString(), folder)).map(Omission::of);
+    }
+
+    /** A file that cannot be read is an error, since it may protect something. */
+    private static SelectionRules enter(SelectionRules inherited, Path folder, String prefix) {
+        Path file = folder.resolve(SelectionRules.IGNORE_FILE);
+        if (!Files.isRegularFile(file)) {
+            return inherited;
         }
-        if (WORKING_FOLDER.matcher(String.valueOf(path.getFileName())).matches()) {
-            return Optional.of(Omission.WORKING_FOLDER);
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes(SelectionRules.MAX_IGNORE_FILE_BYTES + 1);
+            return checked(() -> inherited.enter(prefix, file.toString(), content));
+        } catch (IOException e) {
+            throw FileTrouble.reading(file, e);
         }
-        Optional<Boolean> byOption = options.excludes(name, folder);
-        if (byOption.or(() -> rules.excludes(name, folder)).orElse(false)) {
-            return Optional.of(byOption.isPresent() ? Omission.EXCLUDE_OPTION : Omission.IGNORE_FILE);
+    }
+
+    private static <T> T checked(Supplier<T> usesPatterns) {
+        try {
+            return usesPatterns.get();
+        } catch (PatternException e) {
+            throw new CtlFailure(
+                    e.inOption() ? ExitCode.USAGE : ExitCode.FAILED, PeerText.plain(String.valueOf(e.getMessage())));
         }
-        return !includeSecrets && WellKnownSecrets.hasSecretName(path, folder)
-                ? Optional.of(Omission.SECRET)
-                : Optional.empty();
+    }
+
+    /** A mistyped pattern protects nothing. */
+    void warnOfUnmatchedExcludes(PrintStream out) {
+        unmatchedExcludes.forEach(pattern -> out.println(
+                "warning: --exclude \"" + PeerText.plain(pattern) + "\" matches nothing; check it with --dry-run"));
     }
 
     /** A shell completes "site/drafts", which as a pattern within "site" does not match what the user means. */
@@ -211,10 +235,11 @@ public final class FolderSelection {
         if (meant.isEmpty() || meant.equals("..") || meant.startsWith("../") || pattern.startsWith("!")) {
             return;
         }
-        IgnoreRules intended = IgnoreRules.ofOptions(List.of("/" + meant + (pattern.endsWith("/") ? "/" : "")));
+        SelectionRules intended =
+                checked(() -> SelectionRules.of(List.of("/" + meant + (pattern.endsWith("/") ? "/" : "")), true));
         Predicate<String> missed =
-                name -> intended.excludes(name, folders.contains(name)).isPresent()
-                        && options.excludes(name, folders.contains(name)).isEmpty();
+                name -> !intended.matchingOptions(name, folders.contains(name)).isEmpty()
+                        && options.matchingOptions(name, folders.contains(name)).isEmpty();
         if (Stream.concat(folders.stream(), files.keySet().stream()).anyMatch(missed)) {
             throw new CtlFailure(
                     ExitCode.USAGE,

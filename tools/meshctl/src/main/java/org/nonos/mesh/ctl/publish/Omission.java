@@ -1,20 +1,27 @@
 package org.nonos.mesh.ctl.publish;
 
-/** Why a file or folder is left out. */
+import org.nonos.mesh.zone.selection.Exclusion;
+import org.nonos.mesh.zone.selection.SelectionRules;
+
+/** An {@link Exclusion} in the command's words. */
 public enum Omission {
-    GIT("git", "version control"),
-    WORKING_FOLDER("mesh", "a working folder of mesh"),
-    EXCLUDE_OPTION("exclude", "--exclude"),
-    IGNORE_FILE("meshignore", IgnoreRules.FILE),
-    SECRET("secret", "may be secret; --include-secrets includes it");
+    GIT(Exclusion.GIT, "version control"),
+    WORKING_FOLDER(Exclusion.WORKING_FOLDER, "a working folder of mesh"),
+    EXCLUDE_OPTION(Exclusion.EXCLUDE_OPTION, "--exclude"),
+    IGNORE_FILE(Exclusion.IGNORE_FILE, SelectionRules.IGNORE_FILE),
+    SECRET(Exclusion.SECRET, "may be secret; --include-secrets includes it");
 
     /** For JSON. */
     final String code;
 
     final String reason;
 
-    Omission(String code, String reason) {
-        this.code = code;
+    Omission(Exclusion exclusion, String reason) {
+        this.code = exclusion.code();
         this.reason = reason;
+    }
+
+    static Omission of(Exclusion exclusion) {
+        return valueOf(exclusion.name());
     }
 }

@@ -101,6 +101,7 @@ public final class Source implements AutoCloseable {
     public static Source ofFolder(Path path, List<String> excludes, boolean includeSecrets, Checks checks)
             throws IOException {
         FolderSelection selection = FolderSelection.of(path, excludes, includeSecrets);
+        selection.warnOfUnmatchedExcludes(System.err);
         checks.room().accept(FolderCapsule.length(selection.folders, selection.files, FileVersion::bytes));
         ScannedFolder folder = ScannedFolder.scan(selection, checks.known(), checks.progress());
         long length = lengthOf(folder);

@@ -1,66 +1,16 @@
 package org.nonos.mesh.ctl.publish;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import org.nonos.mesh.zone.selection.CredentialFiles;
 
-import java.nio.file.Path;
-import java.util.Locale;
-import java.util.Set;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-
-/** Files in which other programs keep credentials. */
+/** {@link CredentialFiles} for files on this disk. */
 final class WellKnownSecrets {
-
-    /** Names of files and folders, alone or with their parent's. */
-    private static final Set<String> NAMES = Set.of("""
-            .envrc .netrc _netrc .npmrc .pypirc .pgpass .my.cnf .htpasswd .git-credentials .vault-token .s3cfg .dockercfg
-            .gnupg .password-store .azure .aws/credentials .aws/sso .kube/config .docker/config.json .config/gcloud
-            gh/hosts.yml .m2/settings.xml .gem/credentials .cargo/credentials .cargo/credentials.toml config/master.key
-            rclone.conf credentials.json logins.json key4.db wallet.dat wallet.json wallet.json.url
-            hs_ed25519_secret_key control_auth_cookie
-            """.strip().split("\\s+"));
-
-    /** Of files only: a folder named .env is a Python environment. */
-    private static final Pattern FILE_NAMES = Pattern.compile(
-            "\\.env[.~_-].*|id_(rsa|dsa|ecdsa|ed25519)(_sk)?|\\.\\w+_history|.*\\.(env|p12|pfx|jks|keystore|kdbx|ppk|tfstate(\\.backup)?)");
-
-    /** These are read before they are left out: if they hold what is surely a node's secret, the folder is refused. */
-    private static final Set<String> NODE_NAMES = Set.of("admin-token", "read-token", "local-token", "passphrase");
-
-    private static final Pattern HARMLESS = Pattern.compile(".*\\.(pub|example|sample|template|dist)");
-
-    /** PEM with key material after its first line, also as a JSON string; PuTTY; age. */
-    private static final Pattern PRIVATE_KEY = Pattern.compile(
-            "-----BEGIN [A-Z ]{0,20}PRIVATE KEY( BLOCK)?-----(\\s|\\\\[rn]){1,40}([A-Za-z0-9+/]{40}|Proc-Type:|Version:|Comment:)"
-                    + "|\\APuTTY-User-Key-File-\\d|AGE-SECRET-KEY-1[0-9A-Z]{58}");
-
     private WellKnownSecrets() {}
 
-    static boolean hasSecretName(Path path, boolean folder) {
-        String name = lowerCaseName(path);
-        String parent = lowerCaseName(path.getParent());
-        return !HARMLESS.matcher(name).matches()
-                && (parent.equals(".ssh")
-                        || parent.equals(".gnupg")
-                        || NAMES.contains(parent + "/" + name)
-                        || (NAMES.contains(name) && (!folder || name.startsWith(".")))
-                        || (!folder && FILE_NAMES.matcher(name).matches()));
-    }
-
     static boolean isSecret(ScannedFile file) {
-        return file.privateKey()
-                || NODE_NAMES.contains(lowerCaseName(file.version().path()));
+        return CredentialFiles.isSecret(FolderSelection.nameOf(file.version().path()), file.privateKey());
     }
 
-    /** Text files only: programs carry test keys. */
     static boolean isPrivateKey(byte[] head, int length) {
-        String text = new String(head, 0, length, ISO_8859_1);
-        return text.indexOf(0) < 0
-                && (text.contains("KEY") || text.startsWith("PuTTY"))
-                && PRIVATE_KEY.matcher(text).find();
-    }
-
-    private static String lowerCaseName(@Nullable Path path) {
-        return path == null ? "" : String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
+        return CredentialFiles.isPrivateKey(head, length);
     }
 }

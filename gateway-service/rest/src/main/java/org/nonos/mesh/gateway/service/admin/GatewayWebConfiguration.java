@@ -18,6 +18,7 @@ import org.nonos.mesh.gateway.service.web.AdminToken;
 import org.nonos.mesh.gateway.service.web.AdminUrlFile;
 import org.nonos.mesh.gateway.service.web.ApiDescription;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.EndMarkerFilter;
 import org.nonos.mesh.gateway.service.web.LateDescription;
 import org.nonos.mesh.gateway.service.web.LoginController;
 import org.nonos.mesh.gateway.service.web.ProblemHandler;
@@ -68,6 +69,11 @@ class GatewayWebConfiguration {
         List<String> more = properties.adminHosts();
         more.forEach(host -> hosts.add(host.toLowerCase(Locale.ROOT)));
         return new AdminGuard(gatewayAdminToken, hosts, gatewayRefusals::count);
+    }
+
+    @Bean
+    EndMarkerFilter gatewayEndMarkerFilter() {
+        return new EndMarkerFilter();
     }
 
     @Bean

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.stream.Stream;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -43,6 +44,8 @@ final class RequestBodies {
                         part = ByteBuffer.wrap(next.next());
                     }
                     return part.hasRemaining();
+                } catch (CallFailure refused) {
+                    throw refused;
                 } catch (RuntimeException e) {
                     throw new IOException("the upload broke off", e);
                 }

@@ -1,0 +1,47 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.zone.SelectionJson;
+import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.archive.TarSelection;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "says which of up to 4,096 entries of a tar archive `mesh share` would leave out, and stores nothing. A file's first 64 KiB suffice; .meshignore files are whole and come first, outer before inner. A folder that is left out stands for all in it. The header Mesh-Title, form-encoded, names the folder that holds them")
+record SelectFiles() {
+    @PostMapping(path = "/selections", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    Mono<SelectionJson> selectFiles(
+            @RequestParam(defaultValue = "false") boolean includeSecrets, ServerHttpRequest request) {
+        return ZoneCalls.call(() -> select(request, includeSecrets));
+    }
+
+    private static SelectionJson select(ServerHttpRequest request, boolean includeSecrets) {
+        String title = Objects.requireNonNullElse(request.getHeaders().getFirst(ZoneApi.TITLE_HEADER), "");
+        try (InputStream body = RequestBodies.open(request)) {
+            Map<String, String> reasons = new LinkedHashMap<>();
+            TarSelection.leftOut(body, URLDecoder.decode(title, UTF_8), includeSecrets)
+                    .forEach((path, why) -> reasons.put(path, why.code()));
+            return new SelectionJson(reasons);
+        } catch (IOException | IllegalArgumentException e) {
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST,
+                    "Send a complete, uncompressed tar archive, and a form-encoded Mesh-Title.");
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package org.nonos.mesh.zone.selection;
+
+/** Why a file or folder is left out. */
+public enum Exclusion {
+    GIT("git"),
+    WORKING_FOLDER("mesh"),
+    EXCLUDE_OPTION("exclude"),
+    IGNORE_FILE("meshignore"),
+    SECRET("secret");
+
+    private final String code;
+
+    Exclusion(String code) {
+        this.code = code;
+    }
+
+    /** For JSON. */
+    public String code() {
+        return code;
+    }
+}

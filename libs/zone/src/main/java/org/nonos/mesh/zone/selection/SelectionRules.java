@@ -1,0 +1,122 @@
+package org.nonos.mesh.zone.selection;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.nonos.mesh.protocol.text.SavedText;
+import org.nonos.mesh.protocol.wire.Decoded;
+
+/**
+ * What is left out of one folder by name; {@link CredentialFiles} then judges content. Options come first, then the folder's own patterns,
+ * then its parents'; within each, the last that matches decides. Paths are relative to the root, with slashes between their parts.
+ */
+public final class SelectionRules {
+    public static final String IGNORE_FILE = ".meshignore";
+    public static final int MAX_IGNORE_FILE_BYTES = 1 << 20;
+
+    /** They hold private downloads, and lists of what was read. */
+    private static final Pattern WORKING_FOLDER = Pattern.compile("\\.mesh-(get|follow|scratch)-[0-9a-f]+");
+
+    private record Scope(String prefix, List<IgnoreRule> rules) {}
+
+    /** By priority. */
+    private final List<Scope> scopes;
+
+    private final boolean includeSecrets;
+
+    private SelectionRules(List<Scope> scopes, boolean includeSecrets) {
+        this.scopes = scopes;
+        this.includeSecrets = includeSecrets;
+    }
+
+    /** @throws PatternException for a malformed pattern */
+    public static SelectionRules of(List<String> excludes, boolean includeSecrets) {
+        List<IgnoreRule> options = excludes.stream()
+                .map(line -> new IgnoreRule(Exclusion.EXCLUDE_OPTION, "--exclude", line))
+                .toList();
+        return new SelectionRules(List.of(new Scope("", options)), includeSecrets);
+    }
+
+    /**
+     * These rules and those of a folder's own file.
+     *
+     * @param prefix the folder, with a slash at its end; empty for the root
+     * @param fileName for messages
+     * @throws PatternException if the file cannot be understood, since it may protect something
+     */
+    public SelectionRules enter(String prefix, String fileName, byte[] ignoreFile) {
+        List<String> lines = text(fileName, ignoreFile).lines().toList();
+        List<IgnoreRule> rules = IntStream.range(0, lines.size())
+                .filter(i -> !lines.get(i).isBlank())
+                .mapToObj(
+                        i -> new IgnoreRule(Exclusion.IGNORE_FILE, fileName + ", line " + (i + 1) + ":", lines.get(i)))
+                .toList();
+        List<Scope> all = new ArrayList<>(scopes);
+        all.add(1, new Scope(IgnoreRule.composed(prefix), rules));
+        return new SelectionRules(all, includeSecrets);
+    }
+
+    private static String text(String fileName, byte[] bytes) {
+        if (bytes.length > MAX_IGNORE_FILE_BYTES) {
+            throw new PatternException(false, fileName + " has more than 1 MiB; shorten it with wildcards");
+        }
+        return switch (SavedText.decode(bytes)) {
+            // Files that were joined have byte-order marks in the middle.
+            case Decoded.Ok<String>(String text) -> text.replace("\ufeff", "");
+            case Decoded.Refused<String> refused ->
+                throw new PatternException(false, fileName + " " + refused.detail());
+        };
+    }
+
+    /**
+     * Why an entry of the folder is left out; empty if it is not.
+     *
+     * @param location where it really lies, of which the last two names count
+     * @throws PatternException if it would go out although a pattern spells it
+     */
+    public Optional<Exclusion> exclusion(String path, String location, boolean folder) {
+        List<String> names = List.of(("/" + location).split("/", -1)).reversed();
+        if (names.getFirst().equals(".git")) {
+            return Optional.of(Exclusion.GIT);
+        }
+        if (WORKING_FOLDER.matcher(names.getFirst()).matches()) {
+            return Optional.of(Exclusion.WORKING_FOLDER);
+        }
+        boolean secret = !includeSecrets && CredentialFiles.hasSecretName(names.get(1), names.getFirst(), folder);
+        List<PatternException> nearMisses = new ArrayList<>();
+        Optional<Exclusion> exclusion = decidingRule(IgnoreRule.composed(path), folder, nearMisses)
+                .filter(rule -> !rule.isNegated())
+                .map(rule -> rule.exclusion)
+                .or(() -> secret ? Optional.of(Exclusion.SECRET) : Optional.empty());
+        if (exclusion.isEmpty() && !nearMisses.isEmpty()) {
+            throw nearMisses.getFirst();
+        }
+        return exclusion;
+    }
+
+    private Optional<IgnoreRule> decidingRule(String path, boolean folder, List<PatternException> nearMisses) {
+        for (Scope scope : scopes) {
+            String relative = path.substring(scope.prefix().length());
+            for (IgnoreRule rule : scope.rules().reversed()) {
+                if (rule.matches(relative, folder)) {
+                    return Optional.of(rule);
+                }
+                if (nearMisses.isEmpty()) {
+                    rule.nearMiss(relative, folder).ifPresent(nearMisses::add);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The options that match the path, as they were given, whether they decide or not. */
+    public List<String> matchingOptions(String path, boolean folder) {
+        String composed = IgnoreRule.composed(path);
+        return scopes.getFirst().rules().stream()
+                .filter(rule -> rule.matches(composed, folder))
+                .map(rule -> rule.line)
+                .toList();
+    }
+}
