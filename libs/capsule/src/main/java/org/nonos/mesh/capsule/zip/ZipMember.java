@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipEntry;
@@ -17,19 +18,30 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * @param name ends in a slash for a folder
  * @param headerAt the position of its local header
  * @param nextAt the position of the next record
+ * @param link whether it is a symbolic link, whose content is its target's name
  */
-public record ZipMember(String name, boolean deflated, long bytes, long storedBytes, long headerAt, long nextAt) {
+public record ZipMember(
+        String name, boolean deflated, long bytes, long storedBytes, long headerAt, long nextAt, boolean link) {
 
     static final int RECORD_BYTES = 46;
     static final int HEADER_SIGNATURE = 0x04034b50;
     private static final int RECORD_SIGNATURE = 0x02014b50;
     private static final int HEADER_BYTES = 30;
     private static final int ENCRYPTED = 1;
+    private static final int UTF8_NAME = 1 << 11;
+    private static final int MADE_ON_UNIX = 3;
+    private static final int FILE_TYPE = 0170000;
+    private static final int SYMBOLIC_LINK = 0120000;
     private static final int ZIP64_FIELD = 1;
     private static final long IN_ZIP64_FIELD = 0xffff_ffffL;
 
     /** A range of a compressed file costs inflating all before it. */
     private static final long MAX_DEFLATED_BYTES = 64 << 20;
+
+    /** A file or folder. */
+    public ZipMember(String name, boolean deflated, long bytes, long storedBytes, long headerAt, long nextAt) {
+        this(name, deflated, bytes, storedBytes, headerAt, nextAt, false);
+    }
 
     static Decoded<ZipMember> read(ArchiveBytes archive, long at) {
         return archive.slice(at, RECORD_BYTES)
@@ -42,6 +54,10 @@ public record ZipMember(String name, boolean deflated, long bytes, long storedBy
     private static Decoded<ZipMember> of(long at, ByteBuffer fixed, ByteBuffer rest) {
         int nameBytes = fixed.getChar(28);
         String name = new String(rest.array(), rest.arrayOffset(), nameBytes, UTF_8);
+        // Names without the flag are CP437 (appendix D), but Unix tools write UTF-8 there.
+        if ((fixed.getChar(8) & UTF8_NAME) == 0 && name.contains("\ufffd")) {
+            name = new String(rest.array(), rest.arrayOffset(), nameBytes, Charset.forName("IBM437"));
+        }
         ByteBuffer zip64 = zip64Field(rest.position(nameBytes));
         int method = fixed.getChar(10);
         long bytes = widen(fixed.getInt(24), zip64);
@@ -65,7 +81,13 @@ public record ZipMember(String name, boolean deflated, long bytes, long storedBy
             return refused(name, "lies outside it");
         }
         return Decoded.ok(new ZipMember(
-                name, deflated, bytes, storedBytes, headerAt, at + RECORD_BYTES + rest.capacity() + fixed.getChar(32)));
+                name,
+                deflated,
+                bytes,
+                storedBytes,
+                headerAt,
+                at + RECORD_BYTES + rest.capacity() + fixed.getChar(32),
+                fixed.get(5) == MADE_ON_UNIX && (fixed.getChar(40) & FILE_TYPE) == SYMBOLIC_LINK));
     }
 
     /** §4.5.3; nothing remains in the result if there is none. */

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.Optional;
+import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.capsule.CapsuleKind;
 import org.nonos.mesh.capsule.runner.CapsuleSettings;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.capsule.zip.ZipIndex;
 import org.nonos.mesh.capsule.zip.ZipMember;
+import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -35,7 +37,9 @@ record CapsuleSite(String version, ZipIndex zip, String prefix, Optional<Instant
             case Decoded.Ok<ZipIndex>(ZipIndex index) -> index;
             case Decoded.Refused<ZipIndex> refused -> throw new IOException(refused.detail());
         };
-        Optional<String> prefix = siteFolder(zip).map(folder -> folder.isEmpty() ? "" : folder + "/");
+        // bsdtar keeps the dot of the folder that it was given.
+        String root = zip.members().allMatch(it -> it.name().startsWith("./")) ? "./" : "";
+        Optional<String> prefix = siteFolder(zip, root).map(folder -> folder.isEmpty() ? root : root + folder + "/");
         if (prefix.isPresent()
                 && zip.members()
                         .map(ZipMember::name)
@@ -45,10 +49,10 @@ record CapsuleSite(String version, ZipIndex zip, String prefix, Optional<Instant
         return prefix.map(it -> new CapsuleSite(id.hex(), zip, it, Optional.empty()));
     }
 
-    private static Optional<String> siteFolder(ZipIndex zip) throws IOException {
-        Optional<ZipMember> settings = zip.find(CapsuleSettings.FILE);
+    private static Optional<String> siteFolder(ZipIndex zip, String root) throws IOException {
+        Optional<ZipMember> settings = zip.find(root + CapsuleSettings.FILE);
         if (settings.isEmpty()) {
-            return zip.find("index.html").map(_ -> "");
+            return zip.find(root + "index.html").map(_ -> "");
         }
         try (InputStream in =
                 settings.get().open(zip.archive(), 0, Math.min(settings.get().bytes(), MAX_SETTINGS_BYTES))) {
@@ -64,8 +68,14 @@ record CapsuleSite(String version, ZipIndex zip, String prefix, Optional<Instant
 
     @Override
     public Optional<Entry> find(String path) {
-        return zip.find(prefix + path)
-                .map(file -> new Entry(path, false, file.bytes()))
+        Optional<ZipMember> member = zip.find(prefix + path);
+        if (member.filter(ZipMember::link).isPresent()) {
+            throw new CallFailure(
+                    CallFailure.Kind.UNPROCESSABLE,
+                    ErrorCodes.NOT_RUNNABLE,
+                    "This page is a symbolic link in the site's ZIP archive; its author must publish the folder itself, or use zip without -y.");
+        }
+        return member.map(file -> new Entry(path, false, file.bytes()))
                 .or(() -> zip.find(prefix + path + "/").map(_ -> new Entry(path, true, 0)));
     }
 

@@ -9,13 +9,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.capsule.zip.ArchiveBytes;
 import org.nonos.mesh.gateway.service.site.Site;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -81,5 +86,44 @@ class CapsuleSiteTest {
                 .forEach((said, zip) -> assertThatThrownBy(() -> open(zip))
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining(said));
+    }
+
+    @Test
+    void namesMayBeginWithADotAsBsdtarWritesThem() throws IOException {
+        Site site = open(zip(Map.of("./", "", "./index.html", "home"))).orElseThrow();
+        assertThat(site.open(site.find("index.html").orElseThrow(), 0, 4)).hasContent("home");
+        assertThat(open(zip(Map.of("./capsule.json", "{\"as\":\"site\",\"folder\":\"www\"}", "./www/a", "")))
+                        .orElseThrow()
+                        .find("a"))
+                .isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"IBM437", "UTF-8"})
+    void aNameWithoutTheUtf8FlagIsFound(String encoding) throws IOException {
+        assertThat(siteWith(new ZipArchiveEntry("café.html"), encoding).find("café.html"))
+                .isPresent();
+    }
+
+    @Test
+    void aLinkIsNotServedAsTheNameOfItsTarget() throws IOException {
+        ZipArchiveEntry link = new ZipArchiveEntry("200.html");
+        link.setUnixMode(0120777);
+        Site site = siteWith(link, "UTF-8");
+        assertThatThrownBy(() -> site.find("200.html")).hasMessageContaining("without -y");
+        assertThat(site.find("index.html")).isPresent();
+    }
+
+    private static Site siteWith(ZipArchiveEntry other, String encoding) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(bytes)) {
+            zip.setEncoding(encoding);
+            zip.setUseLanguageEncodingFlag(false);
+            for (ZipArchiveEntry entry : List.of(new ZipArchiveEntry("index.html"), other)) {
+                zip.putArchiveEntry(entry);
+                zip.closeArchiveEntry();
+            }
+        }
+        return open(bytes.toByteArray()).orElseThrow();
     }
 }

@@ -1,6 +1,9 @@
 package org.nonos.mesh.gateway.service.site;
 
 import java.io.IOException;
+import java.text.Normalizer;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -31,7 +34,11 @@ public record StaticFiles(Site site, Exchange exchange) {
     }
 
     private boolean serveFolder(RequestPath asked) throws IOException {
-        return send(index(asked)) || (isFolder(asked) && Listing.send(exchange, site, asked.path()));
+        if (send(index(asked))) {
+            return true;
+        }
+        Optional<String> folder = folder(asked);
+        return folder.isPresent() && Listing.send(exchange, site, folder.get());
     }
 
     private boolean serveFile(RequestPath asked) throws IOException {
@@ -42,7 +49,7 @@ public record StaticFiles(Site site, Exchange exchange) {
         if (!hasIndex && send(file(asked.path() + ".html"))) {
             return true;
         }
-        if (hasIndex || isFolder(asked)) {
+        if (hasIndex || folder(asked).isPresent()) {
             exchange.redirect(HttpStatus.MOVED_PERMANENTLY, asked.withSlash());
             return true;
         }
@@ -76,11 +83,26 @@ public record StaticFiles(Site site, Exchange exchange) {
     }
 
     private Optional<Site.Entry> file(String path) throws IOException {
-        return site.find(path).filter(it -> !it.folder());
+        return find(path).filter(it -> !it.folder());
     }
 
-    private boolean isFolder(RequestPath asked) throws IOException {
+    private Optional<String> folder(RequestPath asked) throws IOException {
         return asked.path().isEmpty()
-                || site.find(asked.path()).filter(Site.Entry::folder).isPresent();
+                ? Optional.of("")
+                : find(asked.path()).filter(Site.Entry::folder).map(Site.Entry::path);
+    }
+
+    /** macOS names files with decomposed accents, and editors write composed ones into links. */
+    private Optional<Site.Entry> find(String path) throws IOException {
+        for (String spelling : new LinkedHashSet<>(List.of(
+                path,
+                Normalizer.normalize(path, Normalizer.Form.NFD),
+                Normalizer.normalize(path, Normalizer.Form.NFC)))) {
+            Optional<Site.Entry> entry = site.find(spelling);
+            if (entry.isPresent()) {
+                return entry;
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -157,6 +157,16 @@ class StaticFilesTest implements Site {
     }
 
     @Test
+    void accentsAreFoundInEitherNormalFormAndTheExactOneFirst() {
+        files.put("cafe\u0301/menu", "decomposed");
+        assertThat(get("/caf%C3%A9/menu").body()).isEqualTo("decomposed");
+        assertThat(get("/caf%C3%A9/").body()).contains("href=\"menu\"");
+        assertThat(get("/a%20b+u%CC%88.txt").body()).isEqualTo("odd");
+        files.put("caf\u00e9/menu", "composed");
+        assertThat(get("/caf%C3%A9/menu").body()).isEqualTo("composed");
+    }
+
+    @Test
     void aSiteMayHaveItsOwn404PageAndAFallback() {
         files.put("404.html", "lost");
         assertThat(summary(get("/app/route", "Range: bytes=0-0", "If-None-Match: *")))
