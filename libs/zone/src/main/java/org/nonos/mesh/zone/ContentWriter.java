@@ -39,6 +39,15 @@ final class ContentWriter {
         return total;
     }
 
+    /** Refers to a range of another version's content. */
+    void reuse(FileIndex index, long start, long length) throws IOException {
+        for (long done = 0; done < length; ) {
+            Extent extent = index.extentAt(start + done, length - done);
+            add(extent);
+            done += extent.length();
+        }
+    }
+
     void add(Extent extent) throws ZoneException {
         extent.appendTo(pending);
         if (extents.size() + pending.size() > IndexRoot.MAX_ROWS) {

@@ -1,10 +1,12 @@
 package org.nonos.mesh.zone;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Searches the index of one version. Pages are loaded and checked when they are needed. */
 final class FileIndex {
@@ -17,6 +19,8 @@ final class FileIndex {
     final IndexRoot root;
     private final LruCache<Integer, List<IndexPage.Row<ZoneEntry>>> entries;
     private final LruCache<IndexPage, List<IndexPage.Row<Extent>>> extents;
+    private final LruCache<Integer, List<AttributeRow>> attributes;
+    private @Nullable AttributeTable attributeTable;
 
     FileIndex(Snapshot snapshot, PackSource source) throws IOException {
         this.snapshot = snapshot;
@@ -26,6 +30,7 @@ final class FileIndex {
         root.otherPacks().forEach(packs::add);
         this.entries = new LruCache<>(MAX_CACHED_PAGES, this::loadEntries);
         this.extents = new LruCache<>(MAX_CACHED_PAGES, this::loadExtents);
+        this.attributes = new LruCache<>(MAX_CACHED_PAGES, this::loadAttributes);
     }
 
     /** Shares the root and the cached pages. */
@@ -35,6 +40,7 @@ final class FileIndex {
         this.packs = new PackReader(source, MAX_CHUNKS_OF_FORK);
         this.entries = shared.entries.sharedWith(this::loadEntries);
         this.extents = shared.extents.sharedWith(this::loadExtents);
+        this.attributes = shared.attributes.sharedWith(this::loadAttributes);
         allPacks().forEach(packs::add);
     }
 
@@ -61,6 +67,39 @@ final class FileIndex {
         return Optional.of(rows.get(
                         lastMatch(rows, row -> ZonePaths.compare(row.value().path(), path) <= 0)))
                 .filter(row -> row.value().path().equals(path));
+    }
+
+    AttributeTable attributeTable() throws IOException {
+        if (attributeTable == null) {
+            attributeTable = AttributeTable.load(snapshot, root.entryPages().size(), packs);
+        }
+        return attributeTable;
+    }
+
+    List<AttributeRow> attributes(int page) throws IOException {
+        return attributes.get(page);
+    }
+
+    /** Of a path that this version has. */
+    AttributeRow attributesOf(String path) throws IOException {
+        int page = pageOf(path);
+        return attributes(page)
+                .get(lastMatch(
+                        entries(page), row -> ZonePaths.compare(row.value().path(), path) <= 0));
+    }
+
+    private List<AttributeRow> loadAttributes(int page) throws IOException {
+        int rows = root.entryPages().get(page).rows();
+        Optional<Extent> location = attributeTable().pages().get(page);
+        return location.isEmpty()
+                ? Collections.nCopies(rows, AttributeRow.NONE)
+                : ZoneException.require(AttributeRow.decodePage(packs.read(location.get()), rows));
+    }
+
+    /** Where the pages of all kinds are. */
+    Stream<Extent> pageLocations() throws IOException {
+        return Stream.concat(
+                root.pages().map(IndexPage::location), attributeTable().locations());
     }
 
     /** The first entry that does not come before the text in path order. */

@@ -11,8 +11,8 @@ final class PackUsage {
 
     private final Map<Integer, Long> usedBytes = new HashMap<>();
 
-    PackUsage(List<Extent> content, Stream<IndexPage> pages) {
-        List<Extent> sorted = Stream.concat(content.stream(), pages.map(IndexPage::location))
+    PackUsage(List<Extent> content, Stream<Extent> pages) {
+        List<Extent> sorted = Stream.concat(content.stream(), pages)
                 .sorted(Comparator.comparingInt(Extent::pack).thenComparingLong(extent -> storedOffset(extent, 0)))
                 .toList();
         long counted = 0;

@@ -48,6 +48,17 @@ final class PackWriter {
                 : Extent.plain(pack.number, offset, length);
     }
 
+    /** Into the open pack, in which room is reserved. */
+    void writeTable(AttributeTable table) throws IOException {
+        OpenPack pack = Objects.requireNonNull(open);
+        byte[] bytes = table.encode(pack.key);
+        pack.append(bytes, bytes.length);
+    }
+
+    int maxDataBytes() {
+        return maxDataBytes;
+    }
+
     /** Starts a new pack unless the open one has room for so many bytes. */
     void reserve(int bytes) throws IOException {
         if (open == null || open.dataBytes() + bytes > maxDataBytes) {

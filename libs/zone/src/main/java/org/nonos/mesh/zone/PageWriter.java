@@ -17,6 +17,8 @@ final class PageWriter {
     private final Function<byte[], Optional<Extent>> storedPages;
     private final List<IndexPage> pages = new ArrayList<>();
     private final ByteArrayOutputStream page = new ByteArrayOutputStream();
+    private final List<AttributeRow> attributes = new ArrayList<>();
+    private final List<Optional<Extent>> attributePages = new ArrayList<>();
     private String firstPath = "";
     private int rows;
     private long contentBytes;
@@ -29,9 +31,14 @@ final class PageWriter {
     }
 
     void add(byte[] row, String path, long bytes) throws IOException {
-        if (page.size() + row.length > Extent.MAX_BLOCK_BYTES) {
+        add(row, path, bytes, AttributeRow.NONE);
+    }
+
+    void add(byte[] row, String path, long bytes, AttributeRow ofEntry) throws IOException {
+        if (page.size() + row.length > Extent.MAX_BLOCK_BYTES || rows == AttributeRow.MAX_PER_PAGE) {
             flush();
         }
+        attributes.add(ofEntry);
         if (rows++ == 0) {
             firstPath = path;
             firstPathChars += path.length();
@@ -51,11 +58,23 @@ final class PageWriter {
         return pages;
     }
 
-    private void flush() throws IOException {
-        byte[] bytes = page.toByteArray();
+    /** Complete after {@link #finish}. */
+    AttributeTable attributeTable() {
+        return new AttributeTable(attributePages);
+    }
+
+    private Extent store(byte[] bytes) throws IOException {
         Optional<Extent> stored = storedPages.apply(bytes);
-        Extent location = stored.isPresent() ? stored.get() : packs.write(bytes);
-        pages.add(new IndexPage(location, firstPath, rows, IndexRoot.end(pages), contentBytes));
+        return stored.isPresent() ? stored.get() : packs.write(bytes);
+    }
+
+    private void flush() throws IOException {
+        pages.add(new IndexPage(store(page.toByteArray()), firstPath, rows, IndexRoot.end(pages), contentBytes));
+        attributePages.add(
+                attributes.stream().allMatch(AttributeRow.NONE::equals)
+                        ? Optional.empty()
+                        : Optional.of(store(AttributeRow.encodePage(attributes))));
+        attributes.clear();
         page.reset();
         rows = 0;
         contentBytes = 0;

@@ -2,6 +2,7 @@ package org.nonos.mesh.zone;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -32,6 +33,19 @@ final class PieceTable {
         this.lowHashes = new long[capacity];
         this.positions = new long[capacity];
         this.slots = new int[2 * capacity];
+    }
+
+    /** Leaves out the content before this position. */
+    void skipTo(long position) {
+        nextPosition = position;
+    }
+
+    /** Lets the piece at this position win the next search. */
+    void expect(long position) {
+        int piece = Arrays.binarySearch(positions, 0, size, position);
+        if (piece >= 0) {
+            expected = piece;
+        }
     }
 
     /** Adds the next piece of the previous version's content. */

@@ -1,66 +1,78 @@
 package org.nonos.mesh.zone;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 
-/** What an update can reuse. It is learnt by reading the previous version once, so the owner keeps no other state. */
+/** What an update can reuse. It is learnt from the previous version itself, so the owner keeps no other state. */
 final class PreviousVersion {
 
-    private static final int MIN_AVERAGE_PIECE_BYTES = 8_192;
-
     final FileIndex index;
-    private final Chunker chunker;
-    private final PieceTable pieces;
+    private final RandomGenerator random;
     private final Map<Bytes32, Extent> pages = new HashMap<>();
-    private long position;
-    private boolean contentChanged;
+    private final BitSet kept = new BitSet();
+    private final EntryCursor marking;
+    private final EntryCursor merging;
+    private String lastKept = "";
+    private long keptBytes;
+    private @Nullable PieceIndex pieces;
 
     PreviousVersion(ZoneReader reader, RandomGenerator random) throws IOException {
         this.index = reader.index;
-        // Larger zones get larger pieces, which leaves half of the table for the last piece of each file.
-        int averageBytes = (int) Math.max(MIN_AVERAGE_PIECE_BYTES, reader.contentBytes() / (PieceTable.MAX_PIECES / 2));
-        this.chunker = new Chunker(averageBytes);
-        this.pieces = new PieceTable(reader.entryCount() + reader.contentBytes() / chunker.minBytes(), random);
-        InputStream content = new ContentStream(index, 0, reader.contentBytes());
-        reader.walk("", entry -> chunker.split(content, entry.bytes(), pieces::add));
-        for (IndexPage page : index.root.pages().toList()) {
-            pages.put(Hashes.sha256(index.packs.read(page.location())), page.location());
+        this.random = random;
+        this.marking = new EntryCursor(index);
+        this.merging = new EntryCursor(index);
+        for (Extent page : index.pageLocations().toList()) {
+            pages.put(Hashes.sha256(index.packs.read(page)), page);
         }
     }
 
-    /** Like {@link ContentWriter#write}, but refers to the pieces that are already stored. */
-    long write(InputStream in, long length, ContentWriter content) throws IOException {
-        return chunker.split(in, length, (buffer, offset, count) -> {
-            OptionalLong found = pieces.find(buffer, offset, count);
-            contentChanged |= found.orElse(-1) != position;
-            position += count;
-            if (found.isEmpty()) {
-                content.write(new ByteArrayInputStream(buffer, offset, count), count);
-                return;
+    void keep(String first, String last) throws IOException {
+        if (ZonePaths.compare(lastKept, first) >= 0 || ZonePaths.compare(first, last) > 0) {
+            throw new IllegalArgumentException("ranges must be kept in PATH_ORDER, and must not overlap");
+        }
+        lastKept = last;
+        while (marking.isBefore(first)) {
+            marking.take();
+        }
+        while (marking.isBefore(last) || marking.isAt(last)) {
+            kept.set(marking.number());
+            keptBytes += marking.take().entry().bytes();
+        }
+    }
+
+    /** The first call reads all content that is not kept. */
+    PieceIndex pieces() throws IOException {
+        if (pieces == null) {
+            pieces = new PieceIndex(index, kept, keptBytes, random);
+        }
+        return pieces;
+    }
+
+    /** The next entry that is kept, unless it comes after the limit. */
+    Optional<EntryCursor.Stored> nextKept(Optional<String> limit) throws IOException {
+        while (limit.isEmpty() ? merging.hasEntry() : merging.isBefore(limit.get())) {
+            boolean wanted = kept.get(merging.number());
+            EntryCursor.Stored stored = merging.take();
+            if (wanted) {
+                return Optional.of(stored);
             }
-            for (int done = 0; done < count; ) {
-                Extent extent = index.extentAt(found.getAsLong() + done, count - done);
-                content.add(extent);
-                done += extent.length();
-            }
-        });
+        }
+        return Optional.empty();
+    }
+
+    /** The entry that one of this path replaces, once {@link #nextKept} has given all before it. */
+    Optional<EntryCursor.Stored> replace(String path) throws IOException {
+        return merging.isAt(path) ? Optional.of(merging.take()) : Optional.empty();
     }
 
     Optional<Extent> findPage(byte[] page) {
         return Optional.ofNullable(pages.get(Hashes.sha256(page)));
-    }
-
-    /** Whether these entries, with the content written so far, are the previous version again. */
-    boolean isUnchanged(boolean singleFile, List<IndexPage> entryPages) {
-        return !contentChanged && singleFile == index.root.singleFile() && entryPages.equals(index.root.entryPages());
     }
 }

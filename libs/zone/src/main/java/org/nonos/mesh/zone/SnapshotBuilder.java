@@ -3,8 +3,6 @@ package org.nonos.mesh.zone;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,32 +17,39 @@ final class SnapshotBuilder {
     private final Optional<PreviousVersion> previous;
     private final List<Pack> kept = new ArrayList<>();
     private final List<IndexPage> entryPages;
+    private AttributeTable attributes;
     private List<Extent> extents;
 
     SnapshotBuilder(
-            PackWriter packs, Optional<PreviousVersion> previous, List<IndexPage> entryPages, List<Extent> extents) {
+            PackWriter packs,
+            Optional<PreviousVersion> previous,
+            List<IndexPage> entryPages,
+            AttributeTable attributes,
+            List<Extent> extents) {
         this.packs = packs;
         this.previous = previous;
         this.entryPages = new ArrayList<>(entryPages);
+        this.attributes = attributes;
         this.extents = extents;
         previous.ifPresent(it -> kept.addAll(it.index.allPacks()));
     }
 
+    ZoneWriter.Result unchanged(FileIndex index) throws IOException {
+        return result(index.snapshot, index.root, index.attributeTable());
+    }
+
     ZoneWriter.Result build(boolean singleFile) throws IOException {
         if (previous.isPresent()) {
-            FileIndex index = previous.get().index;
-            if (previous.get().isUnchanged(singleFile, entryPages)) {
-                return result(index.snapshot, index.root);
-            }
-            compact(index.packs);
+            compact(previous.get().index.packs);
         }
         List<IndexPage> extentPages = writeExtentPages();
         // The root lists the packs before its own, so its pack has to be settled before it is encoded.
         int maxRootBytes = root(singleFile, extentPages).encode().length + IndexRoot.PACK_BYTES;
         IndexRoot.requireFits(maxRootBytes);
-        packs.reserve(maxRootBytes);
+        packs.reserve(attributes.encodedBytes() + maxRootBytes);
         IndexRoot root = root(singleFile, extentPages);
         PackWriter.requireRoomAfter(root.otherPacks());
+        packs.writeTable(attributes);
         Extent location = packs.write(root.encode());
         packs.finishPack();
         List<Pack> all = closedPacks();
@@ -53,18 +58,19 @@ final class SnapshotBuilder {
                         all.stream().map(Pack::capsuleId).toList(),
                         all.getLast().key(),
                         location),
-                root);
+                root,
+                attributes);
     }
 
     private void compact(PackReader reader) throws IOException {
-        PackUsage usage = new PackUsage(extents, entryPages.stream());
+        PackUsage usage = usage(entryPages.stream(), attributes);
         rewrite(
                 kept.stream()
                         .filter(pack -> 2 * usage.usedBytes(pack) < pack.dataBytes())
                         .toList(),
                 reader);
         while (!kept.isEmpty() && closedPacks().size() > MAX_CLOSED_PACKS) {
-            rewrite(List.of(Collections.min(kept, Comparator.comparingLong(usage::usedBytes))), reader);
+            rewrite(Compaction.choose(kept, usage::usedBytes, packs.maxDataBytes()), reader);
         }
     }
 
@@ -83,12 +89,22 @@ final class SnapshotBuilder {
             }
         }
         extents = content.finish();
+        List<Optional<Extent>> attributePages = new ArrayList<>();
         for (int i = 0; i < entryPages.size(); i++) {
             IndexPage page = entryPages.get(i);
-            if (liesIn(page.location(), dropped)) {
-                entryPages.set(i, page.movedTo(packs.write(reader.read(page.location()))));
-            }
+            entryPages.set(i, page.movedTo(move(page.location(), dropped, reader)));
+            Optional<Extent> ofPage = attributes.pages().get(i);
+            attributePages.add(ofPage.isPresent() ? Optional.of(move(ofPage.get(), dropped, reader)) : ofPage);
         }
+        attributes = new AttributeTable(attributePages);
+    }
+
+    private Extent move(Extent page, List<Pack> dropped, PackReader reader) throws IOException {
+        return liesIn(page, dropped) ? packs.write(reader.read(page)) : page;
+    }
+
+    private PackUsage usage(Stream<IndexPage> pages, AttributeTable table) {
+        return new PackUsage(extents, Stream.concat(pages.map(IndexPage::location), table.locations()));
     }
 
     private List<IndexPage> writeExtentPages() throws IOException {
@@ -112,8 +128,8 @@ final class SnapshotBuilder {
         return new IndexRoot(singleFile, closedPacks(), entryPages, extentPages);
     }
 
-    private ZoneWriter.Result result(Snapshot snapshot, IndexRoot root) {
-        PackUsage usage = new PackUsage(extents, root.pages());
+    private ZoneWriter.Result result(Snapshot snapshot, IndexRoot root, AttributeTable table) {
+        PackUsage usage = usage(root.pages(), table);
         return new ZoneWriter.Result(
                 snapshot,
                 packs.finished().stream()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -100,6 +101,21 @@ public final class ZoneReader {
         return found;
     }
 
+    /** Of an entry of this version. */
+    public FileAttributes attributes(ZoneEntry entry) throws IOException {
+        return attributeRow(entry).attributes();
+    }
+
+    /** A random number that a file of this path has in another version of the zone only if its content is the same; 0 if unknown. */
+    public long contentTag(ZoneEntry entry) throws IOException {
+        return attributeRow(entry).contentTag();
+    }
+
+    private AttributeRow attributeRow(ZoneEntry entry) throws IOException {
+        position(entry, 0, 0);
+        return index.attributesOf(entry.path());
+    }
+
     /** Streams a range that lies within a file of this version. */
     public InputStream read(ZoneEntry file, long offset, long length) throws IOException {
         return new ContentStream(index, position(file, offset, length), length);
@@ -110,6 +126,26 @@ public final class ZoneReader {
         long start = position(first, offset, 0);
         Objects.checkFromIndexSize(start, length, contentBytes());
         return new ContentStream(index, start, length);
+    }
+
+    /**
+     * Joins some of the files below a folder, and prefetches across them.
+     *
+     * @param numbers of the entries, counted from 0 as {@link #walk} visits them
+     */
+    public InputStream readSelected(String folder, BitSet numbers) throws IOException {
+        List<ContentStream.Range> ranges = new ArrayList<>();
+        AtomicInteger number = new AtomicInteger();
+        walk(folder, entry -> {
+            if (numbers.get(number.getAndIncrement())) {
+                long start = position(entry, 0, 0);
+                boolean continues = !ranges.isEmpty()
+                        && ranges.getLast().start() + ranges.getLast().length() == start;
+                long before = continues ? ranges.removeLast().length() : 0;
+                ranges.add(new ContentStream.Range(start - before, before + entry.bytes()));
+            }
+        });
+        return new ContentStream(index, ranges);
     }
 
     /** The chunks of content that {@link #read} needs for this range, by capsule id, so that a transfer can fetch ahead. */

@@ -24,7 +24,9 @@ public final class ZoneWriter {
     private final PackWriter packs;
     private final ContentWriter content;
     private final PageWriter entries;
+    private final RandomGenerator random;
     private @Nullable ZoneEntry last;
+    private int unchangedCount;
     private int entryCount;
     private long contentBytes;
     private boolean usable = true;
@@ -36,6 +38,7 @@ public final class ZoneWriter {
             boolean compress,
             int maxPackBytes) {
         this.previous = previous;
+        this.random = random;
         this.packs = new PackWriter(
                 sink,
                 random,
@@ -58,37 +61,125 @@ public final class ZoneWriter {
 
     /** Stores only what the previous version lacks. Reads all of that version before it returns. */
     public static ZoneWriter update(ZoneReader previous, PackSink sink, RandomGenerator random) throws IOException {
+        ZoneWriter writer = amend(previous, sink, random);
+        writer.previous.orElseThrow().pieces();
+        return writer;
+    }
+
+    /** Like {@link #update}, but reads no file that it is told to {@link #keep}, and so does not notice a copy of one. */
+    public static ZoneWriter amend(ZoneReader previous, PackSink sink, RandomGenerator random) throws IOException {
         return new ZoneWriter(
                 Optional.of(new PreviousVersion(previous, random)), sink, random, true, Pack.MAX_DATA_BYTES);
     }
 
     /**
-     * Adds the next entry in {@link ZoneEntry#PATH_ORDER}. Every folder needs an entry, and an update needs all entries again.
+     * Carries over the previous version's entries from one path to another, inclusive, if there are any. All ranges come before the
+     * first {@link #add}, in {@link ZoneEntry#PATH_ORDER}. An added entry replaces a kept one of its path.
+     */
+    public void keep(String firstPath, String lastPath) throws IOException {
+        if (entryCount > 0) {
+            throw new IllegalArgumentException("ranges must be kept before entries are added");
+        }
+        beginStep();
+        if (previous.isPresent()) {
+            previous.get().keep(firstPath, lastPath);
+        }
+        usable = true;
+    }
+
+    /**
+     * Adds the next entry in {@link ZoneEntry#PATH_ORDER}. Every folder needs an entry, and an update needs all entries again
+     * that it does not {@link #keep}.
      *
      * @param in read to its end and not closed; empty for a folder
      * @throws ZoneException {@code size-changed} if the stream does not have the entry's size; {@code too-large}
      */
     public void add(ZoneEntry entry, InputStream in) throws IOException {
-        if (!ZonePaths.mayFollow(last, entry.path())) {
-            throw new IllegalArgumentException("entries must be added in PATH_ORDER, once, and after their folder");
-        }
+        write(entry, AttributeRow.NONE, in);
+    }
+
+    /** Like {@link #add(ZoneEntry, InputStream)}; a file also gets a {@link ZoneReader#contentTag}. */
+    public void add(ZoneEntry entry, FileAttributes attributes, InputStream in) throws IOException {
+        write(
+                entry,
+                new AttributeRow(attributes, entry.kind() == ZoneEntry.Kind.FOLDER ? 0 : random.nextLong() | 1),
+                in);
+    }
+
+    private void write(ZoneEntry entry, AttributeRow drawn, InputStream in) throws IOException {
+        carryOver(Optional.of(entry.path()));
+        requireOrder(entry);
         beginStep();
-        if (entryCount == IndexRoot.MAX_ROWS || entry.bytes() > IndexRoot.MAX_CONTENT_BYTES - contentBytes) {
-            throw ZoneException.tooLarge(IndexRoot.MAX_ROWS + " files and folders, and 64 GiB");
+        requireRoom(entry);
+        Optional<EntryCursor.Stored> same = writeContent(entry, in);
+        AttributeRow row = same.map(it -> it.attributes().contentTag())
+                .filter(tag -> tag != 0 && drawn.contentTag() != 0)
+                .map(tag -> new AttributeRow(drawn.attributes(), tag))
+                .orElse(drawn);
+        if (same.filter(it -> it.entry().equals(entry) && it.attributes().equals(row))
+                .isPresent()) {
+            unchangedCount++;
         }
-        long read = previous.isPresent()
-                ? previous.get().write(in, entry.bytes(), content)
-                : content.write(in, entry.bytes());
+        list(entry, row);
+        usable = true;
+    }
+
+    /** Returns the previous entry of that path if it has the same content. */
+    private Optional<EntryCursor.Stored> writeContent(ZoneEntry entry, InputStream in) throws IOException {
+        Optional<EntryCursor.Stored> old =
+                previous.isPresent() ? previous.get().replace(entry.path()) : Optional.empty();
+        PieceIndex pieces =
+                previous.isPresent() && entry.bytes() > 0 ? previous.get().pieces() : null;
+        long read = pieces == null
+                ? content.write(in, entry.bytes())
+                : pieces.write(
+                        in, entry.bytes(), old.map(EntryCursor.Stored::start).orElse(-1L), content);
         if (read != entry.bytes() || in.read() >= 0) {
             throw new ZoneException(
                     ZoneRefusal.SIZE_CHANGED.code(),
                     "the file changed while it was read; try again when no program writes to it");
         }
-        entries.add(IndexPage.encode(entry), entry.path(), entry.bytes());
+        return old.filter(it -> it.entry().bytes() == read && (pieces == null || pieces.wasInPlace()));
+    }
+
+    /** Lists the kept entries before the limit, or all that are left. */
+    private void carryOver(Optional<String> limit) throws IOException {
+        beginStep();
+        while (previous.isPresent()
+                && previous.get().nextKept(limit).orElse(null)
+                        instanceof EntryCursor.Stored(ZoneEntry entry, long start, AttributeRow row)) {
+            requireOrder(entry);
+            requireRoom(entry);
+            content.reuse(previous.get().index, start, entry.bytes());
+            list(entry, row);
+            unchangedCount++;
+        }
+        usable = true;
+    }
+
+    private void requireOrder(ZoneEntry entry) {
+        if (!ZonePaths.mayFollow(last, entry.path())) {
+            throw new IllegalArgumentException("entries must be added in PATH_ORDER, once, and after their folder");
+        }
+    }
+
+    private void requireRoom(ZoneEntry entry) throws ZoneException {
+        if (entryCount == IndexRoot.MAX_ROWS || entry.bytes() > IndexRoot.MAX_CONTENT_BYTES - contentBytes) {
+            throw ZoneException.tooLarge(IndexRoot.MAX_ROWS + " files and folders, and 64 GiB");
+        }
+    }
+
+    private void list(ZoneEntry entry, AttributeRow row) throws IOException {
+        entries.add(IndexPage.encode(entry), entry.path(), entry.bytes(), row);
         last = entry;
         entryCount++;
         contentBytes += entry.bytes();
-        usable = true;
+    }
+
+    /** Whether the kept and added entries are exactly one file. Ask only after the last {@link #add}. */
+    public boolean hasSingleFile() throws IOException {
+        carryOver(Optional.empty());
+        return last != null && entryCount == 1 && last.kind() != ZoneEntry.Kind.FOLDER;
     }
 
     /** Completes a version that is a folder with the added entries. */
@@ -98,16 +189,23 @@ public final class ZoneWriter {
 
     /** Completes a version that is the one file that was added. */
     public Result finishSingleFile() throws IOException {
-        if (last == null || entryCount > 1 || last.kind() == ZoneEntry.Kind.FOLDER) {
+        if (!hasSingleFile()) {
             throw new IllegalStateException("exactly one file must have been added");
         }
         return complete(true);
     }
 
     private Result complete(boolean singleFile) throws IOException {
+        carryOver(Optional.empty());
         beginStep();
         List<Extent> extents = content.finish();
-        return new SnapshotBuilder(packs, previous, entries.finish(), extents).build(singleFile);
+        SnapshotBuilder builder =
+                new SnapshotBuilder(packs, previous, entries.finish(), entries.attributeTable(), extents);
+        Optional<FileIndex> same = previous.map(it -> it.index)
+                .filter(it -> unchangedCount == entryCount
+                        && it.root.entryCount() == entryCount
+                        && it.root.singleFile() == singleFile);
+        return same.isPresent() ? builder.unchanged(same.get()) : builder.build(singleFile);
     }
 
     /** A step that fails leaves content without its entry, which would shift every later file. */

@@ -216,15 +216,12 @@ class ZoneFilesTest {
     }
 
     @Test
-    void theSmallestPacksAreMergedAtTheLimit() throws IOException {
+    void sixteenPacksOfOneSizeAreMergedAtTheLimit() throws IOException {
         files.putAll(Map.of("large", TestZone.noise(62 * 65_536, 1), "small", TestZone.noise(6_000, 2)));
         ZoneWriter.Result first = share(new ZoneWriter(Optional.empty(), packs, random, false, 70_000));
         List<Bytes32> before = first.snapshot().packs();
         files.put("third", new byte[1]);
-        assertThat(update(first).snapshot().packs())
-                .hasSize(63)
-                .containsAll(before.subList(0, 62))
-                .doesNotContain(before.get(62));
+        assertThat(update(first).snapshot().packs()).hasSize(48).containsAll(before.subList(16, 63));
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.FileAttributes;
 import org.nonos.mesh.zone.PackSink;
 import org.nonos.mesh.zone.PackSource;
 import org.nonos.mesh.zone.Snapshot;
@@ -51,6 +52,8 @@ final class ZoneFilesTarget {
                         "IndexRoot.decode",
                         "IndexPage.decodeEntries",
                         "IndexPage.decodeExtents",
+                        "AttributeTable.decode",
+                        "AttributeRow.decodePage",
                         "ZonePaths.decode",
                         "Compression.inflate")
                 // A root of 2 MiB is allocated as stored, inflated and sliced before it is parsed.
@@ -88,6 +91,7 @@ final class ZoneFilesTarget {
                     || seen.put(entry.path(), entry.kind()) != null) {
                 throw new Finding("lists a path twice, or outside the listed folders");
             }
+            reader.attributes(entry);
             int length = seen.size() > MAX_FILES_READ ? 0 : (int) Math.min(entry.bytes(), MAX_BYTES_READ);
             if (reader.read(entry, entry.bytes() - length, length).readNBytes(length + 1).length != length) {
                 throw new Finding("reads another length than was asked for");
@@ -134,6 +138,7 @@ final class ZoneFilesTarget {
             writer.add(new ZoneEntry("a", ZoneEntry.Kind.FOLDER, 0), InputStream.nullInputStream());
             writer.add(
                     new ZoneEntry("a/.b", ZoneEntry.Kind.EXECUTABLE, 128),
+                    FileAttributes.of(0700, 1_500_000_000),
                     new ByteArrayInputStream(Samples.bytes(128, 2)));
             writer.add(new ZoneEntry("é", ZoneEntry.Kind.FILE, last.length), new ByteArrayInputStream(last));
             return writer.finish().snapshot();
@@ -169,7 +174,7 @@ final class ZoneFilesTarget {
 
         @Override
         public long nextLong() {
-            throw new UnsupportedOperationException("the writer draws only keys");
+            return 1;
         }
     }
 }
