@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.zone.disk;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -46,13 +47,17 @@ final class ChunkSlots {
         }
     }
 
-    /** Empty if it is missing, unreadable or damaged. */
-    static Optional<PackChunk> read(Path path, int index) {
+    /**
+     * Empty if it is cut off or damaged.
+     *
+     * @throws IOException if it cannot be read now, which says nothing about its bytes
+     */
+    static Optional<PackChunk> read(Path path, int index) throws IOException {
         ByteBuffer slot = ByteBuffer.allocate(BYTES);
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             file.seek((long) index * BYTES);
             file.readFully(slot.array());
-        } catch (IOException e) {
+        } catch (EOFException e) {
             return Optional.empty();
         }
         return slot.getInt(0) == proofCrc(slot) && slot.getInt(BYTES - Integer.BYTES) == contentCrc(slot)

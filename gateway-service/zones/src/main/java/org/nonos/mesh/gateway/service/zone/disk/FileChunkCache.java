@@ -33,7 +33,11 @@ public final class FileChunkCache implements ChunkCache {
 
     @Override
     public Optional<PackChunk> get(ChunkId id) {
-        return contains(id) ? ChunkSlots.read(folder.resolve(nameOf(id)), 0) : Optional.empty();
+        try {
+            return contains(id) ? ChunkSlots.read(folder.resolve(nameOf(id)), 0) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     @Override

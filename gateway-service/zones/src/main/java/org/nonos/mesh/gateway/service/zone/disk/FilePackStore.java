@@ -61,12 +61,12 @@ public final class FilePackStore implements PackStore {
 
     @Override
     public boolean has(Bytes32 zone, Bytes32 pack) {
-        return find(zone, pack).filter(it -> it.stored == it.chunks).isPresent();
+        return find(zone, pack).filter(it -> it.storedChunks() == it.chunks).isPresent();
     }
 
     @Override
     public int storedChunks(Bytes32 zone, Bytes32 pack) {
-        return find(zone, pack).map(it -> it.stored).orElse(0);
+        return find(zone, pack).map(PackFile::storedChunks).orElse(0);
     }
 
     @Override
@@ -129,6 +129,9 @@ public final class FilePackStore implements PackStore {
         /** All of them once it is durable. Damage sets it back to 0, and a new copy is written beside the old one. */
         private volatile int stored;
 
+        /** A chunk of the complete file that could not be read, or -1. The pack counts as missing only while that lasts. */
+        private volatile int unreadable = -1;
+
         private boolean deleted;
 
         PackFile(String name, int chunks) {
@@ -138,11 +141,36 @@ public final class FilePackStore implements PackStore {
 
         Optional<PackChunk> read(int index) {
             boolean complete = stored == chunks;
-            Optional<PackChunk> chunk = ChunkSlots.read(folder.resolve(name), index);
-            if (chunk.isEmpty() && complete) {
-                markDamaged();
+            try {
+                Optional<PackChunk> chunk = ChunkSlots.read(folder.resolve(name), index);
+                if (chunk.isEmpty() && (complete || unreadable >= 0)) {
+                    markDamaged();
+                }
+                return chunk;
+            } catch (IOException e) {
+                if (complete) {
+                    unreadable = index;
+                }
+                return Optional.empty();
             }
-            return chunk;
+        }
+
+        int storedChunks() {
+            if (unreadable >= 0) {
+                readAgain();
+            }
+            return stored;
+        }
+
+        private synchronized void readAgain() {
+            if (deleted || unreadable < 0) {
+                return;
+            }
+            if (read(unreadable).isPresent()) {
+                markComplete();
+            } else {
+                markMissing();
+            }
         }
 
         synchronized void append(int index, PackChunk chunk) {
@@ -170,10 +198,16 @@ public final class FilePackStore implements PackStore {
         }
 
         void markComplete() {
+            unreadable = -1;
             setStored(chunks);
         }
 
         private synchronized void markDamaged() {
+            unreadable = -1;
+            markMissing();
+        }
+
+        private synchronized void markMissing() {
             if (stored == chunks) {
                 setStored(0);
                 damageSeen.run();

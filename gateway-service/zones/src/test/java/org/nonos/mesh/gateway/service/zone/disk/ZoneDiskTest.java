@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -86,5 +87,25 @@ class ZoneDiskTest {
         assertThat(cache.get(new ChunkId(A, 0))).isPresent();
         IntStream.range(0, 3).forEach(index -> cache.put(new ChunkId(B, index), CHUNK, List.of(B)));
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder(B.hex() + "-0", B.hex() + "-1");
+    }
+
+    @Test
+    void aPackThatCannotBeReadIsMissingOnlyWhileThatLasts() throws IOException {
+        AtomicInteger reports = new AtomicInteger();
+        FilePackStore store = new FilePackStore(folder, new PackQuota(0), reports::incrementAndGet);
+        store.append(A, new ChunkId(B, 0), CHUNK, 1);
+        Path pack = folder.resolve(A.hex() + "-" + B.hex() + "-1");
+        Path away = Files.move(pack, folder.resolve("away"));
+        assertThat(store.read(A, new ChunkId(B, 0))).isEmpty();
+        Files.move(away, pack);
+        assertThat(store.has(A, B)).isTrue();
+        assertThat(reports).hasValue(0);
+
+        Files.move(pack, away);
+        assertThat(store.read(A, new ChunkId(B, 0))).isEmpty();
+        assertThat(store.has(A, B)).isFalse();
+        Files.move(away, pack);
+        assertThat(store.has(A, B)).isTrue();
+        assertThat(store.usedBytes()).isEqualTo(PackChunk.BYTES);
     }
 }
