@@ -36,6 +36,7 @@ declare namespace Api {
   interface Zone {
     zoneId: string; name?: string; link: string; version: string; state: string; expiresAtMillis: number; entries: number; bytes: number;
     retainedBytes: number; mirrors: string[]; sentBytes: number; totalBytes: number; warnings: string[]; reach: string; anonymity: string; title: string;
+    changes?: { added: number; changed: number; removed: number; identical: boolean };
   }
   interface Read {
     readId: string; kind: string; target: string; path: string; zoneId?: string; confirmed: boolean; entries: number; bytes: number;

@@ -21,6 +21,13 @@ import { titleOf } from './titles.js';
  */
 const isAsNew = (listed, shared) => listed.zoneId === shared.zoneId && listed.version.localeCompare(shared.version, 'en', { numeric: true }) >= 0;
 
+/** @param {Api.Zone} shared */
+function changesOf({ changes, version }) {
+  if (changes?.identical) return html`<p>No file has changed.</p>`;
+  if (!changes || version === '1.1') return null;
+  return html`<p>${plural(changes.added, 'file')} added, ${changes.changed} changed, ${changes.removed} removed.</p>`;
+}
+
 /**
  * The steps of sharing: choose, review, upload, pass the link on.
  * @param {{zones?: Api.Zone[]}} props
@@ -50,6 +57,7 @@ export function SharePanel({ zones = [] }) {
     if (zone && !hasEnded(zone)) {
       return html`
         <p role="status">Your link to <bdi class="title">${titleOf(zone)}</bdi></p>
+        ${shared && changesOf(shared)}
         <${ShareLink} zone=${zone}><button onClick=${restart}>Share more</button><//>`;
     }
     return busy ? html`<${Progress} label="Checking ${plural(checked, 'file')}…" onCancel=${cancel} />` : html`<${DropArea} onChoose=${choose} />`;

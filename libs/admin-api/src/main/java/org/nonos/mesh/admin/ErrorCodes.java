@@ -284,6 +284,9 @@ public final class ErrorCodes {
     /** 404: the read is over; open the link again. */
     public static final String NO_SUCH_READ = "no-such-read";
 
+    /** 409: the version that an update builds on is not the newest; send all files. */
+    public static final String STALE_BASE = "stale-base";
+
     /** 422: the zone's head or files are malformed. */
     public static final String BAD_ZONE = "bad-zone";
 

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,7 +80,7 @@ class FollowCommandTest extends WithFakeZone {
         serveFolder(2, "a=2", "m=2", "z=2");
         OwnNode own = new OwnNode(data, true, () -> NodeClient.ofDataFolder(data, ""));
         try (ReadSession session = new ReadSession(own, ReadTarget.parse(LINK), false, false, new DialConsent());
-                FollowedFolder folder = new FollowedFolder(out(), _ -> {
+                FollowedFolder folder = new FollowedFolder(out(), InstantSource.system(), _ -> {
                     throw new IllegalStateException("crash");
                 })) {
             folder.recover();
@@ -126,6 +128,28 @@ class FollowCommandTest extends WithFakeZone {
         node.on("POST reads", 200, "{\"kind\":\"folder\",\"zoneId\":\"other\",\"version\":\"1.1\"}");
 
         assertFails(follow(), 1, "follows another link");
+        assertThat(tree(out())).containsExactly("a=1");
+    }
+
+    @Test
+    void aWithdrawalDuringTheDownloadIsReportedAsSuch() {
+        for (String verb : List.of("get", "follow")) {
+            node.once("POST reads", 201, "{\"readId\":\"r\",\"kind\":\"folder\",\"entries\":1}")
+                    .on("POST reads", 410, problem("link-withdrawn"))
+                    .on(ARCHIVE, 502, problem("link-unreachable"));
+
+            assertFails(mesh(verb, LINK, "-o", out().toString()), 66, "link-withdrawn");
+        }
+    }
+
+    @Test
+    void anIncompleteOrEscapingListDeletesNothing() throws IOException {
+        follow(1, "a=1");
+        serveFolder(2, "a=2");
+        for (String list : List.of("[]", "[{", "[{\"path\":\"../a\",\"bytes\":1}]")) {
+            node.onBytes("GET reads/r/entries", list.getBytes(UTF_8));
+            assertFails(follow(), 1, "their list");
+        }
         assertThat(tree(out())).containsExactly("a=1");
     }
 }

@@ -25,6 +25,7 @@ public final class ZoneFailure extends RuntimeException {
         MALFORMED,
         DENIED,
         CONFLICT,
+        STALE_BASE,
         NO_ROOM
     }
 

@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.zone;
 
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.Content;
@@ -58,6 +59,19 @@ public final class ReadApi {
         return Call.get(Content.class, "reads/{id}/archive", readId)
                 .query("from", from, 0)
                 .query("offset", offset, 0L);
+    }
+
+    /** Like {@link #archive}, with only the {@link #entries} of these numbers; {@code from} counts only those. */
+    public static Call<Content> part(String readId, BitSet only, int from, long offset) {
+        return Call.post(Content.class, "reads/{id}/archive", readId)
+                .query("from", from, 0)
+                .query("offset", offset, 0L)
+                .bytes(only.toByteArray());
+    }
+
+    /** The archive's entries without their content, for {@link EntryJson#readAll}. */
+    public static Call<Content> entries(String readId) {
+        return Call.get(Content.class, "reads/{id}/entries", readId);
     }
 
     /** The bytes of a file; takes the header {@code Range}. */

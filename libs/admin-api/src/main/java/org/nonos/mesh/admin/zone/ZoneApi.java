@@ -15,6 +15,9 @@ public final class ZoneApi {
     /** A header, since URLs end up in logs. */
     public static final String TITLE_HEADER = "Mesh-Title";
 
+    /** The type of a tar entry that keeps the previous version's entries from its name to its link name, inclusive. */
+    public static final byte KEEP_ENTRY = 'R';
+
     private static final Duration UPLOAD_TIMEOUT = Duration.ofDays(1);
 
     private ZoneApi() {}
@@ -37,6 +40,16 @@ public final class ZoneApi {
     /** @param title what the node's own list calls the files */
     public static Call<ZoneJson> share(HttpRequest.BodyPublisher tar, ShareOptions options, String title) {
         return share(tar, options).header(TITLE_HEADER, URLEncoder.encode(title, UTF_8));
+    }
+
+    /**
+     * Shares an archive that begins with entries of the type {@link #KEEP_ENTRY}, whose files the node does not read.
+     *
+     * @param base the {@link ChangesJson#contentId} of the previous version; any other is refused as {@code stale-base}
+     */
+    public static Call<ZoneJson> update(
+            HttpRequest.BodyPublisher tar, ShareOptions options, String title, String base) {
+        return share(tar, options, title).query("base", base);
     }
 
     /** The zone with a link that leads strangers through the node's peers, or to the node, which it then reveals. */

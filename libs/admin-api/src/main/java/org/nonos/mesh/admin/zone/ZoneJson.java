@@ -25,6 +25,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param anonymity a sentence on who sees the owner and the readers
  * @param title what the files were called; empty if unknown
  * @param checkedAtMillis when {@code mirrors} was last checked; 0 if unknown
+ * @param changes only in the answer to a share
  */
 public record ZoneJson(
         String zoneId,
@@ -49,7 +50,8 @@ public record ZoneJson(
         String reach,
         String anonymity,
         String title,
-        long checkedAtMillis) {
+        long checkedAtMillis,
+        @Nullable ChangesJson changes) {
 
     /** With the fields of release 0.2.0. */
     public ZoneJson(
@@ -94,7 +96,8 @@ public record ZoneJson(
                 "",
                 "",
                 "",
-                0);
+                0,
+                null);
     }
 
     @Override

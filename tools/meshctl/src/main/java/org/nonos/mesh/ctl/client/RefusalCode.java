@@ -13,6 +13,7 @@ public enum RefusalCode {
     LINK_UNREACHABLE(ErrorCodes.LINK_UNREACHABLE),
     LINK_OUTDATED(ErrorCodes.LINK_OUTDATED),
     NO_SUCH_READ(ErrorCodes.NO_SUCH_READ),
+    STALE_BASE(ErrorCodes.STALE_BASE),
     DENIED(ErrorCodes.DENIED),
     CONFLICT(ErrorCodes.CONFLICT),
     LAYER_BUSY(ErrorCodes.LAYER_BUSY),

@@ -31,6 +31,7 @@ import org.nonos.mesh.ctl.get.Destination;
 import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.publish.ReadPolicy;
 import org.nonos.mesh.ctl.publish.SharedFiles;
 import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.ctl.run.OwnNode;
@@ -95,7 +96,8 @@ final class ShareSteps {
                 "reached",
                 () -> owner.client().send(MirrorApi.use(ticket)).reached() ? 1 : 0);
         out.println("  node 1$ mesh share photos/");
-        try (SharedFiles files = SharedFiles.ofFolder(List.of(folder), List.of(), false, Source.Checks.FORMATS_ONLY)) {
+        try (SharedFiles files = SharedFiles.ofFolder(
+                List.of(folder), List.of(), false, Source.Checks.FORMATS_ONLY, ReadPolicy.EVERYTHING)) {
             ZoneJson zone =
                     files.share(owner.client(), ShareOptions.DEFAULT, _ -> {}).value();
             Demo.require(zone.knownState() == ZoneJson.State.MIRRORED, "the mirror has no copy: " + zone.warnings());

@@ -97,7 +97,7 @@ public final class Destination {
     /** Downloads a zone's file or folder, and moves it into place once it is complete. */
     public void save(ReadSession session, ReadJson read, boolean terminal) throws IOException, InterruptedException {
         try (Staging staging = stage()) {
-            new ZoneDownload(session, staging, terminal).run(read);
+            new ZoneDownload(session, staging, Part.whole(read), terminal).run(read);
             commit(
                     staging,
                     folder ? staging.content() : children(staging.content()).getFirst());
@@ -114,7 +114,7 @@ public final class Destination {
             }
         }
         staging.endDownload();
-        merge(complete, path);
+        merge(complete, path, Files.getPosixFilePermissions(complete));
     }
 
     private void requireFree() throws IOException {
@@ -151,10 +151,15 @@ public final class Destination {
                         + " is in the way; move it, or choose another place with -o");
     }
 
-    private void merge(Path from, Path to) throws IOException {
+    /** @param usual the mode of a downloaded folder that is not private */
+    private void merge(Path from, Path to, Set<PosixFilePermission> usual) throws IOException {
         if (Files.isDirectory(to, NOFOLLOW_LINKS)) {
+            Set<PosixFilePermission> mode = Files.getPosixFilePermissions(from);
+            if (!mode.equals(usual)) {
+                FileModes.narrow(to, mode);
+            }
             for (Path child : children(from)) {
-                merge(child, to.resolve(child.getFileName()));
+                merge(child, to.resolve(child.getFileName()), usual);
             }
         } else if (force && Files.isDirectory(from)) {
             Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);

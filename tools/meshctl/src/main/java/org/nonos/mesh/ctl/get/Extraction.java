@@ -2,15 +2,13 @@ package org.nonos.mesh.ctl.get;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -19,6 +17,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +26,6 @@ import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
-import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
@@ -44,14 +42,12 @@ final class Extraction {
 
     private static final int BUFFER_BYTES = 256 * 1024;
     private static final Set<OpenOption> NEW_FILE = Set.of(CREATE_NEW, WRITE);
-    private static final Set<OpenOption> RESUMED_FILE = Set.of(WRITE, APPEND, NOFOLLOW_LINKS);
-    private static final FileAttribute<?> PLAIN =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw-rw-"));
-    private static final FileAttribute<?> EXECUTABLE =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwxrwx"));
+    private static final Set<OpenOption> RESUMED_FILE = Set.of(WRITE, NOFOLLOW_LINKS);
+    private static final byte[] ZEROS = new byte[BUFFER_BYTES];
 
     private final Path root;
     private final ReadJson read;
+    private final Part part;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int entries;
     private long bytes;
@@ -66,9 +62,10 @@ final class Extraction {
         }
     }
 
-    Extraction(Path root, ReadJson read) throws IOException {
+    Extraction(Path root, ReadJson read, Part part) throws IOException {
         this.root = root;
         this.read = read;
+        this.part = part;
         try (Stream<Path> paths = Files.walk(root)) {
             paths.skip(1).forEach(path -> {
                 entries++;
@@ -93,12 +90,12 @@ final class Extraction {
     /** Fetches the rest, beginning within the last entry on disk. */
     void run(NodeClient client, LongConsumer progress) throws IOException {
         try (Download download =
-                client.download(ReadApi.archive(read.readId(), Math.max(0, entries - 1), size(root.resolve(last))))) {
+                client.download(part.archive(read.readId(), Math.max(0, entries - 1), size(root.resolve(last))))) {
             TarArchiveInputStream tar =
                     new TarArchiveInputStream(new BufferedInputStream(download.stream()), UTF_8.name());
             boolean resumed = entries > 0;
             for (TarArchiveEntry header = tar.getNextEntry(); header != null; header = tar.getNextEntry()) {
-                write(check(header, resumed), resumed, tar, progress);
+                write(check(header, resumed), header, resumed, tar, progress);
                 resumed = false;
             }
         } catch (FileAlreadyExistsException e) {
@@ -107,7 +104,7 @@ final class Extraction {
         } catch (InvalidPathException e) {
             throw new CtlFailure(ExitCode.FAILED, "a file's name cannot be written in this locale; set LC_ALL=C.UTF-8");
         }
-        if (entries != read.entries() || bytes != read.bytes()) {
+        if (entries != part.entries() || bytes != part.bytes()) {
             throw new BadArchive("they are fewer or smaller than announced");
         }
     }
@@ -119,7 +116,7 @@ final class Extraction {
             throw new BadArchive("a name is repeated or out of order");
         }
         entries += resumed ? 0 : 1;
-        if (entries > read.entries() || entry.bytes() > read.bytes() - bytes) {
+        if (entries > part.entries() || entry.bytes() > part.bytes() - bytes) {
             throw new BadArchive("they are more or larger than announced");
         }
         if (read.knownKind() == ReadJson.Kind.FILE && entry.kind() == ZoneEntry.Kind.FOLDER) {
@@ -145,25 +142,43 @@ final class Extraction {
         }
     }
 
-    private void write(ZoneEntry entry, boolean resumed, InputStream content, LongConsumer progress)
+    private void write(
+            ZoneEntry entry, TarArchiveEntry header, boolean resumed, InputStream content, LongConsumer progress)
             throws IOException {
         Path path = root.resolve(entry.path());
+        FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(
+                FileModes.widest(header.getMode(), entry.kind() != ZoneEntry.Kind.FILE));
         if (entry.kind() == ZoneEntry.Kind.FOLDER) {
             if (!resumed) {
-                Files.createDirectory(path);
+                Files.createDirectory(path, mode);
             }
             return;
         }
-        try (OutputStream out = Channels.newOutputStream(FileChannel.open(
-                path,
-                resumed ? RESUMED_FILE : NEW_FILE,
-                entry.kind() == ZoneEntry.Kind.EXECUTABLE ? EXECUTABLE : PLAIN))) {
+        try (FileChannel file = FileChannel.open(path, resumed ? RESUMED_FILE : NEW_FILE, mode)) {
+            append(content, file, progress);
+        }
+        FileModes.setTime(path, header.getLastModifiedTime());
+    }
+
+    /** A whole buffer of zeros becomes a hole. */
+    private void append(InputStream content, FileChannel file, LongConsumer progress) throws IOException {
+        long end = file.size();
+        boolean hole = false;
+        try {
             for (int got = content.readNBytes(buffer, 0, BUFFER_BYTES);
                     got > 0;
                     got = content.readNBytes(buffer, 0, BUFFER_BYTES)) {
-                out.write(buffer, 0, got);
+                hole = got == BUFFER_BYTES && Arrays.equals(buffer, ZEROS);
+                for (ByteBuffer block = ByteBuffer.wrap(buffer, 0, got); !hole && block.hasRemaining(); ) {
+                    file.write(block, end + block.position());
+                }
+                end += got;
                 bytes += got;
                 progress.accept(bytes);
+            }
+        } finally {
+            if (hole) {
+                file.write(ByteBuffer.allocate(1), end - 1);
             }
         }
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.nonos.mesh.admin.zone.ReadJson;
@@ -24,10 +25,18 @@ import tools.jackson.databind.json.JsonMapper;
  * One version of a followed folder.
  *
  * @param entries each path with its {@link #fingerprint}, or with {@link #FOREIGN}
+ * @param origins what the zone says of each path, where that identifies its content
+ * @param stamps the {@link LocalTree#stamp} that a file had with that fingerprint
  */
-record FileListing(String zoneId, String version, String contentId, Map<String, String> entries) {
+record FileListing(
+        String zoneId,
+        String version,
+        String contentId,
+        Map<String, String> entries,
+        Map<String, String> origins,
+        Map<String, String> stamps) {
 
-    static final FileListing EMPTY = new FileListing("", "", "", Map.of());
+    static final FileListing EMPTY = new FileListing("", "", "", Map.of(), Map.of(), Map.of());
 
     static final String FOLDER = "folder";
 
@@ -35,6 +44,12 @@ record FileListing(String zoneId, String version, String contentId, Map<String, 
     static final String FOREIGN = "foreign";
 
     private static final int BUFFER_BYTES = 64 * 1024;
+
+    /** Release 0.2.0 wrote neither origins nor stamps. */
+    FileListing {
+        origins = Objects.requireNonNullElse(origins, Map.of());
+        stamps = Objects.requireNonNullElse(stamps, Map.of());
+    }
 
     /** Size and two checksums. They are to notice the user's edits, not forgeries. */
     static String fingerprint(Path path) throws IOException {
@@ -69,6 +84,7 @@ record FileListing(String zoneId, String version, String contentId, Map<String, 
             written.force(true);
         }
         Files.move(part, file, ATOMIC_MOVE);
+        FileSync.all(List.of(Objects.requireNonNull(file.getParent())));
     }
 
     /** Each folder before what it contains. */

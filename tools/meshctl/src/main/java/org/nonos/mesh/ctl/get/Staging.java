@@ -12,13 +12,16 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.ZoneEntry;
 
 /** The private folder in which a download grows, on the target's file system. It outlives its process, and one process at a time has it. */
 public final class Staging implements AutoCloseable {
@@ -82,6 +85,17 @@ public final class Staging implements AutoCloseable {
     /** Where the download goes. */
     public Path content() {
         return folder.resolve("content");
+    }
+
+    /** Of what was downloaded, each folder before what it contains. */
+    List<String> names() throws IOException {
+        Path content = content();
+        try (Stream<Path> paths = Files.exists(content) ? Files.walk(content) : Stream.empty()) {
+            return paths.skip(1)
+                    .map(path -> content.relativize(path).toString())
+                    .sorted(ZoneEntry.PATH_ORDER)
+                    .toList();
+        }
     }
 
     Path resolve(String name) {

@@ -11,7 +11,7 @@ import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 
-/** Brings all files of a read into a {@link Staging} folder, and resumes for as long as attempts make progress. */
+/** Brings files of a read into a {@link Staging} folder, and resumes for as long as attempts make progress. */
 final class ZoneDownload {
 
     private static final int MAX_IDLE_ATTEMPTS = 2;
@@ -21,21 +21,42 @@ final class ZoneDownload {
 
     private final ReadSession session;
     private final Staging staging;
+    private final Part part;
     private final boolean terminal;
     private boolean startedOver;
     private int idleAttempts;
 
-    ZoneDownload(ReadSession session, Staging staging, boolean terminal) {
+    ZoneDownload(ReadSession session, Staging staging, Part part, boolean terminal) {
         this.session = session;
         this.staging = staging;
+        this.part = part;
         this.terminal = terminal;
     }
 
     void run(ReadJson opened) throws IOException, InterruptedException {
+        Thread notice = new Thread(() -> System.err.println((terminal ? "\n" : "") + "what has arrived is kept in "
+                + staging.content().getParent() + "; the same command resumes"));
+        Runtime.getRuntime().addShutdownHook(notice);
+        try {
+            fetch(opened);
+        } finally {
+            cancel(notice);
+        }
+    }
+
+    private static void cancel(Thread notice) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(notice);
+        } catch (IllegalStateException e) {
+            // The process is ending, and the notice applies.
+        }
+    }
+
+    private void fetch(ReadJson opened) throws IOException, InterruptedException {
         ReadJson read = opened;
         while (true) {
-            staging.prepare(read.contentId());
-            Extraction extraction = new Extraction(staging.content(), read);
+            staging.prepare(part.id());
+            Extraction extraction = new Extraction(staging.content(), read, part);
             long before = extraction.entries() + extraction.bytes();
             try {
                 attempt(read, extraction);
@@ -56,12 +77,12 @@ final class ZoneDownload {
 
     private void attempt(ReadJson read, Extraction extraction) throws IOException {
         long kept = extraction.bytes();
-        staging.requireSpace(read.bytes() - kept + (read.entries() - extraction.entries()) * ENTRY_OVERHEAD_BYTES);
+        staging.requireSpace(part.bytes() - kept + (part.entries() - extraction.entries()) * ENTRY_OVERHEAD_BYTES);
         if (kept > 0 && idleAttempts == 0) {
-            System.err.println("resuming after " + Sizes.bytes(kept) + " of " + Sizes.bytes(read.bytes()));
+            System.err.println("resuming after " + Sizes.bytes(kept) + " of " + Sizes.bytes(part.bytes()));
         }
         try (ProgressBar bar = session.watch(ProgressBar.logging(terminal, "getting"), read)) {
-            bar.expect(read.bytes() - kept);
+            bar.expect(part.bytes() - kept);
             extraction.run(session.client(), done -> bar.accept(done - kept));
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.FAILED, "cannot write the files: " + PeerText.plain(FileTrouble.sentence(e)));
@@ -73,7 +94,7 @@ final class ZoneDownload {
             throws IOException, InterruptedException {
         try {
             if (idleAttempts >= MAX_IDLE_ATTEMPTS) {
-                throw failure;
+                throw Withdrawal.orElse(session, failure);
             }
             if (failure.exitCode() == ExitCode.UNREACHABLE) {
                 return sameContent(read, session.reopenAfterRestart(failure).value());
@@ -88,7 +109,8 @@ final class ZoneDownload {
         } catch (CtlFailure e) {
             if (keptBytes > 0) {
                 System.err.println(Sizes.bytes(keptBytes) + " are kept in "
-                        + staging.content().getParent() + "; the same command resumes");
+                        + staging.content().getParent()
+                        + (NodeRefusal.hasCode(e, RefusalCode.LINK_WITHDRAWN) ? "" : "; the same command resumes"));
             }
             throw e;
         }

@@ -13,7 +13,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.nonos.mesh.ctl.view.PeerText;
 
 /**
  * A file as it was at one moment, by the attributes that a write or a replacement changes.
@@ -21,7 +20,7 @@ import org.nonos.mesh.ctl.view.PeerText;
  * @param changed the inode's change time, which a writer cannot set back as it can the modification time
  */
 public record FileVersion(
-        Path path, long bytes, Instant changed, @Nullable Object fileKey) {
+        Path path, long bytes, Instant changed, @Nullable Object fileKey, Instant modified, int mode) {
 
     /** A short file is read between two writes of a slow writer, so it must have been left alone for this long. */
     private static final Duration QUIET_PERIOD = Duration.ofMillis(500);
@@ -29,12 +28,21 @@ public record FileVersion(
     static FileVersion of(Path path) throws IOException {
         boolean unix = path.getFileSystem().supportedFileAttributeViews().contains("unix");
         String time = unix ? "ctime" : "lastModifiedTime";
-        Map<String, Object> read = Files.readAttributes(path, (unix ? "unix:" : "") + "size,fileKey," + time);
+        Map<String, Object> read =
+                Files.readAttributes(path, (unix ? "unix:mode,ctime," : "") + "size,fileKey,lastModifiedTime");
         return new FileVersion(
                 path,
                 (Long) Objects.requireNonNull(read.get("size")),
                 ((FileTime) Objects.requireNonNull(read.get(time))).toInstant(),
-                read.get("fileKey"));
+                read.get("fileKey"),
+                ((FileTime) Objects.requireNonNull(read.get("lastModifiedTime"))).toInstant(),
+                unix ? (Integer) Objects.requireNonNull(read.get("mode")) : 0644);
+    }
+
+    /** Whether a write after this moment could leave the same attributes: some file systems count time in steps of one or two seconds. */
+    boolean isAmbiguousAt(Instant moment) {
+        return changed.equals(Instant.ofEpochSecond(changed.getEpochSecond()))
+                && changed.plusSeconds(2).isAfter(moment);
     }
 
     /** @throws CtlFailure if the file is another now, or by the end of its quiet period */
@@ -64,9 +72,6 @@ public record FileVersion(
     }
 
     CtlFailure changedFailure() {
-        return new CtlFailure(
-                ExitCode.FAILED,
-                PeerText.plain(path.toString())
-                        + " changed while it was read, so nothing was published; try again when no program writes to it");
+        return new FileChanged(path);
     }
 }

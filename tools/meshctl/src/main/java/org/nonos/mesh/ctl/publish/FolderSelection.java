@@ -46,6 +46,7 @@ public final class FolderSelection {
     final SortedSet<String> folders = new TreeSet<>();
     final SortedMap<String, Omission> omitted = new TreeMap<>();
     final SortedSet<String> dataFolders = new TreeSet<>();
+    final Map<String, Integer> folderModes = new HashMap<>();
     final boolean includeSecrets;
 
     private final SelectionRules options;
@@ -148,6 +149,7 @@ public final class FolderSelection {
             dataFolders.add(name);
         } else {
             folders.add(name);
+            folderModes.put(name, FileVersion.of(path).mode());
             walk(path, name + "/", rules, followed);
         }
     }

@@ -27,12 +27,18 @@ public record ScannedFolder(
      * @throws CtlFailure that names the files with a node's secrets, or one that has changed since it was selected
      */
     public static ScannedFolder scan(FolderSelection selection, KnownSecrets known, LongConsumer progress) {
+        return scan(selection, selection.files, known, progress);
+    }
+
+    /** Of only some of the selected files. */
+    static ScannedFolder scan(
+            FolderSelection selection, SortedMap<String, FileVersion> some, KnownSecrets known, LongConsumer progress) {
         SortedMap<String, ScannedFile> files = new TreeMap<>();
         SortedMap<String, Omission> omitted = new TreeMap<>(selection.omitted);
         List<String> secrets = new ArrayList<>();
         selection.dataFolders.forEach(name -> secrets.add(name + "/ is a node's data folder"));
         long done = 0;
-        for (Map.Entry<String, FileVersion> each : selection.files.entrySet()) {
+        for (Map.Entry<String, FileVersion> each : some.entrySet()) {
             long before = done;
             ScannedFile file = ScannedFile.scan(each.getValue(), known, read -> progress.accept(before + read));
             done += each.getValue().bytes();

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,19 +21,38 @@ import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.NodeRefusal;
+import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.file.ScratchFolder;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** A file, a folder or a pipe's content that has passed the checks of a publication, and can be shared. */
 public final class SharedFiles implements AutoCloseable {
 
     private final List<Path> paths;
-    private final ScannedFolder content;
+    private final ReadPolicy policy;
+    private final Checker checker;
     private final @Nullable ScratchFolder spool;
+    private Checked checked;
 
-    private SharedFiles(List<Path> paths, ScannedFolder content, @Nullable ScratchFolder spool) {
+    /** @param content the files that the plan sends */
+    private record Checked(SharePlan plan, ScannedFolder content) {}
+
+    /** Reads the files that the cache does not know. */
+    @FunctionalInterface
+    private interface Checker {
+        Checked check(ShareCache cache);
+    }
+
+    private SharedFiles(List<Path> paths, ReadPolicy policy, Checker checker, @Nullable ScratchFolder spool) {
         this.paths = paths;
-        this.content = content;
+        this.policy = policy;
+        this.checker = checker;
         this.spool = spool;
+        this.checked = checker.check(policy.cache()
+                .filter(_ -> !policy.rescan())
+                .map(ShareCache::load)
+                .orElse(ShareCache.EMPTY));
     }
 
     /**
@@ -39,41 +60,55 @@ public final class SharedFiles implements AutoCloseable {
      * @throws CtlFailure when a check fails; see {@link FolderSelection#of}
      */
     public static SharedFiles ofFolder(
-            List<Path> paths, List<String> excludes, boolean includeSecrets, Source.Checks checks) throws IOException {
+            List<Path> paths, List<String> excludes, boolean includeSecrets, Source.Checks checks, ReadPolicy policy)
+            throws IOException {
         FolderSelection selection = paths.size() == 1
                 ? FolderSelection.of(paths.getFirst(), excludes, includeSecrets)
                 : FolderSelection.ofSeveral(paths, excludes, includeSecrets);
-        checks.room()
-                .accept(selection.files.values().stream()
-                        .mapToLong(FileVersion::bytes)
-                        .sum());
-        return new SharedFiles(paths, ScannedFolder.scan(selection, checks.known(), checks.progress()), null);
+        Checker checker = cache -> {
+            SharePlan plan = new SharePlan(selection.files, selection.folderModes, includeSecrets, policy, cache);
+            checks.room()
+                    .accept(plan.sentFiles.values().stream()
+                            .mapToLong(FileVersion::bytes)
+                            .sum());
+            return new Checked(plan, ScannedFolder.scan(selection, plan.sentFiles, checks.known(), checks.progress()));
+        };
+        return new SharedFiles(paths, policy, checker, null);
     }
 
     /** A tar header needs the size first, so a pipe or a file of the kernel is copied to a temporary file. */
-    public static SharedFiles ofFile(Path path, Source.Checks checks) throws IOException {
+    public static SharedFiles ofFile(Path path, Source.Checks checks, ReadPolicy policy) throws IOException {
         if (!Source.isDescriptor(path) && ScannedStream.isStored(path)) {
-            return new SharedFiles(List.of(path), scan(path, path, checks), null);
+            return new SharedFiles(List.of(path), policy, checker(path, path.toRealPath(), checks, policy), null);
         }
         ScratchFolder spool = ScratchFolder.temporary();
         try (InputStream in = ScannedStream.open(path, checks.known())) {
             Path copy = spool.file("content");
             Files.copy(in, copy);
-            return new SharedFiles(List.of(path), scan(path, copy, checks), spool);
+            ReadPolicy once = new ReadPolicy(Optional.empty(), true, false, Set.of());
+            return new SharedFiles(List.of(path), once, checker(path, copy, checks, once), spool);
         } catch (IOException | CtlFailure e) {
             spool.close();
             throw e;
         }
     }
 
-    private static ScannedFolder scan(Path named, Path stored, Source.Checks checks) throws IOException {
+    private static Checker checker(Path named, Path stored, Source.Checks checks, ReadPolicy policy)
+            throws IOException {
         String name = Source.isDescriptor(named) ? "stdin" : String.valueOf(named.getFileName());
         FolderSelection.refuseOdd(name, named, Files.readAttributes(stored, BasicFileAttributes.class));
         FileVersion version = FileVersion.of(stored);
-        checks.room().accept(version.bytes());
-        ScannedFile file = ScannedFile.scan(version, checks.known(), checks.progress());
-        NodeSecrets.refuse(named, file.nodeSecret());
-        return new ScannedFolder(new TreeMap<>(Map.of(name, file)), new TreeSet<>(), new TreeMap<>());
+        return cache -> {
+            SharePlan plan = new SharePlan(Map.of(name, version), Map.of(), true, policy, cache);
+            SortedMap<String, ScannedFile> files = new TreeMap<>();
+            if (!plan.sentFiles.isEmpty()) {
+                checks.room().accept(version.bytes());
+                ScannedFile file = ScannedFile.scan(version, checks.known(), checks.progress());
+                NodeSecrets.refuse(named, file.nodeSecret());
+                files.put(name, file);
+            }
+            return new Checked(plan, new ScannedFolder(files, new TreeSet<>(), new TreeMap<>()));
+        };
     }
 
     /** The checks word their refusals for a publication. */
@@ -86,10 +121,12 @@ public final class SharedFiles implements AutoCloseable {
 
     /** Says what its pages will not be allowed to load. */
     public void warnOfOutsideResources(PrintStream out) throws IOException {
-        OutsideResources.warn(content, out);
+        OutsideResources.warn(checked.content(), out);
     }
 
+    /** Of the files that are sent. */
     public Preview preview(String name) {
+        ScannedFolder content = checked.content();
         SortedMap<String, Long> files = new TreeMap<>();
         content.files()
                 .forEach((file, scanned) -> files.put(file, scanned.version().bytes()));
@@ -99,8 +136,35 @@ public final class SharedFiles implements AutoCloseable {
 
     /** @param progress is told how many bytes of the files have been sent */
     public Answer<ZoneJson> share(NodeClient client, ShareOptions options, LongConsumer progress) {
-        try (Source source = new Source(paths.getFirst(), new FolderTar(content, progress), -1, content)) {
-            return source.upload(client, body -> ZoneApi.share(body, options, title()), _ -> {});
+        try {
+            return upload(client, options, progress);
+        } catch (NodeRefusal e) {
+            if (!NodeRefusal.hasCode(e, RefusalCode.STALE_BASE)) {
+                throw e;
+            }
+            checked = checker.check(ShareCache.EMPTY);
+            return upload(client, options, progress);
+        }
+    }
+
+    private Answer<ZoneJson> upload(NodeClient client, ShareOptions options, LongConsumer progress) {
+        SharePlan plan = checked.plan();
+        ScannedFolder content = checked.content();
+        try (Source source =
+                new Source(paths.getFirst(), new FolderTar(content, plan, policy.times(), progress), -1, content)) {
+            Answer<ZoneJson> answer = source.upload(
+                    client,
+                    body -> plan.base
+                            .map(base -> ZoneApi.update(body, options, title(), base.hex()))
+                            .orElseGet(() -> ZoneApi.share(body, options, title())),
+                    _ -> {});
+            Optional<Bytes32> contentId = Optional.ofNullable(answer.value().changes())
+                    .flatMap(it -> Bytes32.parseHex(it.contentId()).asOptional());
+            if (contentId.isPresent() && policy.cache().isPresent()) {
+                plan.cacheAfter(contentId.get(), content.omitted().keySet())
+                        .save(policy.cache().get());
+            }
+            return answer;
         }
     }
 

@@ -122,7 +122,7 @@ final class ZoneUsers {
                             read,
                             files -> read.selection()
                                     .orElseThrow()
-                                    .copy(files, 0, 0, (_, content) -> content.transferTo(file)));
+                                    .copy(files, 0, 0, (_, _, content) -> content.transferTo(file)));
             return Arrays.equals(file.toByteArray(), zone.content())
                     ? Optional.empty()
                     : Optional.of("the file differs from the shared one");

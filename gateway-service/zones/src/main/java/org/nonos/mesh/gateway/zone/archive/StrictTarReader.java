@@ -78,7 +78,10 @@ final class StrictTarReader extends TarArchiveInputStream {
 
     private void check(TarArchiveEntry entry) {
         byte type = entry.getLinkFlag();
-        if (!(entry.isDirectory() || type == TarConstants.LF_NORMAL || type == TarConstants.LF_OLDNORM)) {
+        if (!(entry.isDirectory()
+                || type == TarSource.KEEP
+                || type == TarConstants.LF_NORMAL
+                || type == TarConstants.LF_OLDNORM)) {
             throw refusal(
                     "The archive holds something that is neither a file nor a folder; tar --dereference --hard-dereference copies links.");
         }

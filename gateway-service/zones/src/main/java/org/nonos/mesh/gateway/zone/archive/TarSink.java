@@ -12,12 +12,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.zone.FileAttributes;
 import org.nonos.mesh.zone.ZoneEntry;
 
-/** Writes a POSIX archive. Zones have no times or owners, so all entries get the same. */
+/** Writes a POSIX archive. Entries without a time get the given one. */
 public final class TarSink implements EntrySink {
-    private static final int FILE_MODE = 0644;
-    private static final int EXECUTABLE_MODE = 0755;
 
     private final TarArchiveOutputStream tar;
     private final FileTime time;
@@ -32,11 +31,14 @@ public final class TarSink implements EntrySink {
     }
 
     @Override
-    public void add(ZoneEntry entry, InputStream content) throws IOException {
+    public void add(ZoneEntry entry, FileAttributes attributes, InputStream content) throws IOException {
         TarArchiveEntry header = new TarArchiveEntry(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
         header.setSize(entry.bytes());
-        header.setMode(entry.kind() == ZoneEntry.Kind.FILE ? FILE_MODE : EXECUTABLE_MODE);
-        header.setModTime(time);
+        header.setMode(attributes.mode(entry.kind()));
+        header.setModTime(
+                attributes.modifiedSeconds() == 0
+                        ? time
+                        : FileTime.from(attributes.modifiedSeconds(), TimeUnit.SECONDS));
         tar.putArchiveEntry(header);
         for (long left = entry.bytes(); left > 0; left -= buffer.length) {
             tar.write(buffer, 0, content.readNBytes(buffer, 0, (int) Math.min(left, buffer.length)));

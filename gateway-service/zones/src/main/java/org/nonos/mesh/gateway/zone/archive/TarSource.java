@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.FileSource;
 import org.nonos.mesh.protocol.secret.SecretScanner;
+import org.nonos.mesh.zone.FileAttributes;
 import org.nonos.mesh.zone.ZoneEntry;
 
 /**
@@ -21,6 +23,9 @@ import org.nonos.mesh.zone.ZoneEntry;
 public record TarSource(InputStream archive, Function<String, SecretScanner> scanners) implements FileSource {
 
     private static final int OWNER_EXECUTE = 0100;
+
+    /** A vendor's type: keeps the previous version's entries from its name to its link name. */
+    static final byte KEEP = 'R';
 
     @Override
     public void writeTo(EntrySink sink) throws IOException {
@@ -41,8 +46,15 @@ public record TarSource(InputStream archive, Function<String, SecretScanner> sca
         ZoneEntry.Kind file = (entry.getMode() & OWNER_EXECUTE) == 0 ? ZoneEntry.Kind.FILE : ZoneEntry.Kind.EXECUTABLE;
         SecretScanner scanner = scanners.apply(path);
         try {
+            if (entry.getLinkFlag() == KEEP) {
+                sink.keep(path, entry.getLinkName());
+                return;
+            }
+            // A folder's time would tell when an excluded or temporary file in it has changed.
+            long seconds = entry.isDirectory() ? 0 : entry.getLastModifiedTime().to(TimeUnit.SECONDS);
             sink.add(
                     new ZoneEntry(path, entry.isDirectory() ? ZoneEntry.Kind.FOLDER : file, entry.getRealSize()),
+                    FileAttributes.of(entry.getMode(), seconds),
                     scanned(tar, scanner));
         } catch (IllegalArgumentException e) {
             throw new ZoneFailure(

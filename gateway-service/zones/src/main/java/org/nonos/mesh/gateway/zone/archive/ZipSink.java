@@ -5,15 +5,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.attribute.FileTime;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.zone.FileAttributes;
 import org.nonos.mesh.zone.ZoneEntry;
 
-/** Streams a ZIP archive of one folder, without compression or file modes. */
+/** Streams a ZIP archive of one folder, without compression. Entries without a time get the given one. */
 public final class ZipSink implements EntrySink {
     /** The central directory stays in memory until the end, and a peer chooses the paths. */
     private static final long MAX_DIRECTORY_BYTES = 48L << 20;
@@ -21,6 +24,7 @@ public final class ZipSink implements EntrySink {
     private static final int ENTRY_OVERHEAD_BYTES = 256;
     private static final int BUFFER_BYTES = 64 * 1024;
 
+    private final ZipModes modes;
     private final ZipOutputStream zip;
     private final String folder;
     private final FileTime time;
@@ -33,18 +37,19 @@ public final class ZipSink implements EntrySink {
      * @param progress is told the length of each block of content
      */
     public ZipSink(OutputStream out, String folder, long timeMillis, LongConsumer progress) throws IOException {
-        this.zip = new ZipOutputStream(out);
+        this.modes = new ZipModes(out);
+        this.zip = new ZipOutputStream(modes);
         this.folder = folder;
         this.time = FileTime.fromMillis(timeMillis);
         this.progress = progress;
         // The method STORED would need each checksum before the content.
         zip.setLevel(Deflater.NO_COMPRESSION);
-        begin("");
+        begin("", ZoneEntry.Kind.FOLDER, FileAttributes.NONE);
     }
 
     @Override
-    public void add(ZoneEntry entry, InputStream content) throws IOException {
-        begin(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
+    public void add(ZoneEntry entry, FileAttributes attributes, InputStream content) throws IOException {
+        begin(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""), entry.kind(), attributes);
         for (long left = entry.bytes(); left > 0; left -= buffer.length) {
             int length = (int) Math.min(left, buffer.length);
             if (content.readNBytes(buffer, 0, length) < length) {
@@ -55,7 +60,7 @@ public final class ZipSink implements EntrySink {
         }
     }
 
-    private void begin(String path) throws IOException {
+    private void begin(String path, ZoneEntry.Kind kind, FileAttributes attributes) throws IOException {
         String name = folder + "/" + path;
         directoryBytes += ENTRY_OVERHEAD_BYTES + (long) Character.BYTES * name.length();
         if (directoryBytes > MAX_DIRECTORY_BYTES) {
@@ -63,11 +68,18 @@ public final class ZipSink implements EntrySink {
                     ZoneFailure.Reason.NO_ROOM,
                     "The folder has too many files for a ZIP archive; get one of its subfolders, or use mesh get.");
         }
-        zip.putNextEntry(new ZipEntry(name).setLastModifiedTime(time));
+        zip.putNextEntry(new ZipEntry(name)
+                .setLastModifiedTime(
+                        attributes.modifiedSeconds() == 0
+                                ? time
+                                : FileTime.from(attributes.modifiedSeconds(), TimeUnit.SECONDS)));
+        modes.add((kind == ZoneEntry.Kind.FOLDER ? UnixStat.DIR_FLAG : UnixStat.FILE_FLAG) | attributes.mode(kind));
     }
 
     /** Only after the last entry: the central directory says that the archive is complete. Closes the stream. */
     public void finish() throws IOException {
+        zip.closeEntry();
+        modes.beginDirectory();
         zip.close();
     }
 }

@@ -1,7 +1,10 @@
 package org.nonos.mesh.gateway.zone.owner;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.nonos.mesh.gateway.zone.EntrySink;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneChanges;
 
 /** The files of a version that is being shared. */
 @FunctionalInterface
@@ -9,4 +12,15 @@ public interface FileSource {
 
     /** Adds the entries in path order. Nothing is shared if it throws. */
     void writeTo(EntrySink sink) throws IOException;
+
+    /** The content id of the version that it was compared with; nothing is shared unless that is the previous one. */
+    default Optional<Bytes32> base() {
+        return Optional.empty();
+    }
+
+    /** Is told what was written, which may still be refused. */
+    default void written(Summary summary) {}
+
+    /** @param identical nothing differs from the previous version, not even a folder */
+    record Summary(ZoneChanges changes, boolean identical, Bytes32 contentId) {}
 }

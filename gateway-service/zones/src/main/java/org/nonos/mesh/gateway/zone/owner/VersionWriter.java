@@ -1,9 +1,12 @@
 package org.nonos.mesh.gateway.zone.owner;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -12,9 +15,11 @@ import org.nonos.mesh.gateway.zone.remote.ChunkFetcher;
 import org.nonos.mesh.gateway.zone.remote.ReadAhead;
 import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.FileAttributes;
 import org.nonos.mesh.zone.PackSink;
-import org.nonos.mesh.zone.PackSource;
 import org.nonos.mesh.zone.Snapshot;
+import org.nonos.mesh.zone.ZoneChanges;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.nonos.mesh.zone.ZoneReader;
@@ -26,9 +31,6 @@ final class VersionWriter {
     private final PackStore packs;
     private final Bytes32 zone;
     private final StringJoiner topNames = new StringJoiner(", ");
-    private int entries;
-    private int files;
-    private long bytes;
 
     VersionWriter(ZoneContext context, PackStore packs, Bytes32 zone) {
         this.context = context;
@@ -56,26 +58,18 @@ final class VersionWriter {
 
     WrittenVersion write(ZoneContent before, ShareRequest request, FileSource source) throws IOException {
         try (PackEncoder sink = new PackEncoder(packs, zone, context)) {
-            ZoneWriter writer =
-                    request.fresh() ? ZoneWriter.fresh(sink, context.random()) : reusing(before.files(), sink);
-            source.writeTo((entry, content) -> {
-                writer.add(entry, content);
-                if (!entry.path().contains("/") && topNames.length() <= ZoneNotes.MAX_TITLE_CHARS) {
-                    topNames.add(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
-                }
-                entries++;
-                files += entry.kind() == ZoneEntry.Kind.FOLDER ? 0 : 1;
-                bytes += entry.bytes();
-            });
-            if (request.single() && (entries != 1 || files != 1)) {
-                throw new ZoneFailure(
-                        ZoneFailure.Reason.BAD_INPUT, "With single=true, the archive holds one file and nothing else.");
-            }
-            ZoneWriter.Result result = request.single() ? writer.finishSingleFile() : writer.finish();
+            ZoneWriter.Result result = writeFiles(open(before.files(), request, source, sink), request, source);
+            ZoneReader written = read(result.snapshot());
+            written.list("", "", ZoneNotes.MAX_TITLE_CHARS)
+                    .forEach(entry -> topNames.add(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : "")));
+            source.written(new FileSource.Summary(
+                    changes(before.files(), written),
+                    before.files().equals(Optional.of(result.snapshot())),
+                    contentId(result.snapshot())));
             return new WrittenVersion(
                     new ZoneContent(Optional.of(result.snapshot()), before.service(), before.labels()),
-                    entries,
-                    bytes,
+                    written.entryCount(),
+                    written.contentBytes(),
                     result.addedBytes(),
                     result.retainedBytes(),
                     before.files()
@@ -83,6 +77,38 @@ final class VersionWriter {
                             .map(Snapshot::packs)
                             .orElse(List.of()),
                     context.nowMillis() + Intervals.DAY);
+        } catch (UnreadablePack e) {
+            throw staleBase();
+        }
+    }
+
+    private static ZoneWriter.Result writeFiles(ZoneWriter writer, ShareRequest request, FileSource source)
+            throws IOException {
+        source.writeTo(new EntrySink() {
+            @Override
+            public void add(ZoneEntry entry, FileAttributes attributes, InputStream content) throws IOException {
+                writer.add(entry, attributes, content);
+            }
+
+            @Override
+            public void keep(String firstPath, String lastPath) throws IOException {
+                if (request.fresh()) {
+                    throw new ZoneFailure(
+                            ZoneFailure.Reason.BAD_INPUT, "With fresh=true nothing can be kept; send all files.");
+                }
+                writer.keep(firstPath, lastPath);
+            }
+        });
+        try {
+            if (request.single() && !writer.hasSingleFile()) {
+                throw new ZoneFailure(
+                        ZoneFailure.Reason.BAD_INPUT, "With single=true, the archive holds one file and nothing else.");
+            }
+            return request.single() ? writer.finishSingleFile() : writer.finish();
+        } catch (IllegalArgumentException e) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.BAD_INPUT,
+                    "The archive keeps a file without its folder; keep or send that too.");
         }
     }
 
@@ -91,17 +117,60 @@ final class VersionWriter {
         return topNames.toString();
     }
 
-    private ZoneWriter reusing(Optional<Snapshot> previous, PackSink sink) {
-        PackSource stored = (pack, index) -> packs.read(zone, new ChunkId(pack, index))
-                .orElseThrow(() -> new IOException("a pack is damaged"))
-                .content();
+    private ZoneWriter open(Optional<Snapshot> before, ShareRequest request, FileSource source, PackSink sink)
+            throws IOException {
+        if (request.fresh()) {
+            return ZoneWriter.fresh(sink, context.random());
+        }
+        Optional<Snapshot> previous = before.filter(it -> it.packs().stream().allMatch(pack -> packs.has(zone, pack)));
+        if (source.base().isPresent()) {
+            Snapshot base = previous.filter(
+                            it -> contentId(it).equals(source.base().get()))
+                    .orElseThrow(VersionWriter::staleBase);
+            return ZoneWriter.amend(read(base), sink, context.random());
+        }
         try {
-            if (previous.isPresent() && previous.get().packs().stream().allMatch(pack -> packs.has(zone, pack))) {
-                return ZoneWriter.update(new ZoneReader(previous.get(), stored), sink, context.random());
+            if (previous.isPresent()) {
+                return ZoneWriter.update(read(previous.get()), sink, context.random());
             }
         } catch (IOException e) {
             // A previous version that cannot be read is replaced whole.
         }
         return ZoneWriter.create(sink, context.random());
+    }
+
+    private ZoneChanges changes(Optional<Snapshot> before, ZoneReader written) throws IOException {
+        try {
+            if (before.isPresent()) {
+                return ZoneChanges.between(read(before.get()), written);
+            }
+        } catch (IOException e) {
+            // Without the previous index, every file counts as new.
+        }
+        return ZoneChanges.first(written);
+    }
+
+    private ZoneReader read(Snapshot version) throws IOException {
+        return new ZoneReader(
+                version,
+                (pack, index) -> packs.read(zone, new ChunkId(pack, index))
+                        .orElseThrow(UnreadablePack::new)
+                        .content());
+    }
+
+    /** Clients store it, so it covers the key: nobody can match it with a head that they cannot open. */
+    private static Bytes32 contentId(Snapshot version) {
+        return Hashes.domain(
+                "zone-base", new ZoneContent(Optional.of(version), Optional.empty(), Map.of()).encodeSecret());
+    }
+
+    private static ZoneFailure staleBase() {
+        return new ZoneFailure(
+                ZoneFailure.Reason.STALE_BASE,
+                "The version that this update builds on is not the newest, or cannot be read here; share all files again.");
+    }
+
+    private static final class UnreadablePack extends IOException {
+        private static final long serialVersionUID = 1;
     }
 }

@@ -42,7 +42,7 @@ class TarTest {
         new TarSource(
                         new ByteArrayInputStream(archive),
                         name -> new SecretScanner(new KnownSecrets(List.of(), 1), name))
-                .writeTo((entry, content) -> {
+                .writeTo((entry, _, content) -> {
                     assertThat(content.readAllBytes()).hasSize((int) entry.bytes());
                     entries.add(entry);
                 });

@@ -1,12 +1,19 @@
 package org.nonos.mesh.gateway.zone.archive;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Collections;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.zone.FileAttributes;
 import org.nonos.mesh.zone.ZoneEntry;
 
 class ZipSinkTest {
@@ -30,5 +37,25 @@ class ZipSinkTest {
     @Test
     void contentThatEndsEarlyIsNotPadded() {
         assertThatThrownBy(() -> write(1, 1, 1)).isInstanceOf(EOFException.class);
+    }
+
+    @Test
+    void modesAndTimesSurvive() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ZipSink sink = new ZipSink(out, "é", 0, _ -> {});
+        sink.add(
+                new ZoneEntry("a", ZoneEntry.Kind.FILE, 1),
+                FileAttributes.of(0600, 1_550_000_001),
+                new ByteArrayInputStream(new byte[] {7}));
+        sink.add(new ZoneEntry("b", ZoneEntry.Kind.EXECUTABLE, 0), InputStream.nullInputStream());
+        sink.finish();
+
+        try (ZipFile zip = ZipFile.builder().setByteArray(out.toByteArray()).get()) {
+            assertThat(Collections.list(zip.getEntries()))
+                    .extracting(ZipArchiveEntry::getUnixMode)
+                    .containsExactly(040755, 0100600, 0100755);
+            assertThat(zip.getEntry("é/a").getTime()).isEqualTo(1_550_000_001_000L);
+            assertThat(zip.getInputStream(zip.getEntry("é/a"))).hasBinaryContent(new byte[] {7});
+        }
     }
 }

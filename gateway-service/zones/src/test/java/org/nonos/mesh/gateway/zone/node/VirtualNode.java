@@ -227,7 +227,7 @@ public final class VirtualNode implements HiddenServices {
                                         reader,
                                         from,
                                         offset,
-                                        (entry, content) -> all.write(content.readNBytes((int) entry.bytes()))));
+                                        (entry, _, content) -> all.write(content.readNBytes((int) entry.bytes()))));
         return all.toByteArray();
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.admin.Answer;
@@ -15,11 +16,13 @@ import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.get.DialConsent;
+import org.nonos.mesh.ctl.get.FollowOutcome;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ZoneText;
 import picocli.CommandLine.Command;
@@ -76,6 +79,7 @@ public final class FollowCommand implements Callable<Integer> {
         }
         try (FollowedFolder folder = new FollowedFolder(
                         output,
+                        InstantSource.system(),
                         path -> System.err.println("warning: keeping " + PeerText.plain(path)
                                 + ", which was changed or added here; delete it to follow the owner's"));
                 ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
@@ -109,18 +113,33 @@ public final class FollowCommand implements Callable<Integer> {
             throw GetCommand.noFiles(read, target);
         }
         GetCommand.warn(read);
-        boolean changed = folder.update(session, read, node.showsBars());
-        if (changed || !reported) {
-            System.out.println(
-                    node.json
-                            ? ((ObjectNode) answer.json())
-                                    .put("output", output.toString())
-                                    .put("changed", changed)
-                                    .toString()
-                            : output + (changed ? " is now at version " : " is already at version ") + read.version()
-                                    + ", " + ZoneText.size(read.entries(), read.bytes()));
+        FollowOutcome outcome = folder.update(session, read, node.showsBars());
+        if (outcome.updated() || !reported) {
+            System.out.println(node.json ? toJson((ObjectNode) answer.json(), outcome) : describe(read, outcome));
         }
+        outcome.replaced()
+                .ifPresent(path -> System.err.println("what was replaced or removed stays for up to "
+                        + FollowedFolder.RETENTION.toDays() + " days in " + path));
         reported = true;
+    }
+
+    private String toJson(ObjectNode read, FollowOutcome outcome) {
+        return read.put("output", output.toString())
+                .put("changed", outcome.updated())
+                .put("addedFiles", outcome.added())
+                .put("changedFiles", outcome.changed())
+                .put("removedFiles", outcome.removed())
+                .put("keptFiles", outcome.kept().size())
+                .toString();
+    }
+
+    private String describe(ReadJson read, FollowOutcome outcome) {
+        return output + (outcome.updated() ? " is now at version " : " is already at version ") + read.version() + ", "
+                + ZoneText.size(read.entries(), read.bytes())
+                + (outcome.updated() ? "; " + ChangeText.of(outcome.added(), outcome.changed(), outcome.removed()) : "")
+                + (outcome.kept().isEmpty()
+                        ? ""
+                        : "; " + ChangeText.files(outcome.kept().size()) + " of yours kept");
     }
 
     /** Returns if a later round may succeed. After one success, that includes faults that the owner's next version can fix. */

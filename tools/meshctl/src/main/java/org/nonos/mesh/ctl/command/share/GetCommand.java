@@ -18,6 +18,7 @@ import org.nonos.mesh.ctl.get.Destination;
 import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.get.Withdrawal;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -114,7 +115,7 @@ public final class GetCommand implements Callable<Integer> {
                     .download(folder ? ReadApi.archive(read.readId(), 0, 0) : ReadApi.content(read.readId()))) {
                 return to.stream(read.bytes(), (stream, bar) -> stream.save(download, session.watch(bar, read)));
             } catch (CtlFailure e) {
-                throw session.explain(read, e);
+                throw Withdrawal.orElse(session, session.explain(read, e));
             }
         }
         String unnamed = "mesh-" + Sizes.brief(String.valueOf(read.zoneId()).replace("zone:", ""));

@@ -22,9 +22,11 @@ import org.nonos.mesh.ctl.get.SlowNotice;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.publish.Preview;
+import org.nonos.mesh.ctl.publish.ReadPolicy;
 import org.nonos.mesh.ctl.publish.SharedFiles;
 import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.ctl.run.OwnNode;
+import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
@@ -87,6 +89,9 @@ public final class ShareCommand implements Callable<Integer> {
 
     @Mixin
     LinkForm form = new LinkForm();
+
+    @Mixin
+    ReadOptions reading = new ReadOptions();
 
     @Mixin
     DirectOption direct = new DirectOption();
@@ -176,7 +181,9 @@ public final class ShareCommand implements Callable<Integer> {
                 try (NodeClient client = node.connect()) {
                     ShareOutcome outcome = new ShareOutcome(node, client, running.isOnDemand());
                     outcome.requireMirrorOrTerminal(options);
-                    return outcome.report(awaitPlacement(client, upload(client, files, options)), form, qr);
+                    Answer<ZoneJson> stored = upload(client, files, options);
+                    ChangeText.print(stored.value(), System.err);
+                    return outcome.report(awaitPlacement(client, stored), form, qr);
                 }
             });
         }
@@ -185,9 +192,10 @@ public final class ShareCommand implements Callable<Integer> {
     private SharedFiles scan() {
         try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "checking")) {
             Source.Checks checks = new Source.Checks(node.secrets(), bar::expect, bar);
+            ReadPolicy policy = reading.policy(node.own().data(), name, fresh || dryRun);
             return isSingleFile()
-                    ? SharedFiles.ofFile(paths.getFirst(), checks)
-                    : SharedFiles.ofFolder(paths, excludes, includeSecrets, checks);
+                    ? SharedFiles.ofFile(paths.getFirst(), checks, policy)
+                    : SharedFiles.ofFolder(paths, excludes, includeSecrets, checks, policy);
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.NOT_FOUND, "cannot read " + FileTrouble.sentence(e));
         }

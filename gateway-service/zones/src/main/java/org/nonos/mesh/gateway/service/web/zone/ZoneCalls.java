@@ -101,6 +101,7 @@ public final class ZoneCalls {
             case MALFORMED -> new CallFailure(CallFailure.Kind.UNPROCESSABLE, ErrorCodes.BAD_ZONE, detail);
             case DENIED -> new CallFailure(CallFailure.Kind.FORBIDDEN, ErrorCodes.DENIED, detail);
             case CONFLICT -> CallFailure.conflict(ErrorCodes.CONFLICT, detail);
+            case STALE_BASE -> CallFailure.conflict(ErrorCodes.STALE_BASE, detail);
             case NO_ROOM -> new CallFailure(CallFailure.Kind.NO_ROOM, ErrorCodes.RESOURCE_EXHAUSTED, detail);
         };
     }

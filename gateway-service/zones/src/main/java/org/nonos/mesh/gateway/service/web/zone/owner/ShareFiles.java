@@ -4,14 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.zone.ChangesJson;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
@@ -36,7 +39,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "shares a tar archive made by `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything; direct: true uploads to invited mirrors without relays, so they see this node; false overrides what is remembered. The header Mesh-Title, form-encoded, names the files in this node's list")
+                "shares a tar archive made by GNU `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything; base: the version that the archive keeps files of; direct: true uploads to invited mirrors without relays, so they see this node; false overrides what is remembered. The header Mesh-Title, form-encoded, names the files in this node's list")
 record ShareFiles(NodeRoles roles, SecretGuard secrets) {
 
     /** An update of a large zone holds about 40 MiB. */
@@ -54,6 +57,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
             @RequestParam(defaultValue = "false") boolean fresh,
             @RequestParam(defaultValue = "false") boolean background,
             @RequestParam(defaultValue = "false") boolean force,
+            @RequestParam(required = false) @Nullable String base,
             @RequestParam(required = false) @Nullable Boolean direct,
             ServerHttpRequest request) {
         if (WRITERS.getQueueLength() >= MAX_WAITING) {
@@ -69,15 +73,23 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
                         force,
                         DirectChoice.of(direct)))
                 .flatMap(options -> Mono.fromFuture(
-                        CompletableFuture.supplyAsync(() -> write(options, request), ZoneCalls.OWN_THREAD)))
-                .flatMap(zone ->
-                        ZoneCalls.call(() -> background ? ZoneMapper.of(roles, zone) : ZoneMapper.placed(roles, zone)));
+                        CompletableFuture.supplyAsync(() -> write(options, base, request), ZoneCalls.OWN_THREAD)))
+                .flatMap(written -> ZoneCalls.call(() -> answer(written, background)));
     }
 
-    private Bytes32 write(ShareRequest options, ServerHttpRequest request) {
+    private record Written(Bytes32 zone, @Nullable ChangesJson changes) {}
+
+    private ZoneJson answer(Written written, boolean background) {
+        if (!background) {
+            roles.ownerUpkeep().statuses().awaitPlaced(written.zone());
+        }
+        return ZoneMapper.of(roles, written.zone(), UnaryOperator.identity(), written.changes());
+    }
+
+    private Written write(ShareRequest options, @Nullable String base, ServerHttpRequest request) {
         WRITERS.acquireUninterruptibly();
         try (InputStream body = RequestBodies.open(request)) {
-            return roles.owner().share(options, title(request), new TarSource(body, secrets::scanner));
+            return share(options, title(request), new Upload(new TarSource(body, secrets::scanner), base), body);
         } catch (ZoneFailure e) {
             throw ZoneCalls.failure(e);
         } catch (ZoneException e) {
@@ -89,6 +101,18 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
                     "The body is not a complete, uncompressed tar archive, so nothing was shared.");
         } finally {
             WRITERS.release();
+        }
+    }
+
+    private Written share(ShareRequest options, String title, Upload upload, InputStream body) throws IOException {
+        try {
+            return new Written(roles.owner().share(options, title, upload), upload.changes());
+        } catch (ZoneFailure e) {
+            if (e.reason() == ZoneFailure.Reason.STALE_BASE) {
+                // The client must see this answer, and may read none before it has sent everything.
+                body.transferTo(OutputStream.nullOutputStream());
+            }
+            throw e;
         }
     }
 

@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.zone.ChangesJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
@@ -37,6 +39,10 @@ final class ZoneMapper {
     }
 
     static ZoneJson of(NodeRoles roles, Bytes32 hash, UnaryOperator<ZoneLink> extend) {
+        return of(roles, hash, extend, null);
+    }
+
+    static ZoneJson of(NodeRoles roles, Bytes32 hash, UnaryOperator<ZoneLink> extend, @Nullable ChangesJson changes) {
         // The status first: once it says that placing is over, the row has the result.
         ZoneStatus status = roles.ownerUpkeep().statuses().of(hash);
         OwnedZone zone = roles.owned().require(hash);
@@ -78,6 +84,7 @@ final class ZoneMapper {
                 Reach.of(link.endpoints()).id(),
                 roles.ownerUpkeep().exposure(hash).sentence(),
                 notes.title(),
-                notes.checkedAtMillis());
+                notes.checkedAtMillis(),
+                changes);
     }
 }

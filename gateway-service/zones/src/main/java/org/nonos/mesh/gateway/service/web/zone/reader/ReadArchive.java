@@ -1,11 +1,14 @@
 package org.nonos.mesh.gateway.service.web.zone.reader;
 
+import java.util.BitSet;
+import java.util.Optional;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.archive.TarSink;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -24,13 +27,18 @@ record ReadArchive(NodeRoles roles) {
             @RequestParam(defaultValue = "0") int from,
             @RequestParam(defaultValue = "0") long offset,
             ServerHttpResponse response) {
+        return send(roles.reads(), id, Optional.empty(), from, offset, response);
+    }
+
+    static Mono<Void> send(
+            ReadTable reads, String id, Optional<BitSet> only, int from, long offset, ServerHttpResponse response) {
         if (from < 0 || offset < 0) {
             throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "from and offset are 0 or more.");
         }
-        return ZoneCalls.call(() -> roles.reads().require(id))
-                .flatMap(read -> Downloads.send(roles.reads(), read, response, (reader, out) -> {
+        return ZoneCalls.call(() -> reads.require(id))
+                .flatMap(read -> Downloads.send(reads, read, response, (reader, out) -> {
                     TarSink tar = new TarSink(out, read.zone().head().signedAtMillis());
-                    read.selection().orElseThrow().copy(reader, from, offset, tar);
+                    read.selection().orElseThrow().copy(reader, only, from, offset, tar);
                     tar.finish();
                 }));
     }

@@ -1,0 +1,46 @@
+package org.nonos.mesh.gateway.service.web.zone.reader;
+
+import java.util.HexFormat;
+import org.nonos.mesh.admin.zone.EntryJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.zone.ZoneEntry;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import reactor.core.publisher.Mono;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.json.JsonMapper;
+
+@ApiEndpoint(
+        summary =
+                "the archive's entries without their content, streamed as one JSON array of {path, folder, bytes, mode, modifiedSeconds, contentTag}; admin token only",
+        adminOnly = true)
+record ListEntries(NodeRoles roles) {
+
+    @GetMapping("/reads/{id}/entries")
+    Mono<Void> listEntries(@PathVariable String id, ServerHttpResponse response) {
+        return ZoneCalls.call(() -> roles.reads().require(id))
+                .flatMap(read -> Downloads.send(roles.reads(), read, response, (reader, out) -> {
+                    // Not closed after a failure, which would complete the array.
+                    JsonGenerator json =
+                            JsonMapper.shared().createGenerator(out).writeStartArray();
+                    read.selection()
+                            .orElseThrow()
+                            .list(
+                                    reader,
+                                    (entry, attributes, tag) -> new EntryJson(
+                                                    entry.path(),
+                                                    entry.kind() == ZoneEntry.Kind.FOLDER,
+                                                    entry.bytes(),
+                                                    attributes.mode(entry.kind()),
+                                                    attributes.modifiedSeconds(),
+                                                    tag == 0
+                                                            ? ""
+                                                            : HexFormat.of().toHexDigits(tag))
+                                            .write(json));
+                    json.writeEndArray().flush();
+                }));
+    }
+}

@@ -1,0 +1,51 @@
+package org.nonos.mesh.gateway.service.web.zone.reader;
+
+import java.util.BitSet;
+import java.util.Optional;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferLimitException;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(
+        summary =
+                "like GET, but only the entries whose bits are set in the body: entry n is bit n % 8 of byte n / 8; `from` counts only those")
+record ReadPart(NodeRoles roles) {
+
+    /** A bit for each entry of the largest zone. */
+    private static final int MAX_BYTES = 1 << 17;
+
+    @PostMapping(path = "/reads/{id}/archive", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    Mono<Void> readPart(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "0") int from,
+            @RequestParam(defaultValue = "0") long offset,
+            ServerHttpRequest request,
+            ServerHttpResponse response) {
+        return DataBufferUtils.join(request.getBody(), MAX_BYTES)
+                .onErrorMap(
+                        DataBufferLimitException.class,
+                        _ -> CallFailure.badRequest(
+                                ErrorCodes.BAD_REQUEST,
+                                "The body has one bit for each entry, and so at most " + MAX_BYTES + " bytes."))
+                .map(ReadPart::bits)
+                .defaultIfEmpty(new BitSet())
+                .flatMap(only -> ReadArchive.send(roles.reads(), id, Optional.of(only), from, offset, response));
+    }
+
+    private static BitSet bits(DataBuffer body) {
+        byte[] bytes = new byte[body.readableByteCount()];
+        DataBufferUtils.release(body.read(bytes));
+        return BitSet.valueOf(bytes);
+    }
+}

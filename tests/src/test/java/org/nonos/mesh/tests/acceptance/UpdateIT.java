@@ -1,0 +1,183 @@
+package org.nonos.mesh.tests.acceptance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Scanner;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.zone.ShareOptions;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.publish.ReadPolicy;
+import org.nonos.mesh.ctl.publish.SharedFiles;
+import org.nonos.mesh.ctl.publish.Source;
+
+/** What updates read, keep and report. Commands and nodes run in this JVM. */
+class UpdateIT {
+
+    private static final FileTime IN_2019 = FileTime.from(Instant.parse("2019-05-01T10:00:01Z"));
+    private static final AtomicInteger ZONES = new AtomicInteger();
+
+    @AutoClose
+    private static TestMesh mesh;
+
+    private final String name = "zone-" + ZONES.incrementAndGet();
+    private final Path source;
+    private final Path copy;
+    private String link = "";
+
+    UpdateIT(@TempDir Path work) throws IOException {
+        source = Files.createDirectory(work.resolve("source")).toRealPath();
+        copy = work.resolve("copy");
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        mesh = TestMesh.of(2).start();
+        mesh.awaitLinked();
+    }
+
+    private Path write(String path, String text) throws IOException {
+        Files.createDirectories(source.resolve(path).getParent());
+        return Files.setLastModifiedTime(Files.writeString(source.resolve(path), text), IN_2019);
+    }
+
+    private String share(String... options) {
+        var ran = mesh.node(1)
+                .mesh(Stream.concat(Stream.of("share", source.toString(), "--as", name), Stream.of(options))
+                        .toArray());
+        link = ran.done();
+        return ran.err();
+    }
+
+    /** Returns how many bytes of the files were sent to the node. */
+    private long upload(boolean rescan, Path... busy) throws IOException {
+        ReadPolicy policy = new ReadPolicy(
+                Optional.of(ReadPolicy.cacheOf(mesh.node(1).folder(), name)), rescan, true, Set.of(busy));
+        AtomicLong sent = new AtomicLong();
+        try (SharedFiles files =
+                        SharedFiles.ofFolder(List.of(source), List.of(), false, Source.Checks.FORMATS_ONLY, policy);
+                NodeClient client = NodeClient.ofDataFolder(mesh.node(1).folder(), "")) {
+            link = files.share(client, new ShareOptions(name, null, null, false, false, false), sent::set)
+                    .value()
+                    .link();
+        }
+        return sent.get();
+    }
+
+    private String follow() {
+        return mesh.node(2).mesh("follow", link, "--once", "-o", copy).done();
+    }
+
+    private String mode(String path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(copy.resolve(path)));
+    }
+
+    @Test
+    void timesAndPrivateModesSurviveAndFollowTheOwners() throws IOException {
+        Files.setPosixFilePermissions(write("d/private", "1"), PosixFilePermissions.fromString("rw-------"));
+        write("open", "1");
+        share();
+        mesh.node(2).mesh("get", link, "-o", copy).done();
+        assertThat(mode("d/private")).isEqualTo("rw-------");
+        assertThat(Files.getLastModifiedTime(copy.resolve("open"))).isEqualTo(IN_2019);
+        follow();
+
+        Files.setPosixFilePermissions(source.resolve("d"), PosixFilePermissions.fromString("rwx------"));
+        Files.setPosixFilePermissions(source.resolve("open"), PosixFilePermissions.fromString("rw-------"));
+        Files.setLastModifiedTime(source.resolve("d/private"), FileTime.fromMillis(5_000));
+        share();
+        follow();
+        assertThat(List.of(mode("d"), mode("open"))).containsExactly("rwx------", "rw-------");
+        assertThat(Files.getLastModifiedTime(copy.resolve("d/private"))).isEqualTo(FileTime.fromMillis(5_000));
+
+        share("--no-times");
+        mesh.node(2).mesh("get", link, "-o", copy, "--force").done();
+        assertThat(Files.getLastModifiedTime(copy.resolve("open"))).isGreaterThan(IN_2019);
+    }
+
+    @Test
+    void bothSidesCountChangesAndWhatIsReplacedCanBeRecovered() throws IOException {
+        for (String path : List.of("a", "d/changed", "d/excluded", "d/gone", "edited", "é".repeat(100))) {
+            write(path, "old");
+        }
+        share();
+        assertThat(follow()).contains("6 files added");
+        assertThat(share()).contains("no file has changed");
+
+        write("d/changed", "new");
+        write("d/new/file", "new");
+        Files.delete(source.resolve("d/gone"));
+        Files.writeString(copy.resolve("edited"), "own");
+        assertThat(share("--exclude", "excluded")).contains("1 file added, 1 changed, 2 removed");
+        var followed = mesh.node(2).mesh("follow", link, "--once", "-o", copy);
+
+        assertThat(followed.done()).contains("1 file added, 1 changed, 2 removed; 1 file of yours kept");
+        Path replaced =
+                Path.of(followed.err().replaceFirst("(?s).* days in ", "").strip());
+        assertThat(replaced.resolve("d/changed")).hasContent("old");
+        assertThat(replaced.resolve("d/gone")).hasContent("old");
+        assertThat(copy.resolve("d/changed")).hasContent("new");
+        assertThat(follow()).contains("already", "1 file of yours kept");
+        Files.delete(copy.resolve("edited"));
+        assertThat(follow()).contains("1 file added").doesNotContain("kept");
+    }
+
+    @Test
+    void onlyChangedFilesAreReadUnlessTheCacheIsStale() throws IOException {
+        write("large", "x".repeat(1_000));
+        write("small", "1");
+        assertThat(upload(false)).isEqualTo(1_001);
+        assertThat(upload(false)).isZero();
+        Path cache = ReadPolicy.cacheOf(mesh.node(1).folder(), name);
+        byte[] earlier = Files.readAllBytes(cache);
+
+        write("small", "2");
+        assertThat(upload(false)).isEqualTo(1);
+        assertThat(upload(true)).isEqualTo(1_001);
+        Files.write(cache, earlier);
+        assertThat(upload(false)).isEqualTo(1_001);
+    }
+
+    @Test
+    void aBusyFileKeepsWhatWasPublishedAndIsReadLater() throws IOException {
+        write("busy", "1");
+        write("quiet", "1");
+        upload(false);
+
+        write("quiet", "2");
+        assertThat(upload(false, write("busy", "2"), write("new", "2"))).isEqualTo(1);
+        follow();
+        assertThat(copy.resolve("busy")).hasContent("1");
+        assertThat(copy.resolve("quiet")).hasContent("2");
+        assertThat(copy.resolve("new")).doesNotExist();
+        assertThat(upload(false)).isEqualTo(2);
+    }
+
+    @Test
+    void zerosArriveAsHoles() throws IOException {
+        Path sparse = write("sparse", "a" + "\0".repeat(4 << 20) + "b" + "\0".repeat((4 << 20) - 2));
+        share();
+        follow();
+
+        assertThat(Files.mismatch(sparse, copy.resolve("sparse"))).isNegative();
+        try (Scanner used = new Scanner(
+                new ProcessBuilder("du", "-k", copy.toString()).start().getInputStream(), UTF_8)) {
+            assertThat(used.nextInt()).isLessThan(1_024);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package org.nonos.mesh.ctl.command.share;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.publish.ReadPolicy;
+import picocli.CommandLine.Option;
+
+/** The options of {@code share} that say what is read of the files. */
+final class ReadOptions {
+
+    @Option(names = "--no-times", description = "leave out when the files were modified")
+    boolean noTimes;
+
+    @Option(
+            names = "--rescan",
+            description = "also read the files whose size, times and inode are as at the last share")
+    boolean rescan;
+
+    /** @param everything as for {@code --fresh} and {@code --dry-run} */
+    ReadPolicy policy(Path dataFolder, @Nullable String name, boolean everything) {
+        return new ReadPolicy(
+                Optional.ofNullable(name).map(it -> ReadPolicy.cacheOf(dataFolder, NameCommand.name(it))),
+                rescan || everything,
+                !noTimes,
+                Set.of());
+    }
+}

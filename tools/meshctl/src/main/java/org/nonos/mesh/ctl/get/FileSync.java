@@ -1,0 +1,39 @@
+package org.nonos.mesh.ctl.get;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import org.nonos.mesh.ctl.file.Parallel;
+
+/** Makes files and folders durable. */
+final class FileSync {
+
+    /** A file system commits the requests that wait together. */
+    private static final int THREADS = 16;
+
+    private FileSync() {}
+
+    static void all(Collection<Path> paths) throws IOException {
+        try {
+            Parallel.map(List.copyOf(paths), THREADS, FileSync::force);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static Path force(Path path) {
+        try (FileChannel file = FileChannel.open(path)) {
+            file.force(true);
+        } catch (IOException e) {
+            // Not every file system syncs folders.
+            if (Files.isRegularFile(path)) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return path;
+    }
+}

@@ -1,0 +1,140 @@
+package org.nonos.mesh.ctl.get;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.zone.EntryJson;
+import org.nonos.mesh.admin.zone.ReadJson;
+
+/** Downloads what a followed folder lacks of a version, and lists what the folder will then hold. */
+final class FollowPlan {
+
+    private final LocalTree tree;
+    private final FileListing current;
+    private final Map<String, LocalTree.State> states;
+    private final Map<String, String> entries = new HashMap<>();
+    private final Map<String, String> origins = new HashMap<>();
+    private final Map<String, String> stamps = new HashMap<>();
+
+    /** What stays in place, and has the version's content. */
+    private final Set<String> staying = new HashSet<>();
+
+    FollowPlan(LocalTree tree, Map<String, LocalTree.State> states) {
+        this.tree = tree;
+        this.current = tree.listing();
+        this.states = states;
+    }
+
+    /** The download is durable when it returns. Of what stays in place, times and modes are updated. */
+    FileListing prepare(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+        Optional<List<EntryJson>> listed = source.entries();
+        Part part = listed.map(all -> Part.of(
+                        read,
+                        all,
+                        all.stream().filter(this::isNeeded).map(EntryJson::path).collect(Collectors.toSet())))
+                .orElseGet(() -> Part.whole(read));
+        Staging staging = tree.staging();
+        staging.prepare(part.id());
+        if (part.entries() > 0) {
+            source.download(part, staging);
+        }
+        List<String> staged = staging.names();
+        for (String name : staged) {
+            addStaged(name);
+        }
+        for (EntryJson entry : listed.orElse(List.of())) {
+            addListed(entry);
+        }
+        FileSync.all(Stream.concat(staged.stream(), Stream.of(""))
+                .map(staging.content()::resolve)
+                .toList());
+        return new FileListing(
+                String.valueOf(read.zoneId()),
+                String.valueOf(read.version()),
+                read.contentId(),
+                entries,
+                origins,
+                stamps);
+    }
+
+    private boolean isNeeded(EntryJson entry) {
+        return states.getOrDefault(entry.path(), LocalTree.State.MISSING) == LocalTree.State.MISSING
+                || (!entry.folder() && entry.contentTag().isEmpty())
+                || !current.origins().getOrDefault(entry.path(), "").startsWith(contentOf(entry));
+    }
+
+    /** An origin without its time. */
+    private static String contentOf(EntryJson entry) {
+        return (entry.folder() ? FileListing.FOLDER : entry.contentTag()) + ":" + entry.mode() + ":";
+    }
+
+    private void addStaged(String name) throws IOException {
+        Path staged = tree.staging().content().resolve(name);
+        boolean same = tree.has(name) && tree.isInside(name) && tree.equalsStaged(name);
+        // As after mesh get, or in a renamed folder. Later on, an equal file is one that the user has added.
+        boolean adopted = same && current.equals(FileListing.EMPTY);
+        boolean foreign = !adopted && tree.has(name) && !tree.isOurs(name);
+        entries.put(name, foreign ? FileListing.FOREIGN : FileListing.fingerprint(staged));
+        origins.put(name, Files.isDirectory(staged) ? FileListing.FOLDER : "");
+        stamp(name, same ? tree.root().resolve(name) : staged);
+        if (same && !foreign) {
+            staying.add(name);
+        }
+    }
+
+    private void addListed(EntryJson entry) throws IOException {
+        String name = entry.path();
+        if (!entries.containsKey(name)) {
+            carryOver(entry);
+        }
+        String origin = contentOf(entry) + entry.modifiedSeconds();
+        origins.put(name, origin);
+        if (staying.contains(name) && !origin.equals(current.origins().get(name)) && isStillInPlace(name)) {
+            Path path = tree.root().resolve(name);
+            FileModes.narrow(path, FileModes.widest(entry.mode(), true));
+            if (entry.modifiedSeconds() != 0) {
+                FileModes.setTime(path, FileTime.from(entry.modifiedSeconds(), TimeUnit.SECONDS));
+                stamp(name, path);
+            }
+        }
+    }
+
+    /** The user may have written to it during the download. */
+    private boolean isStillInPlace(String name) throws IOException {
+        return current.equals(FileListing.EMPTY)
+                || (tree.isInside(name) && tree.stateOf(name) == LocalTree.State.INTACT);
+    }
+
+    private void carryOver(EntryJson entry) throws IOException {
+        String name = entry.path();
+        if (isNeeded(entry)) {
+            tree.staging().discard();
+            throw new Extraction.BadArchive("they are not those of their list");
+        }
+        entries.put(name, current.entries().getOrDefault(name, FileListing.FOREIGN));
+        Optional.ofNullable(current.stamps().get(name)).ifPresent(stamp -> stamps.put(name, stamp));
+        if (states.get(name) == LocalTree.State.INTACT) {
+            staying.add(name);
+        }
+    }
+
+    private void stamp(String name, Path path) throws IOException {
+        BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS);
+        if (file.isRegularFile()) {
+            stamps.put(name, LocalTree.stamp(file));
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package org.nonos.mesh.ctl.get;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** A followed folder on disk, compared with the listing of what was written into it. */
+record LocalTree(Path root, Staging staging, FileListing listing) {
+
+    /** What has become of a listed path. */
+    enum State {
+        INTACT,
+        MISSING,
+        /** Changed or added by the user. */
+        KEPT,
+        /** A folder of the user's in the place of the version's. */
+        SHARED_FOLDER,
+        /** Below something that is no real folder. */
+        OUTSIDE
+    }
+
+    /** Saves reading a file again. It is never the reason for replacing or deleting one. */
+    static String stamp(BasicFileAttributes file) {
+        return file.size() + ":" + file.lastModifiedTime().to(TimeUnit.NANOSECONDS);
+    }
+
+    /** Reads only the files whose stamps have changed. */
+    Map<String, State> survey() throws IOException {
+        Map<String, State> states = new HashMap<>();
+        for (String name : listing.paths()) {
+            State parent = states.getOrDefault(name.substring(0, Math.max(0, name.lastIndexOf('/'))), State.INTACT);
+            states.put(
+                    name,
+                    switch (parent) {
+                        case INTACT, SHARED_FOLDER -> stateOf(name);
+                        case MISSING -> State.MISSING;
+                        case KEPT, OUTSIDE -> isInside(name) ? stateOf(name) : State.OUTSIDE;
+                    });
+        }
+        return states;
+    }
+
+    State stateOf(String name) throws IOException {
+        Path path = root.resolve(name);
+        String written = listing.entries().getOrDefault(name, FileListing.FOREIGN);
+        BasicFileAttributes found;
+        try {
+            found = Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS);
+        } catch (NoSuchFileException e) {
+            return State.MISSING;
+        } catch (FileSystemException e) {
+            return State.KEPT;
+        }
+        if (written.equals(FileListing.FOREIGN)) {
+            boolean folders = found.isDirectory()
+                    && listing.origins().getOrDefault(name, FileListing.FOLDER).startsWith(FileListing.FOLDER);
+            return folders && !staging.isAt(path) ? State.SHARED_FOLDER : State.KEPT;
+        }
+        boolean stamped =
+                found.isRegularFile() && stamp(found).equals(listing.stamps().get(name));
+        return stamped || written.equals(FileListing.fingerprint(path)) ? State.INTACT : State.KEPT;
+    }
+
+    boolean has(String name) {
+        return Files.exists(root.resolve(name), NOFOLLOW_LINKS);
+    }
+
+    /** Whether it is what was downloaded for that path. */
+    boolean equalsStaged(String name) throws IOException {
+        Path staged = staging.content().resolve(name);
+        Path placed = root.resolve(name);
+        return Files.isDirectory(staged)
+                ? Files.isDirectory(placed, NOFOLLOW_LINKS)
+                : Files.isRegularFile(placed, NOFOLLOW_LINKS)
+                        && Files.isReadable(placed)
+                        && Files.isExecutable(staged) == Files.isExecutable(placed)
+                        && Files.mismatch(staged, placed) < 0;
+    }
+
+    /** Whether it has the content that was written. */
+    boolean isOurs(String name) throws IOException {
+        String written = listing.entries().get(name);
+        return written != null && isInside(name) && written.equals(FileListing.fingerprint(root.resolve(name)));
+    }
+
+    /** Whether only real folders lead to the path. */
+    boolean isInside(String name) throws IOException {
+        for (Path parent = Path.of(name).getParent(); parent != null; parent = parent.getParent()) {
+            Path folder = root.resolve(parent);
+            if (!Files.isDirectory(folder, NOFOLLOW_LINKS) || (parent.getNameCount() == 1 && staging.isAt(folder))) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,95 @@
+package org.nonos.mesh.ctl.get;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+
+/**
+ * What following has replaced or deleted, in one folder for each update, named {@code TIME_VERSION_BYTES}. The largest update does
+ * not count against the limit, so that small ones do not evict an accident that emptied the folder.
+ */
+record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
+
+    static final Duration RETENTION = Duration.ofDays(30);
+    static final long MAX_BYTES = 1L << 30;
+
+    private static final int MAX_UPDATES = 10_000;
+    private static final String PENDING = "pending";
+    private static final Pattern NAME = Pattern.compile("(\\d{8}T\\d{6}\\.\\d{3}Z)_[\\d.]*_(\\d{1,18})");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** @param time in a form that sorts as text */
+    private record Update(Path path, String time, long bytes) {}
+
+    /** Leaves the file in its place, so that it can be replaced atomically. */
+    void save(String name, Path file) throws IOException {
+        Path saved = folder.resolve(PENDING).resolve(name);
+        Files.createDirectories(Objects.requireNonNull(saved.getParent()));
+        Files.deleteIfExists(saved);
+        try {
+            Files.createLink(saved, file);
+        } catch (FileSystemException noHardLinks) {
+            Files.copy(file, saved, StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
+
+    /** Ends an update, and returns its folder if anything was saved. */
+    Optional<Path> finish(String replacedVersion) throws IOException {
+        Path pending = folder.resolve(PENDING);
+        if (!Files.exists(pending)) {
+            return Optional.empty();
+        }
+        String suffix = "_" + replacedVersion.replaceAll("[^\\d.]", "") + "_" + PathUtils.sizeOfDirectory(pending);
+        Instant time = clock.instant();
+        while (Files.exists(folder.resolve(TIME.format(time) + suffix))) {
+            time = time.plusMillis(1);
+        }
+        return Optional.of(Files.move(pending, folder.resolve(TIME.format(time) + suffix)));
+    }
+
+    /** Deletes what has expired, and the oldest updates beyond the limits. The newest stays whatever its size. */
+    void prune() throws IOException {
+        List<Update> updates = newestFirst();
+        String oldest = TIME.format(clock.instant().minus(RETENTION));
+        Optional<Update> largest = updates.stream()
+                .filter(it -> it.time().compareTo(oldest) >= 0)
+                .max(Comparator.comparingLong(Update::bytes));
+        long bytes = 0;
+        for (int i = 0; i < updates.size(); i++) {
+            Update update = updates.get(i);
+            if (!largest.equals(Optional.of(update))) {
+                bytes += update.bytes();
+                if (update.time().compareTo(oldest) < 0 || i >= MAX_UPDATES || (i > 0 && bytes > maxBytes)) {
+                    PathUtils.deleteDirectory(update.path());
+                }
+            }
+        }
+    }
+
+    private List<Update> newestFirst() throws IOException {
+        try (Stream<Path> paths = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+            return paths.map(path -> NAME.matcher(String.valueOf(path.getFileName())))
+                    .filter(Matcher::matches)
+                    .map(name -> new Update(folder.resolve(name.group()), name.group(1), Long.parseLong(name.group(2))))
+                    .sorted(Comparator.comparing(Update::path).reversed())
+                    .toList();
+        }
+    }
+}

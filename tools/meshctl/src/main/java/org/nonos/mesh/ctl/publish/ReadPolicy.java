@@ -1,0 +1,32 @@
+package org.nonos.mesh.ctl.publish;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import org.nonos.mesh.protocol.wire.Hashes;
+
+/**
+ * Which files a share reads.
+ *
+ * @param cache the file that remembers what was shared last; without one, everything is read
+ * @param rescan also read the files that the cache knows
+ * @param times whether modification times are shared
+ * @param busy real paths of files that are not read: they keep what the zone has, and are left out if it has nothing
+ */
+public record ReadPolicy(Optional<Path> cache, boolean rescan, boolean times, Set<Path> busy) {
+
+    public static final ReadPolicy EVERYTHING = new ReadPolicy(Optional.empty(), true, true, Set.of());
+
+    /** Where a data folder has the cache of the zone of that name. */
+    public static Path cacheOf(Path dataFolder, String name) {
+        return dataFolder
+                .resolve("share-cache")
+                .resolve(Hashes.domain("share-cache", name.getBytes(UTF_8)).hex());
+    }
+
+    public ReadPolicy withBusy(Set<Path> paths) {
+        return new ReadPolicy(cache, rescan, times, Set.copyOf(paths));
+    }
+}

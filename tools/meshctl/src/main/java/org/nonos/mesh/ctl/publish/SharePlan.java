@@ -1,0 +1,125 @@
+package org.nonos.mesh.ctl.publish;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.attribute.FileTime;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.zone.ZoneEntry;
+
+/** Divides the selected entries into those that the zone keeps as they are, and those that are sent. */
+final class SharePlan {
+
+    /** Entries that follow each other in the previous version, so that nothing else is kept with them. */
+    record KeptRange(String first, String last) {}
+
+    /** Holds an entry's place in the cache, and matches nothing. */
+    private static final Bytes32 UNKNOWN = Bytes32.ZERO;
+
+    final Optional<Bytes32> base;
+    final List<KeptRange> kept = new ArrayList<>();
+    final SortedMap<String, FileVersion> sentFiles = new TreeMap<>();
+
+    /** With their modes. */
+    final Map<String, Integer> sentFolders = new HashMap<>();
+
+    private final Map<String, Bytes32> hashes = new LinkedHashMap<>();
+    private final Map<Bytes32, Integer> numbers = new HashMap<>();
+    private final MessageDigest digest = Hashes.newSha256();
+    private final int options;
+    private int expectedNumber = -1;
+
+    /** @param folders with their modes */
+    SharePlan(
+            Map<String, FileVersion> files,
+            Map<String, Integer> folders,
+            boolean includeSecrets,
+            ReadPolicy policy,
+            ShareCache cache) {
+        this.base = cache.base();
+        this.options = (includeSecrets ? 1 : 0) | (policy.times() ? 2 : 0);
+        for (int i = 0; i < cache.entries().size(); i++) {
+            numbers.put(cache.entries().get(i), i);
+        }
+        numbers.remove(UNKNOWN);
+        Instant now = Instant.now();
+        for (String name : Stream.concat(folders.keySet().stream(), files.keySet().stream())
+                .sorted(ZoneEntry.PATH_ORDER)
+                .toList()) {
+            FileVersion file = files.get(name);
+            if (file == null) {
+                addFolder(name, Objects.requireNonNull(folders.get(name)));
+            } else if (policy.busy().contains(file.path())) {
+                hashes.put(name, UNKNOWN);
+                kept.add(new KeptRange(name, name));
+                expectedNumber = -1;
+            } else if (!keepIfKnown(
+                    name, policy.cache().isEmpty() || file.isAmbiguousAt(now) ? UNKNOWN : hash(name, file))) {
+                sentFiles.put(name, file);
+            }
+        }
+    }
+
+    private void addFolder(String name, int mode) {
+        if (!keepIfKnown(name, hash(name, new ByteWriter().u32(mode)))) {
+            sentFolders.put(name, mode);
+        }
+    }
+
+    private boolean keepIfKnown(String name, Bytes32 hash) {
+        hashes.put(name, hash);
+        Integer number = numbers.get(hash);
+        if (number != null) {
+            kept.add(new KeptRange(number == expectedNumber ? kept.removeLast().first() : name, name));
+            expectedNumber = number + 1;
+        }
+        return number != null;
+    }
+
+    private Bytes32 hash(String name, FileVersion file) {
+        return hash(
+                name,
+                new ByteWriter()
+                        .u32(file.mode())
+                        .u8(options)
+                        .i64(file.bytes())
+                        .i64(nanos(file.changed()))
+                        .i64(nanos(file.modified()))
+                        .bytes(String.valueOf(file.fileKey()).getBytes(UTF_8)));
+    }
+
+    private static long nanos(Instant time) {
+        return FileTime.from(time).to(TimeUnit.NANOSECONDS);
+    }
+
+    private Bytes32 hash(String name, ByteWriter attributes) {
+        digest.update(name.getBytes(UTF_8));
+        digest.update((byte) 0);
+        return Bytes32.of(digest.digest(attributes.toArray()));
+    }
+
+    /** @param omitted files that were to be sent, and were left out for their content */
+    ShareCache cacheAfter(Bytes32 contentId, Set<String> omitted) {
+        return new ShareCache(
+                Optional.of(contentId),
+                hashes.entrySet().stream()
+                        .filter(it -> !omitted.contains(it.getKey()))
+                        .map(Map.Entry::getValue)
+                        .toList());
+    }
+}
