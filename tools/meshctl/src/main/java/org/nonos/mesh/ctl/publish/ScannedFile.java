@@ -10,6 +10,7 @@ import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.protocol.secret.FoundSecret;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.secret.SecretScanner;
+import org.nonos.mesh.zone.selection.CredentialFiles;
 
 /**
  * A regular file that was read once and searched for secrets. Reading it again gives the same bytes or fails.
@@ -33,7 +34,7 @@ public record ScannedFile(FileVersion version, long crc, Optional<FoundSecret> n
         try (InputStream in = version.open()) {
             int got;
             while (done <= version.bytes() && (got = in.readNBytes(block, 0, block.length)) > 0) {
-                privateKey |= done == 0 && WellKnownSecrets.isPrivateKey(block, got);
+                privateKey |= done == 0 && CredentialFiles.isPrivateKey(block, got);
                 crc.update(block, 0, got);
                 done += got;
                 progress.accept(done);

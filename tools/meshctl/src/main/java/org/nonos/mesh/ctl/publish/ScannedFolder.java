@@ -11,6 +11,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
+import org.nonos.mesh.zone.selection.CredentialFiles;
 
 /**
  * What of a folder may leave this machine: every file was read, and none holds a node's secret.
@@ -45,7 +46,9 @@ public record ScannedFolder(
             if (file.nodeSecret().isPresent()) {
                 secrets.add(
                         each.getKey() + " contains " + file.nodeSecret().get().describe());
-            } else if (WellKnownSecrets.isSecret(file) && !selection.includeSecrets) {
+            } else if (CredentialFiles.isSecret(
+                            FolderSelection.nameOf(file.version().path()), file.privateKey())
+                    && !selection.includeSecrets) {
                 omitted.put(each.getKey(), Omission.SECRET);
             } else {
                 files.put(each.getKey(), file);

@@ -65,6 +65,7 @@ public final class SharedFiles implements AutoCloseable {
         FolderSelection selection = paths.size() == 1
                 ? FolderSelection.of(paths.getFirst(), excludes, includeSecrets)
                 : FolderSelection.ofSeveral(paths, excludes, includeSecrets);
+        selection.warnOfUnmatchedExcludes(System.err);
         Checker checker = cache -> {
             SharePlan plan = new SharePlan(selection.files, selection.folderModes, includeSecrets, policy, cache);
             checks.room()
