@@ -44,6 +44,12 @@ public final class RootKey {
                 KeyCertificate.issue(key, epoch, new HybridKey(workingSeed).publicKey(), random));
     }
 
+    /** Signs a withdrawal with the highest version of all, so that no backup and no rotation revives the zone. */
+    public Decoded<ZoneHead> withdraw(ZoneHead latest, long nowMillis, RandomGenerator random) {
+        return newWorkingKey(ZoneVersion.MAX_NUMBER, random)
+                .sign(latest.body().withdrawal(ZoneVersion.MAX_NUMBER, nowMillis), random);
+    }
+
     /** The private key, unencrypted. */
     public byte[] encodeSecret() {
         return KeyFormat.ROOT.wrap(seed);

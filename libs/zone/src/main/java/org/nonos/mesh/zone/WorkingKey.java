@@ -98,6 +98,18 @@ public final class WorkingKey {
         return revisionAfter(latest).then(revision -> sign(latest.body().withdrawal(revision, nowMillis), random));
     }
 
+    /** Like {@link #withdraw}, but with the epoch's last revision, so that it also outranks versions that the signer does not know. */
+    public Decoded<ZoneHead> withdrawEpoch(ZoneHead latest, long nowMillis, RandomGenerator random) {
+        return isSupersededBy(latest)
+                ? superseded()
+                : sign(latest.body().withdrawal(ZoneVersion.MAX_NUMBER, nowMillis), random);
+    }
+
+    /** Whether this key can sign a head that follows that one. */
+    public boolean canFollow(ZoneHead latest) {
+        return revisionAfter(latest).asOptional().isPresent();
+    }
+
     private Decoded<Long> revisionAfter(ZoneHead latest) {
         if (isSupersededBy(latest)) {
             return superseded();

@@ -131,6 +131,11 @@ public final class ZoneHead implements Comparable<ZoneHead> {
         return body.withdrawn();
     }
 
+    /** Whether it is a withdrawal in the last epoch, which no rotation can follow. */
+    public boolean isFinal() {
+        return isWithdrawn() && certificate.epoch() == ZoneVersion.MAX_NUMBER;
+    }
+
     /** How many mirrors should store the zone. */
     public int copies() {
         return body.copies();

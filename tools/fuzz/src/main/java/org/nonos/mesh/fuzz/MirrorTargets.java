@@ -28,7 +28,9 @@ import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.HeadSettings;
+import org.nonos.mesh.zone.NamedKey;
 import org.nonos.mesh.zone.PackSink;
+import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneContent;
@@ -64,6 +66,7 @@ final class MirrorTargets {
         return List.of(
                 requests(head, holders),
                 replies(head, holders),
+                sealedKeys(random),
                 Target.<byte[]>of("zone-framing", 512, MirrorTargets::unframe, "BytePipe.readMessage")
                         .within(new Bound(2 * RequestCodec.MAX_BYTES, 4))
                         .seededWith(new byte[] {0, 0, 0, 1, 7}),
@@ -88,6 +91,20 @@ final class MirrorTargets {
                                 Samples.text(TICKET.with(ZoneTargets.CONTACT).secretText())));
     }
 
+    private static Target<?> sealedKeys(Random random) {
+        byte[] sealed = new NamedKey(
+                        new Petname("blog"), RootKey.generate(random).newWorkingKey(1, random))
+                .seal(Samples.hash(1), random);
+        return Target.<NamedKey>of(
+                        "zone-sealed-key",
+                        NamedKey.SEALED_BYTES + 8,
+                        bytes -> NamedKey.unseal(bytes, Samples.hash(1)),
+                        "NamedKey.unseal")
+                .holding(Oracle.nothingBut(List.of(sealed)))
+                .within(ZoneTargets.HYBRID)
+                .seededWith(sealed);
+    }
+
     private static Target<?> requests(ZoneHead head, List<Holder> holders) {
         return Target.of("zone-request", RequestCodec.MAX_BYTES, RequestCodec::decode, "RequestCodec.decode")
                 .holding(Oracle.canonical(RequestCodec::encode))
@@ -98,6 +115,8 @@ final class MirrorTargets {
                                 new ZoneRequest.Keep(head, ZoneRequest.Mode.FETCH, TICKET.secret(), List.of()),
                                 new ZoneRequest.PutChunk(head.zone(), ID, chunk(PROOF)),
                                 new ZoneRequest.GetChunk(head.zone(), ID),
+                                new ZoneRequest.PutKey(TICKET.secret(), head.zone(), new byte[NamedKey.SEALED_BYTES]),
+                                new ZoneRequest.GetKey(TICKET.secret(), head.hash()),
                                 new ZoneRequest.CheckTicket(TICKET.secret()))
                         .map(RequestCodec::encode)
                         .toArray(byte[][]::new));
@@ -114,6 +133,7 @@ final class MirrorTargets {
                                 new ZoneReply.Stored(List.of(0, 7)),
                                 new ZoneReply.Chunk(chunk(PROOF)),
                                 new ZoneReply.Quota(9, 1),
+                                new ZoneReply.Key(head, CONTENT),
                                 ZoneReply.Refusal.FULL)
                         .map(ReplyCodec::encode)
                         .toArray(byte[][]::new));

@@ -19,9 +19,30 @@ public record ZoneContext(
         LongSupplier steadyClock,
         RandomGenerator random,
         ZoneExecutor executor,
-        Consumer<ZoneEvent> events) {
+        Consumer<ZoneEvent> events,
+        ClockCheck clock) {
     /** A head outlasts all earlier ones by a month, in which readers learn that it has expired. */
     private static final long RETENTION_MILLIS = HeadSettings.MAX_LIFETIME_MILLIS + 30 * Intervals.DAY;
+
+    /** With a clock that needs no confirmation by peers. */
+    public ZoneContext(
+            Signer signer,
+            Realm realm,
+            LongSupplier wallClock,
+            LongSupplier steadyClock,
+            RandomGenerator random,
+            ZoneExecutor executor,
+            Consumer<ZoneEvent> events) {
+        this(
+                signer,
+                realm,
+                wallClock,
+                steadyClock,
+                random,
+                executor,
+                events,
+                new ClockCheck(wallClock, steadyClock, () -> true));
+    }
 
     public NodeId self() {
         return signer.nodeId();
@@ -30,6 +51,16 @@ public record ZoneContext(
     /** Since 1970. */
     public long nowMillis() {
         return wallClock.getAsLong();
+    }
+
+    /** For decisions to delete or renew; see {@link ClockCheck}. */
+    public long confirmedMillis() {
+        return clock.confirmedMillis();
+    }
+
+    /** Whether a stored head was dated by a clock that has since been set back. */
+    public boolean isMisdated(ZoneHead head) {
+        return head.isPostdated(nowMillis()) && clock.isConfirmed();
     }
 
     /** For durations. */
@@ -53,6 +84,6 @@ public record ZoneContext(
 
     /** Whether forgetting the head can revive no earlier one. */
     public boolean isObsolete(ZoneHead head) {
-        return nowMillis() - head.signedAtMillis() > RETENTION_MILLIS;
+        return confirmedMillis() - head.signedAtMillis() > RETENTION_MILLIS;
     }
 }

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.service.zone;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
@@ -15,6 +16,7 @@ import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.PinStore;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
+import org.nonos.mesh.gateway.zone.ClockCheck;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -48,15 +50,19 @@ public class ZoneConfiguration {
             LocalChannels channels,
             SecureRandom gatewayRandom,
             ZoneThreads threads,
-            ZoneMetrics metrics) {
+            ZoneMetrics metrics,
+            Links links,
+            RingSource rings) {
+        LongSupplier steady = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         return new ZoneContext(
                 identity.key(),
                 mesh.meshRealm(),
                 channels.clock(),
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                steady,
                 gatewayRandom,
                 threads,
-                metrics::count);
+                metrics::count,
+                new ClockCheck(channels.clock(), steady, new PeerClocks(links, rings, channels.clock())));
     }
 
     @Bean

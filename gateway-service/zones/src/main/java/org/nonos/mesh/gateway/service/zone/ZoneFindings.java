@@ -32,7 +32,27 @@ record ZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) impleme
                 Finding.warning(
                         "GATEWAY-ZONE-OVERTAKEN",
                         "The mesh has a newer version of a zone than this node wrote.",
-                        "After a restored backup or with a second writer, share it again. Otherwise its key is stolen: run mesh zone rotate."));
+                        "mesh zone list marks it. After a restored backup or with a second writer, run mesh zone recover. Otherwise its key is stolen: run mesh zone rotate."));
+        findings.when(
+                owned.count(it -> it.state() == ZoneStatus.State.WAITING) > 0,
+                Finding.warning(
+                        "GATEWAY-ZONE-WAITING",
+                        "No mirror has taken an update yet, so readers still get the version before it.",
+                        "mesh zone list shows which, and mesh zone show says why."));
+        findings.when(
+                owned.count(it -> it.state() == ZoneStatus.State.WITHDRAWN
+                                && !it.warnings().isEmpty())
+                        > 0,
+                Finding.warning(
+                        "GATEWAY-ZONE-WITHDRAWING",
+                        "A withdrawal has not reached every mirror, so its link may still work.",
+                        "Keep this node running and online; mesh zone list marks the link."));
+        findings.when(
+                roles.ownerUpkeep().awaitsClock(),
+                Finding.warning(
+                        "GATEWAY-ZONE-CLOCK",
+                        "A zone is due to be renewed or deleted, but no peer has confirmed this machine's clock.",
+                        "Check the clock and the network; mesh zone renew renews it anyway."));
         findings.when(
                 metrics.isRecent(ZoneEvent.MIRROR_FULL),
                 Finding.info(

@@ -19,6 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxReaders streams that fetch from this mirror at a time
  * @param repair whether a mirror audits the others and uploads copies to replace them
  * @param dialLinks whether {@code mesh get} and {@code mesh follow} dial the addresses in a link
+ * @param historyBytes of earlier versions, for each named zone
+ * @param depositKeys whether invited mirrors keep the sealed keys of named zones, for {@code mesh zone recover}
  */
 @ConfigurationProperties("mesh.gateway.zones")
 public record ZoneProperties(
@@ -29,7 +31,9 @@ public record ZoneProperties(
         @DefaultValue("32") int maxSelfHosted,
         @DefaultValue("64") int maxReaders,
         @DefaultValue("true") boolean repair,
-        @DefaultValue("ask") DialPolicy dialLinks)
+        @DefaultValue("ask") DialPolicy dialLinks,
+        @DefaultValue("2147483648") long historyBytes,
+        @DefaultValue("true") boolean depositKeys)
         implements FeatureSettings {
     private static final int MAX_COUNT = 1_000_000;
 
@@ -37,6 +41,7 @@ public record ZoneProperties(
         require("open-quota-bytes", openQuotaBytes, 0, Long.MAX_VALUE);
         require("quota-bytes", quotaBytes, 0, Long.MAX_VALUE);
         require("cache-bytes", cacheBytes, 0, Long.MAX_VALUE);
+        require("history-bytes", historyBytes, 0, Long.MAX_VALUE);
         require("max-heads", maxHeads, 1, MAX_COUNT);
         require("max-self-hosted", maxSelfHosted, 0, MAX_COUNT);
         require("max-readers", maxReaders, 1, MAX_COUNT);
@@ -50,7 +55,7 @@ public record ZoneProperties(
     }
 
     ZoneLimits limits() {
-        return new ZoneLimits(openQuotaBytes, maxHeads, maxSelfHosted, maxReaders, repair);
+        return new ZoneLimits(openQuotaBytes, maxHeads, maxSelfHosted, maxReaders, repair, historyBytes, depositKeys);
     }
 
     @Override

@@ -89,7 +89,9 @@ public final class HeadDirectory {
                 || (old.isEmpty() && !ring.mayBeDirectory(context.self(), head.zone()))) {
             return ZoneReply.Refusal.NO_CONSENT;
         }
-        if (old.isPresent() && head.compareTo(old.get().head()) < 0) {
+        if (old.isPresent()
+                && head.compareTo(old.get().head()) < 0
+                && !context.isMisdated(old.get().head())) {
             return ZoneReply.Refusal.OUTDATED;
         }
         Listing listing =
@@ -130,7 +132,7 @@ public final class HeadDirectory {
     }
 
     private boolean evictOne() {
-        long now = context.nowMillis();
+        long now = context.confirmedMillis();
         Optional<Summary> expired = summaries.values().stream()
                 .filter(it -> it.evictableAtMillis() <= now)
                 .findFirst();

@@ -5,6 +5,7 @@ import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.NamedKey;
 import org.nonos.mesh.zone.ZoneHead;
 
 /** The bytes of replies. Decoding verifies signatures; chunks are for {@link ChunkVerifier}. */
@@ -14,6 +15,7 @@ public final class ReplyCodec {
     private static final int STORED = 131;
     private static final int CHUNK = 133;
     private static final int QUOTA = 134;
+    private static final int KEY = 135;
     private static final int REFUSED = 255;
 
     /** By their number on the wire. */
@@ -39,6 +41,7 @@ public final class ReplyCodec {
             case ZoneReply.Stored it -> Fields.writeList(out.u8(STORED), it.chunks(), count -> out.u32(count));
             case ZoneReply.Chunk it -> out.u8(CHUNK).bytes(it.chunk().bytes());
             case ZoneReply.Quota it -> out.u8(QUOTA).u63(it.quotaBytes()).u63(it.usedBytes());
+            case ZoneReply.Key it -> out.u8(KEY).bytes(it.head().encode()).var(it.sealed());
             case ZoneReply.Refusal it -> out.u8(REFUSED).u8(REFUSALS.indexOf(it));
         }
         return out.toArray();
@@ -50,6 +53,11 @@ public final class ReplyCodec {
         if (type == CHUNK) {
             byte[] chunk = in.bytes(PackChunk.BYTES);
             return in.finish(() -> new ZoneReply.Chunk(new PackChunk(chunk)));
+        }
+        if (type == KEY) {
+            Decoded<ZoneHead> head = ZoneHead.decode(in.bytes(ZoneHead.BYTES));
+            byte[] sealed = in.var(NamedKey.SEALED_BYTES);
+            return head.then(it -> in.finish(() -> new ZoneReply.Key(it, sealed)));
         }
         ZoneReply reply = switch (type) {
             case DONE -> new ZoneReply.Done();

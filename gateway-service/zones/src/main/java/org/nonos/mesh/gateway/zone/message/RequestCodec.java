@@ -6,6 +6,7 @@ import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.NamedKey;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
@@ -26,6 +27,8 @@ public final class RequestCodec {
     private static final int PUT_CHUNK = 4;
     private static final int GET_CHUNK = 5;
     private static final int CHECK_TICKET = 6;
+    private static final int PUT_KEY = 7;
+    private static final int GET_KEY = 8;
 
     /** By their number on the wire. */
     private static final List<ZoneRequest.Mode> MODES =
@@ -56,6 +59,9 @@ public final class RequestCodec {
                 write(out.u8(PUT_CHUNK), it.zone(), it.id()).bytes(it.chunk().bytes());
             case ZoneRequest.GetChunk it -> write(out.u8(GET_CHUNK), it.zone(), it.id());
             case ZoneRequest.CheckTicket it -> out.u8(CHECK_TICKET).var(it.ticket());
+            case ZoneRequest.PutKey it ->
+                out.u8(PUT_KEY).bytes(it.zone().toArray()).var(it.ticket()).bytes(it.sealed());
+            case ZoneRequest.GetKey it -> out.u8(GET_KEY).var(it.ticket()).bytes32(it.after());
         }
         return out.toArray();
     }
@@ -73,6 +79,10 @@ public final class RequestCodec {
             case PUT_CHUNK -> zone(in).then(zone -> putChunk(zone, in));
             case GET_CHUNK -> zone(in).then(zone -> Decoded.ok(new ZoneRequest.GetChunk(zone, chunkId(in))));
             case CHECK_TICKET -> Decoded.ok(new ZoneRequest.CheckTicket(in.var(Ticket.SECRET_BYTES)));
+            case PUT_KEY ->
+                zone(in).then(zone -> Decoded.ok(
+                        new ZoneRequest.PutKey(in.var(Ticket.SECRET_BYTES), zone, in.bytes(NamedKey.SEALED_BYTES))));
+            case GET_KEY -> Decoded.ok(new ZoneRequest.GetKey(in.var(Ticket.SECRET_BYTES), in.bytes32()));
             default -> Decoded.refused(UNKNOWN_TYPE, "no such request");
         };
         return request.then(it -> in.finish(() -> it));

@@ -24,6 +24,12 @@ public sealed interface ZoneReply {
 
     record Quota(long quotaBytes, long usedBytes) implements ZoneReply {}
 
+    /**
+     * @param head the last whose packs the mirror has, even if the zone is withdrawn
+     * @param sealed empty if the owner has left no key
+     */
+    record Key(ZoneHead head, byte[] sealed) implements ZoneReply {}
+
     /** The stream stays open. */
     enum Refusal implements ZoneReply {
         NOT_UNDERSTOOD,

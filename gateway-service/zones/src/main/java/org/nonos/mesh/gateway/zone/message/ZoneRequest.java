@@ -31,6 +31,12 @@ public sealed interface ZoneRequest {
 
     record CheckTicket(byte[] ticket) implements ZoneRequest {}
 
+    /** Leaves a sealed working key beside a zone that is stored under this ticket. */
+    record PutKey(byte[] ticket, ZoneId zone, byte[] sealed) implements ZoneRequest {}
+
+    /** Asks for what the mirror keeps for recovery of the ticket's next zone, in the order of their hashes. */
+    record GetKey(byte[] ticket, Bytes32 after) implements ZoneRequest {}
+
     /** How the packs reach the mirror. */
     enum Mode {
         UPLOAD,

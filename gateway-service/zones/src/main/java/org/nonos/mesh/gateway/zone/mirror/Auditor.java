@@ -74,7 +74,7 @@ public final class Auditor {
             recruitAtMillis = now + RECRUIT_MILLIS;
             for (NodeId node : network.ring().openMirrors(head.zone(), now)) {
                 if (copies(replicas.values()) < head.copies()
-                        && !replicas.containsKey(node)
+                        && (!replicas.containsKey(node) || replicas.get(node).hasLapsed(now))
                         && recruit(head, node, ZoneRequest.Mode.UPLOAD)) {
                     replicas.put(node, audited(head, Replica.answering(node, 0, context)));
                 }

@@ -43,7 +43,9 @@ public final class MirrorResponder {
                 case ZoneRequest.PutHead it -> putHead(it);
                 case ZoneRequest.Keep it -> keep(it);
                 case ZoneRequest.PutChunk it -> putChunk(it);
-                case ZoneRequest.GetChunk it -> store.packs().serve(it);
+                case ZoneRequest.GetChunk it -> store.serve(it);
+                case ZoneRequest.PutKey it -> store.putKey(it);
+                case ZoneRequest.GetKey it -> store.getKey(it);
                 case ZoneRequest.CheckTicket it ->
                     store.grants()
                             .ofTicket(it.ticket())
@@ -83,7 +85,12 @@ public final class MirrorResponder {
         }
         boolean followed = store.follow(request.head());
         ZoneReply listed = directory.put(request.head(), request.holders());
-        return followed ? new ZoneReply.Done() : listed;
+        // A withdrawal has nothing to end at a node that stores nothing of the zone, or another withdrawal.
+        boolean ended = request.head().isWithdrawn()
+                && context.accepts(request.head())
+                && store.find(zone).filter(MirroredZone::isActive).isEmpty()
+                && directory.find(zone).filter(it -> !it.head().isWithdrawn()).isEmpty();
+        return followed || ended ? new ZoneReply.Done() : listed;
     }
 
     private ZoneReply keep(ZoneRequest.Keep request) {

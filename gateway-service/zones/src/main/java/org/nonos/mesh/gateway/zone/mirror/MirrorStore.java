@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -13,6 +14,7 @@ import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.store.DenyList;
 import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.gateway.zone.store.RowTable;
@@ -28,6 +30,8 @@ public final class MirrorStore {
     private final GrantTable grants;
     private final DenyList denied;
     private final QuotaLedger ledger;
+    private final RecoveryTable recovery;
+    private final Set<Bytes32> withheld = ConcurrentHashMap.newKeySet();
     private final Map<Bytes32, Long> progressAtMillis = new HashMap<>();
 
     public MirrorStore(
@@ -38,8 +42,50 @@ public final class MirrorStore {
         this.grants = grants;
         this.denied = denied;
         this.ledger = new QuotaLedger(context, packs);
-        table.values().forEach(zone -> ledger.add(zone, 1));
+        this.recovery = new RecoveryTable(tables);
+        table.values().forEach(this::count);
         packs.zones().forEach(this::deleteUnpromised);
+    }
+
+    private void count(MirroredZone zone) {
+        ledger.add(zone, 1);
+        Bytes32 hash = zone.highest().zone().hash();
+        if (zone.isWithheld()) {
+            withheld.add(hash);
+        } else {
+            withheld.remove(hash);
+        }
+    }
+
+    public ZoneReply serve(ZoneRequest.GetChunk request) {
+        return withheld.contains(request.zone().hash()) ? ZoneReply.Refusal.NOT_HELD : packs.serve(request);
+    }
+
+    synchronized ZoneReply putKey(ZoneRequest.PutKey request) {
+        Optional<ZoneHead> head = headUnder(
+                        Grant.idOfTicket(request.ticket()), request.zone().hash())
+                .filter(it -> !it.isWithdrawn());
+        head.ifPresent(it -> recovery.putKey(it, request.sealed()));
+        return head.isPresent() ? new ZoneReply.Done() : ZoneReply.Refusal.NOT_HELD;
+    }
+
+    ZoneReply getKey(ZoneRequest.GetKey request) {
+        return grants.ofTicket(request.ticket())
+                .map(grant -> recovery.zonesAfter(request.after())
+                        .flatMap(zone -> headUnder(grant.id(), zone).flatMap(recovery::answer).stream())
+                        .findFirst()
+                        .orElse(ZoneReply.Refusal.NOT_HELD))
+                .orElse(ZoneReply.Refusal.NO_CONSENT);
+    }
+
+    private Optional<ZoneHead> headUnder(Bytes32 grant, Bytes32 zone) {
+        return table.get(zone).filter(it -> it.grant().equals(grant)).flatMap(MirroredZone::head);
+    }
+
+    private boolean isInvited(MirroredZone zone) {
+        return grants.find(zone.grant())
+                .filter(it -> it.kind() == Grant.Kind.TICKET)
+                .isPresent();
     }
 
     public Optional<MirroredZone> find(Bytes32 zone) {
@@ -106,7 +152,7 @@ public final class MirrorStore {
         return ZoneReply.Refusal.FULL;
     }
 
-    /** The zone's own replaced packs are deleted early if that makes room. */
+    /** The zone's own replaced packs, and then the grant's withdrawn zones, are deleted early to make room. */
     private Optional<MirroredZone> admit(List<Grant> usable, Optional<MirroredZone> old, MirroredZone next) {
         for (Grant grant : usable) {
             for (MirroredZone variant : List.of(next, next.withoutReplaced(MirroredZone.PERMANENT))) {
@@ -114,8 +160,23 @@ public final class MirrorStore {
                     return Optional.of(variant.under(grant.id()));
                 }
             }
+            if (next.withoutReplaced(MirroredZone.PERMANENT).bytes() <= grant.quotaBytes()
+                    && deleteOneWithheld(grant, next)) {
+                return admit(usable, old, next);
+            }
         }
         return Optional.empty();
+    }
+
+    private boolean deleteOneWithheld(Grant grant, MirroredZone except) {
+        Optional<MirroredZone> found = withheld.stream()
+                .flatMap(zone -> table.get(zone).stream())
+                .filter(it -> it.grant().equals(grant.id())
+                        && !it.isActive()
+                        && !it.head().equals(except.head()))
+                .findFirst();
+        found.ifPresent(it -> save(it.highest().zone().hash(), MirroredZone.deleted(it.grant(), it.head())));
+        return found.isPresent();
     }
 
     private ZoneReply stored(ZoneHead head) {
@@ -130,14 +191,18 @@ public final class MirrorStore {
         table.get(zone)
                 .filter(old -> context.accepts(head) && head.compareTo(old.highest()) > 0)
                 .ifPresent(old -> {
-                    if (!head.isLive(context.nowMillis())) {
+                    if (head.isWithdrawn() && !head.isFinal() && isInvited(old)) {
+                        old.head().filter(_ -> old.serves(packs)).ifPresent(recovery::putWithdrawn);
+                        save(zone, old.withheld(head, context.nowMillis()));
+                    } else if (!head.isLive(context.confirmedMillis())) {
                         save(zone, MirroredZone.deleted(old.grant(), Optional.of(head)));
-                    } else if (old.isActive() && old.packs().keySet().containsAll(head.packs())) {
+                    } else if ((old.isActive() || old.isWithheld())
+                            && old.packs().keySet().containsAll(head.packs())) {
                         promise(
                                 head,
                                 head.packs().stream().collect(Collectors.toMap(pack -> pack, old::chunksOf)),
                                 Optional.empty(),
-                                old.untilMillis());
+                                old.isActive() ? old.untilMillis() : MirroredZone.PERMANENT);
                     }
                 });
         return table.get(zone).filter(it -> it.highest().equals(head)).isPresent();
@@ -145,7 +210,10 @@ public final class MirrorStore {
 
     /** Takes a verified chunk. Returns whether the store has it now. */
     boolean append(Bytes32 zone, ChunkId id, PackChunk chunk) {
-        int chunks = table.get(zone).map(it -> it.chunksOf(id.pack())).orElse(0);
+        int chunks = table.get(zone)
+                .filter(MirroredZone::isActive)
+                .map(it -> it.chunksOf(id.pack()))
+                .orElse(0);
         if (chunks == 0) {
             return false;
         }
@@ -172,8 +240,7 @@ public final class MirrorStore {
                 .ifPresentOrElse(
                         old -> {
                             MirroredZone next = reviewed(zone, old);
-                            if (!next.isActive()
-                                    && next.head().map(context::isObsolete).orElse(true)) {
+                            if (!next.isActive() && mayForget(next)) {
                                 remove(zone);
                             } else if (!next.equals(old)) {
                                 save(zone, next);
@@ -183,11 +250,24 @@ public final class MirrorStore {
         return table.get(zone);
     }
 
+    /** A withdrawal is kept while there is room, since an owner may restore a backup of any age. */
+    private boolean mayForget(MirroredZone zone) {
+        return zone.head()
+                .map(head -> context.isObsolete(head)
+                        && !(head.isWithdrawn()
+                                && isInvited(zone)
+                                && ledger.of(zone.grant()).heads() < QuotaLedger.MAX_HEADS / 2))
+                .orElse(true);
+    }
+
     private MirroredZone reviewed(Bytes32 zone, MirroredZone old) {
-        long now = context.nowMillis();
+        long now = context.confirmedMillis();
         MirroredZone next = old.withoutReplaced(now);
+        if (!old.isActive()) {
+            return next;
+        }
         if (next.pending().filter(packs::hasAll).isPresent()) {
-            next = next.completed(now);
+            next = next.completed(context.nowMillis());
         } else if (next.pending().isPresent() && idleMillis(zone) > Intervals.DAY) {
             next = next.abandoned();
         }
@@ -224,19 +304,24 @@ public final class MirrorStore {
 
     public synchronized void remove(Bytes32 zone) {
         Optional<MirroredZone> old = table.get(zone);
+        recovery.remove(zone);
         table.remove(zone);
         old.ifPresent(it -> ledger.add(it, -1));
         progressAtMillis.remove(zone);
         packs.retain(zone, List.of());
+        withheld.remove(zone);
     }
 
     private void save(Bytes32 zone, MirroredZone next) {
         Optional<MirroredZone> old = table.get(zone);
         if (!old.equals(Optional.of(next))) {
             table.put(zone, next);
-            ledger.add(next, 1);
+            count(next);
             old.ifPresent(it -> ledger.add(it, -1));
             packs.retain(zone, next.packs().keySet());
+            if (next.bytes() == 0) {
+                recovery.remove(zone);
+            }
         }
     }
 

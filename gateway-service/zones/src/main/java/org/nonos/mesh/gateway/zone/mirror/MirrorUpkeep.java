@@ -20,6 +20,7 @@ import org.nonos.mesh.gateway.zone.remote.HeadClient;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.ReadAhead;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.store.Scrubber;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -35,6 +36,7 @@ public final class MirrorUpkeep {
     private final boolean repairs;
     private final HeadClient heads;
     private final Schedule schedule;
+    private final Scrubber scrubber;
     private final Saturation saturation = new Saturation();
     private final Map<Bytes32, String> failures = new ConcurrentHashMap<>();
     private final Set<Bytes32> uploads = ConcurrentHashMap.newKeySet();
@@ -48,6 +50,7 @@ public final class MirrorUpkeep {
         this.repairs = repairs;
         this.heads = new HeadClient(context, network, Isolation.PUBLIC);
         this.schedule = new Schedule(context);
+        this.scrubber = new Scrubber(context, store.packs());
         store.zones().forEach(zone -> schedule.wake(zone, context.jitter(20 * Intervals.SECOND)));
     }
 
@@ -79,6 +82,7 @@ public final class MirrorUpkeep {
 
     private long visit(Bytes32 zone) {
         failures.remove(zone);
+        store.find(zone).flatMap(MirroredZone::head).ifPresent(scrubber::advance);
         Optional<HeadAnswers> answers = store.find(zone)
                 .filter(MirroredZone::isActive)
                 .map(it -> heads.survey(it.highest(), it.highest().mirrors()));
@@ -86,12 +90,13 @@ public final class MirrorUpkeep {
         Optional<MirroredZone> reviewed = store.review(zone);
         if (answers.isEmpty() || reviewed.filter(MirroredZone::isActive).isEmpty()) {
             auditor.forget(zone);
+            scrubber.forget(zone);
             uploads.remove(zone);
             failures.remove(zone);
             return reviewed.isEmpty() ? Schedule.NEVER : Intervals.DAY;
         }
         MirroredZone mirrored = reviewed.get();
-        if (mirrored.serves(store.packs())) {
+        if (mirrored.serves(store.packs()) && context.clock().isConfirmed()) {
             attempt(zone, () -> maintain(mirrored, answers.get()));
         }
         boolean heard = answers.get().reached().stream().anyMatch(node -> !node.equals(context.self()));

@@ -20,7 +20,7 @@ import org.nonos.mesh.zone.ZoneHead;
  *
  * @param head the highest whose packs were complete; it stays after they are deleted, so that a replay revives nothing
  * @param pending a higher one whose packs are arriving; nobody is told of it
- * @param untilMillis the end of a temporary copy; {@link #PERMANENT} for others; 0 once the packs are deleted
+ * @param untilMillis the end of a temporary copy; {@link #PERMANENT} for others; 0 once the zone has ended
  */
 public record MirroredZone(
         Bytes32 grant,
@@ -48,7 +48,7 @@ public record MirroredZone(
 
     /** What counts against the quota. */
     public long bytes() {
-        return isActive() ? ZoneHead.BYTES + chunks() * PackChunk.BYTES : 0;
+        return (isActive() ? ZoneHead.BYTES : 0) + chunks() * PackChunk.BYTES;
     }
 
     long chunks() {
@@ -66,6 +66,19 @@ public record MirroredZone(
         return isActive()
                 && head.filter(it -> packs.keySet().containsAll(it.packs()) && store.hasAll(it))
                         .isPresent();
+    }
+
+    /** Whether it has packs of a withdrawn zone, which are not served. */
+    boolean isWithheld() {
+        return !packs.isEmpty() && head.filter(ZoneHead::isWithdrawn).isPresent();
+    }
+
+    /** The withdrawal may be a thief's, so the packs stay a week, in which a rotation brings them back. */
+    MirroredZone withheld(ZoneHead withdrawal, long nowMillis) {
+        Map<Bytes32, StoredPack> all = new HashMap<>(abandoned().packs);
+        all.replaceAll((_, it) ->
+                new StoredPack(it.chunks(), Math.min(it.deleteAtMillis(), nowMillis + 7 * Intervals.DAY)));
+        return new MirroredZone(grant, Optional.of(withdrawal), Optional.empty(), 0, all);
     }
 
     MirroredZone under(Bytes32 otherGrant) {

@@ -13,7 +13,7 @@ public final class QuotaLedger {
     private static final int MAX_ZONES = 1_024;
 
     /** With the heads of deleted zones. */
-    private static final int MAX_HEADS = 4 * MAX_ZONES;
+    static final int MAX_HEADS = 4 * MAX_ZONES;
 
     private static final int MAX_PACKS = 256;
 

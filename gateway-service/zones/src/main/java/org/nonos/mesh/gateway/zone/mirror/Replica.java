@@ -23,6 +23,11 @@ record Replica(NodeId node, long challenge, long auditAtMillis, long countsUntil
         return nowMillis < countsUntilMillis;
     }
 
+    /** Whether it has stopped counting without having lied, as after the loss of its disk. It may be recruited again. */
+    boolean hasLapsed(long nowMillis) {
+        return countsUntilMillis > 0 && !counts(nowMillis);
+    }
+
     Replica after(MirrorClient.Verdict verdict, ZoneContext context) {
         long now = context.nowMillis();
         return switch (verdict) {

@@ -12,10 +12,12 @@ import org.nonos.mesh.gateway.zone.mirror.MirrorStore;
 import org.nonos.mesh.gateway.zone.mirror.MirrorUpkeep;
 import org.nonos.mesh.gateway.zone.mirror.Seeding;
 import org.nonos.mesh.gateway.zone.owner.HiddenServices;
+import org.nonos.mesh.gateway.zone.owner.KeyDeposits;
 import org.nonos.mesh.gateway.zone.owner.OwnerStore;
 import org.nonos.mesh.gateway.zone.owner.OwnerUpkeep;
 import org.nonos.mesh.gateway.zone.owner.SelfHosting;
 import org.nonos.mesh.gateway.zone.owner.TicketTable;
+import org.nonos.mesh.gateway.zone.owner.ZoneHistory;
 import org.nonos.mesh.gateway.zone.owner.ZoneOwner;
 import org.nonos.mesh.gateway.zone.reader.DirectLookup;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
@@ -63,14 +65,19 @@ public record NodeRoles(
         Auditor auditor = new Auditor(context, network, storage.records(), storage.mirroredPacks());
         MirrorUpkeep mirrorUpkeep = new MirrorUpkeep(context, network, mirror, auditor, limits.repair());
         MirrorResponder responder = new MirrorResponder(context, directory, mirror, mirrorUpkeep);
-        OwnerStore owned = new OwnerStore(context, storage.keys(), storage.ownPacks());
+        OwnerStore owned = new OwnerStore(
+                context,
+                storage.keys(),
+                storage.ownPacks(),
+                new ZoneHistory(context, storage.records(), storage.ownPacks(), limits.historyBytes()));
         TicketTable tickets = new TicketTable(context, network, storage.keys());
         OwnerUpkeep ownerUpkeep = new OwnerUpkeep(
                 context,
                 network,
                 owned,
                 tickets,
-                new SelfHosting(context, services, storage.ownPacks(), limits.maxSelfHosted()));
+                new SelfHosting(context, services, owned, limits.maxSelfHosted()),
+                new KeyDeposits(context, network, tickets, storage.keys(), limits.depositKeys()));
         PetnameTable names = new PetnameTable(storage.keys());
         ZoneResolver resolver = new ZoneResolver(
                 context,
@@ -96,6 +103,9 @@ public record NodeRoles(
                 resolver,
                 new DirectLookup(context.self(), resolver, tickets.direct()),
                 new ReadTable(context, network, storage.ownPacks(), storage.cache(), denied));
+        if (directory.size() == 0 && mirror.zones().isEmpty() && owned.zones().isEmpty()) {
+            context.clock().assume();
+        }
         // A crash may have come between listing and deleting.
         denied.all().forEach(roles::delete);
         return roles;
@@ -140,6 +150,7 @@ public record NodeRoles(
 
     /** Zones that exist are placed there too. */
     public TicketTable.HeldTicket useMirror(Ticket ticket) {
+        ownerUpkeep.deposits().prepare();
         TicketTable.HeldTicket held = tickets.add(ticket);
         ownerUpkeep.visitAllWithin(0);
         return held;

@@ -1,4 +1,16 @@
 package org.nonos.mesh.gateway.zone.node;
 
 /** The settings {@code mesh.gateway.zones.*} that the roles need; docs/reference/gateway.md describes them. */
-public record ZoneLimits(long openQuotaBytes, int maxHeads, int maxSelfHosted, int maxReaders, boolean repair) {}
+public record ZoneLimits(
+        long openQuotaBytes,
+        int maxHeads,
+        int maxSelfHosted,
+        int maxReaders,
+        boolean repair,
+        long historyBytes,
+        boolean depositKeys) {
+    /** With the default history and recovery. */
+    public ZoneLimits(long openQuotaBytes, int maxHeads, int maxSelfHosted, int maxReaders, boolean repair) {
+        this(openQuotaBytes, maxHeads, maxSelfHosted, maxReaders, repair, 2L << 30, true);
+    }
+}

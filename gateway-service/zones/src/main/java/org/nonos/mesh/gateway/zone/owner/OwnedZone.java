@@ -1,7 +1,11 @@
 package org.nonos.mesh.gateway.zone.owner;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.message.Fields;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -21,6 +25,7 @@ import org.nonos.mesh.zone.ZoneLink;
  * @param keyBytes decoded only to sign, which takes milliseconds
  * @param head the highest that is known, whoever signed it
  * @param holders the mirrors that had its packs at the last check
+ * @param mirrored empty if readers depend on this node
  */
 public record OwnedZone(
         String name,
@@ -28,7 +33,8 @@ public record OwnedZone(
         byte[] keyBytes,
         ZoneHead head,
         WrittenVersion written,
-        List<NodeId> holders) {
+        List<NodeId> holders,
+        Optional<MirroredHead> mirrored) {
     static final RowFormat<OwnedZone> FORMAT = new RowFormat<>(OwnedZone::write, OwnedZone::read);
 
     public Bytes32 hash() {
@@ -37,7 +43,75 @@ public record OwnedZone(
 
     /** Of {@link #head}; empty if that is a withdrawal. */
     public ZoneContent content() {
-        return head.open(address).asOptional().orElse(WrittenVersion.EMPTY.content());
+        return contentOf(head);
+    }
+
+    private ZoneContent contentOf(ZoneHead any) {
+        return any.open(address).asOptional().orElse(WrittenVersion.EMPTY.content());
+    }
+
+    /** Whether the head is kept from the directories, because mirrors hold only an earlier version. */
+    public boolean isWaiting() {
+        return mirrored.filter(it -> !it.head().version().equals(head.version()))
+                .isPresent();
+    }
+
+    /** What readers get. */
+    public ZoneHead published() {
+        return isWaiting() ? mirrored.orElseThrow().head() : head;
+    }
+
+    /** All that may have a copy of any version. */
+    List<NodeId> mirrors() {
+        return Stream.of(head.mirrors(), holders, published().mirrors())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
+    /** The packs that readers may ask for. */
+    Set<Bytes32> servedPacks(long nowMillis) {
+        Set<Bytes32> packs = new HashSet<>(head.packs());
+        packs.addAll(published().packs());
+        if (nowMillis < written.replacedUntilMillis()) {
+            packs.addAll(written.replacedPacks());
+        }
+        return packs;
+    }
+
+    /** After a lookup has found a head above the published one. An update that waits yields to what was written elsewhere. */
+    OwnedZone after(ZoneHead found) {
+        if (found.isWithdrawn() && (found.isFinal() || name.isEmpty())) {
+            return withdrawn(found);
+        }
+        if (isWaiting()
+                && found.compareTo(head) < 0
+                && (found.version().equals(published().version())
+                        || mirrored.orElseThrow().isFollowedBy(contentOf(found)))) {
+            return withPublished(found);
+        }
+        return with(found)
+                .mirroredAs(MirroredHead.of(found).filter(_ -> !found.mirrors().isEmpty()));
+    }
+
+    OwnedZone withdrawn(ZoneHead withdrawal) {
+        return new OwnedZone(name, address, keyBytes, withdrawal, WrittenVersion.EMPTY, mirrors(), Optional.empty());
+    }
+
+    OwnedZone withPublished(ZoneHead next) {
+        return mirroredAs(mirrored.map(it -> new MirroredHead(next, it.later())));
+    }
+
+    OwnedZone mirroredAs(Optional<MirroredHead> other) {
+        return new OwnedZone(name, address, keyBytes, head, written, holders, other);
+    }
+
+    OwnedZone unnamed() {
+        return new OwnedZone("", address, keyBytes, head, written, holders, mirrored);
+    }
+
+    OwnedZone adopting(WrittenVersion version) {
+        return new OwnedZone(name, address, keyBytes, head, version, holders, mirrored);
     }
 
     /** Whether the mesh has other content than this node wrote: after a restored backup, a second writer, or a theft. */
@@ -54,11 +128,25 @@ public record OwnedZone(
     }
 
     OwnedZone with(ZoneHead next) {
-        return new OwnedZone(name, address, keyBytes, next, written, holdersOf(next));
+        return new OwnedZone(
+                name,
+                address,
+                keyBytes,
+                next,
+                written,
+                holdersOf(next),
+                isWaiting() ? mirrored : mirrored.flatMap(_ -> MirroredHead.of(next)));
     }
 
     OwnedZone heldBy(Collection<NodeId> mirrors) {
-        return new OwnedZone(name, address, keyBytes, head, written, List.copyOf(mirrors));
+        return new OwnedZone(
+                name,
+                address,
+                keyBytes,
+                head,
+                written,
+                List.copyOf(mirrors),
+                mirrors.isEmpty() ? mirrored : MirroredHead.of(head));
     }
 
     List<NodeId> holdersOf(ZoneHead next) {
@@ -68,16 +156,23 @@ public record OwnedZone(
     private void write(ByteWriter out) {
         written.write(out.text(name).text(address.secretText()).var(keyBytes).bytes(head.encode()));
         Fields.writeList(out, holders, it -> out.bytes32(it.key()));
+        Fields.writeList(out, mirrored.stream().toList(), it -> it.write(out));
     }
 
     private static OwnedZone read(ByteReader in) {
-        return new OwnedZone(
+        OwnedZone zone = new OwnedZone(
                 in.text(RowFormat.MAX_LENGTH),
                 RowFormat.stored(ZoneLink.parse(in.text(RowFormat.MAX_LENGTH))).address(),
                 in.var(RowFormat.MAX_LENGTH),
                 RowFormat.readHead(in),
                 WrittenVersion.read(in),
-                Fields.readList(in, RowFormat.MAX_LENGTH, () -> new NodeId(in.bytes32())));
+                Fields.readList(in, RowFormat.MAX_LENGTH, () -> new NodeId(in.bytes32())),
+                Optional.empty());
+        // Rows of release 0.2.0 end here.
+        return in.remaining() == 0
+                ? zone.heldBy(zone.holders)
+                : zone.mirroredAs(Fields.readList(in, 1, () -> MirroredHead.read(in)).stream()
+                        .findFirst());
     }
 
     @Override

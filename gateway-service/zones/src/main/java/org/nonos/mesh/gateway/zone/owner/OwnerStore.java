@@ -1,23 +1,33 @@
 package org.nonos.mesh.gateway.zone.owner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
 import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.RootKey;
+import org.nonos.mesh.zone.Snapshot;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneReader;
 
 /** The owner's keys, heads and packs, kept in step. */
 public final class OwnerStore {
@@ -33,11 +43,13 @@ public final class OwnerStore {
     private final RowTable<OwnedZone> table;
     private final RowTable<RootKey> roots;
     private final RowTable<ZoneNotes> notes;
+    private final RowTable<ZoneSource> sources;
+    private final ZoneHistory history;
     private final PackStore packs;
     private final Map<String, Bytes32> byName = new ConcurrentHashMap<>();
     private final Map<Bytes32, String> writing = new HashMap<>();
 
-    public OwnerStore(ZoneContext context, RowTable.Source tables, PackStore packs) {
+    public OwnerStore(ZoneContext context, RowTable.Source tables, PackStore packs, ZoneHistory history) {
         this.context = context;
         this.table = tables.open("owned", OwnedZone.FORMAT);
         this.roots = tables.open(
@@ -46,6 +58,8 @@ public final class OwnerStore {
                         (key, out) -> out.bytes(key.encodeSecret()),
                         in -> RowFormat.stored(RootKey.decode(in.bytes(in.remaining())))));
         this.notes = tables.open("notes", ZoneNotes.FORMAT);
+        this.sources = tables.open("sources", ZoneSource.FORMAT);
+        this.history = history;
         this.packs = packs;
         table.values().forEach(this::index);
         packs.zones().stream().filter(zone -> !table.keys().contains(zone)).forEach(this::deleteUnused);
@@ -81,6 +95,21 @@ public final class OwnerStore {
 
     public PackStore packs() {
         return packs;
+    }
+
+    public ZoneHistory history() {
+        return history;
+    }
+
+    /** It belongs to the name, so exclusions also apply to the zone that replaces a withdrawn one. */
+    public ZoneSource sourceOf(String name) {
+        return sources.get(Hashes.sha256(name.getBytes(UTF_8))).orElse(ZoneSource.NONE);
+    }
+
+    void remember(String name, ZoneSource source) {
+        if (!name.isEmpty() && !source.equals(sourceOf(name))) {
+            sources.put(Hashes.sha256(name.getBytes(UTF_8)), source);
+        }
     }
 
     public ZoneNotes notesOf(Bytes32 zone) {
@@ -147,28 +176,45 @@ public final class OwnerStore {
         return next;
     }
 
+    /** No other change and no deletion comes between its steps. */
+    synchronized <T> T atomically(Supplier<T> steps) {
+        return steps.get();
+    }
+
     OwnedZone update(Bytes32 zone, UnaryOperator<OwnedZone> change) {
         return compute(zone, old -> change.apply(old.orElseThrow(OwnerStore::notOwned)));
     }
 
-    /** Remembers a higher head that a lookup has found. A withdrawal that was signed without knowing it is signed again above it. */
+    /** Remembers the highest head that a lookup has found. A withdrawal counts however old it is, and this node's own stands. */
     OwnedZone learn(Bytes32 zone, HeadAnswers answers) {
         return update(
                 zone,
-                old -> answers.above(old.head())
+                old -> answers.heads()
+                        .filter(it -> context.accepts(it) || (it.isWithdrawn() && context.isObsolete(it)))
+                        .max(Comparator.naturalOrder())
+                        .filter(it -> it.compareTo(old.published()) > 0)
                         .map(higher -> old.head().isWithdrawn() && !old.isOvertaken() && !higher.isWithdrawn()
-                                ? old.key()
-                                        .withdraw(higher, context.nowMillis(), context.random())
+                                ? withdrawal(old, higher)
                                         .asOptional()
-                                        .orElse(higher)
-                                : higher)
-                        .map(old::with)
+                                        .map(old::withdrawn)
+                                        .orElseGet(() -> old.after(higher))
+                                : old.after(higher))
                         .orElse(old));
     }
 
+    /** Final if the root key is here; otherwise only a rotation can follow it. */
+    Decoded<ZoneHead> withdrawal(OwnedZone zone, ZoneHead latest) {
+        long now = context.isMisdated(latest)
+                ? context.nowMillis()
+                : Math.max(context.nowMillis(), latest.signedAtMillis() + 1);
+        return roots.get(zone.hash())
+                .map(root -> root.withdraw(latest, now, context.random()))
+                .orElseGet(() -> zone.key().withdrawEpoch(latest, now, context.random()));
+    }
+
     synchronized void releaseIfWithdrawn(Petname name) {
-        named(name).filter(it -> it.head().isWithdrawn()).ifPresent(it -> {
-            table.put(it.hash(), new OwnedZone("", it.address(), it.keyBytes(), it.head(), it.written(), it.holders()));
+        named(name).filter(it -> it.head().isWithdrawn() && !it.isOvertaken()).ifPresent(it -> {
+            table.put(it.hash(), it.unnamed());
             byName.remove(name.text());
         });
     }
@@ -178,19 +224,21 @@ public final class OwnerStore {
         if (writing.containsKey(zone)) {
             return;
         }
-        long now = context.nowMillis();
+        long now = context.confirmedMillis();
         Set<Bytes32> used = new HashSet<>();
         table.get(zone)
                 .filter(it -> !it.name().isEmpty() || now < it.head().expiresAtMillis())
                 .ifPresent(it -> {
-                    used.addAll(it.head().packs());
+                    used.addAll(it.servedPacks(now));
                     used.addAll(it.written().packs());
-                    used.addAll(
-                            now < it.written().replacedUntilMillis()
-                                    ? it.written().replacedPacks()
-                                    : List.of());
+                    if (!it.isOvertaken()) {
+                        history.add(it);
+                    }
                 });
-        packs.retain(zone, used);
+        if (used.isEmpty()) {
+            history.purge(zone);
+        }
+        packs.retain(zone, history.prune(zone, used));
     }
 
     /** Only for a plain share. */
@@ -199,5 +247,14 @@ public final class OwnerStore {
         notes.remove(zone);
         table.remove(zone);
         deleteUnused(zone);
+    }
+
+    /** Reads files from this node's own packs. */
+    ZoneReader reader(Bytes32 zone, Snapshot files) throws IOException {
+        return new ZoneReader(
+                files,
+                (pack, index) -> packs.read(zone, new ChunkId(pack, index))
+                        .orElseThrow(() -> new IOException("a pack is damaged"))
+                        .content());
     }
 }

@@ -2,15 +2,22 @@ package org.nonos.mesh.gateway.zone.owner;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.Schedule;
 import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.remote.ChunkFetcher;
+import org.nonos.mesh.gateway.zone.remote.Destination;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
+import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
 import org.nonos.mesh.gateway.zone.remote.HeadClient;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.Route;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.store.Scrubber;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.ZoneHead;
 
 /** Visits each owned zone after a change, and about hourly. A visit continues whatever a crash has interrupted. */
 public final class OwnerUpkeep {
@@ -22,17 +29,32 @@ public final class OwnerUpkeep {
     final OwnerStore store;
     final TicketTable tickets;
     final SelfHosting hosting;
+    final KeyDeposits deposits;
+    final Scrubber scrubber;
+
+    /** Zones that are due for renewal, deletion or a new date once the clock is confirmed. */
+    private final Set<Bytes32> awaitingClock = ConcurrentHashMap.newKeySet();
+
+    /** Zones whose last change has reached a mirror whole. */
+    private final Set<Bytes32> delivered = ConcurrentHashMap.newKeySet();
 
     private final Schedule schedule;
     private final StatusTable statuses;
 
     public OwnerUpkeep(
-            ZoneContext context, ZoneNetwork network, OwnerStore store, TicketTable tickets, SelfHosting hosting) {
+            ZoneContext context,
+            ZoneNetwork network,
+            OwnerStore store,
+            TicketTable tickets,
+            SelfHosting hosting,
+            KeyDeposits deposits) {
         this.context = context;
         this.network = network;
         this.store = store;
         this.tickets = tickets;
         this.hosting = hosting;
+        this.deposits = deposits;
+        this.scrubber = new Scrubber(context, store.packs());
         this.schedule = new Schedule(context);
         this.statuses = new StatusTable(context.executor());
     }
@@ -41,7 +63,7 @@ public final class OwnerUpkeep {
     public void start() {
         store.zones()
                 .forEach(zone -> store.find(zone).ifPresent(owned -> {
-                    hosting.review(owned);
+                    hosting.review(owned, false);
                     statuses.begin(zone, ZoneStatus.of(owned, hosting.serves(zone), context.nowMillis(), 0, List.of()));
                 }));
         context.executor().execute(tickets::connect);
@@ -67,10 +89,42 @@ public final class OwnerUpkeep {
     }
 
     public void tick() {
+        if (context.clock().isConfirmed()) {
+            List.copyOf(awaitingClock).stream().filter(awaitingClock::remove).forEach(zone -> schedule.wake(zone, 0));
+        }
         schedule.runDue(this::visit);
     }
 
+    public KeyDeposits deposits() {
+        return deposits;
+    }
+
+    public boolean awaitsClock() {
+        return !awaitingClock.isEmpty();
+    }
+
+    boolean isDelivered(Bytes32 zone) {
+        return delivered.contains(zone);
+    }
+
+    /** Fetches the packs of that head which this node lacks, as far as their holders answer. */
+    void fetchPacks(ZoneHead head, HeadAnswers answers) {
+        Bytes32 zone = head.zone().hash();
+        new VersionWriter(context, store.packs(), zone)
+                .recover(
+                        head.packs(),
+                        new ChunkFetcher(
+                                context,
+                                network,
+                                heads(zone).isolation(),
+                                head.zone(),
+                                answers.holders(head).stream()
+                                        .<Destination>map(Destination.Mirror::new)
+                                        .toList()));
+    }
+
     void changed(Bytes32 zone) {
+        delivered.remove(zone);
         statuses.begin(zone, ZoneStatus.placing(0, 0));
         schedule.wake(zone, 0);
         tick();
@@ -89,21 +143,30 @@ public final class OwnerUpkeep {
         Optional<OwnedZone> found = store.find(zone);
         if (found.isEmpty()
                 || (found.get().name().isEmpty()
-                        && context.nowMillis() > found.get().head().expiresAtMillis() + LISTED_MILLIS)) {
+                        && context.confirmedMillis() > found.get().head().expiresAtMillis() + LISTED_MILLIS)) {
             found.ifPresent(_ -> store.remove(zone));
             hosting.stop(zone);
             tickets.chooseRoute(zone, DirectChoice.CIRCUITS);
             statuses.remove(zone);
+            scrubber.forget(zone);
+            delivered.remove(zone);
             return Schedule.NEVER;
         }
         OwnerVisit visit = new OwnerVisit(this, found.get(), (sent, total) -> {
             if (!statuses.report(zone, change, ZoneStatus.placing(sent, total))) {
                 throw OwnerVisit.replaced();
             }
+            if (sent == total) {
+                delivered.add(zone);
+            }
         });
         try {
             tickets.connect();
+            boolean confirmed = context.clock().isConfirmed();
             boolean finished = visit.run(justChanged);
+            if (!confirmed && visit.needsClock()) {
+                awaitingClock.add(zone);
+            }
             return Math.min(schedule.delayAfter(zone, finished, visit.usualDelayMillis()), visit.latestDelayMillis());
         } finally {
             statuses.report(zone, change, visit.status());

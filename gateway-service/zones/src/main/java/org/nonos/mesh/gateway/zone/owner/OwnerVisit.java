@@ -3,10 +3,10 @@ package org.nonos.mesh.gateway.zone.owner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
@@ -26,6 +26,9 @@ final class OwnerVisit {
 
     /** A known holder is audited about once a day. */
     private static final int VISITS_PER_AUDIT = 32;
+
+    /** While an update or a withdrawal is less than a day old and has not arrived. */
+    private static final long URGENT_RETRY_MILLIS = 5 * Intervals.MINUTE;
 
     private final OwnerUpkeep owner;
     private final ZoneContext context;
@@ -56,21 +59,28 @@ final class OwnerVisit {
             if (justChanged) {
                 publish();
             } else if (!owned.name().isEmpty()
-                    || context.nowMillis() < owned.head().expiresAtMillis()) {
-                check();
+                    || context.confirmedMillis() < owned.head().expiresAtMillis()) {
+                owner.scrubber.advance(owned.head());
+                repair(check());
             }
         } catch (ZoneFailure e) {
             warn(e.sentence());
         }
         owned = owner.store.require(zone);
         owner.store.deleteUnused(zone);
-        owner.hosting.review(owned);
+        owner.hosting.review(owned, justChanged);
         ZoneStatus.State state = status().state();
         if (state == ZoneStatus.State.UNAVAILABLE) {
             warn(
                     hasPacks()
                             ? owner.hosting.limitSentence()
                             : "Neither this node nor a mirror that answers has the files; share them again.");
+        } else if (state == ZoneStatus.State.WAITING) {
+            warn("No mirror has this update yet, so readers still get version "
+                    + owned.published().version()
+                    + "; this node tries again while it runs. With --copies 0 it serves the files itself.");
+        } else if (state == ZoneStatus.State.LOCAL && !hasPacks()) {
+            warn("A part of this node's copy cannot be read; check the disk, and share the files again.");
         } else if (justChanged
                 && state == ZoneStatus.State.LOCAL
                 && owner.network.ring().directories(owned.head().zone()).size() > 1
@@ -89,6 +99,9 @@ final class OwnerVisit {
         if (places) {
             place(List.of(), List.of());
         }
+        if (owned.isWaiting()) {
+            return;
+        }
         announce(
                 owner.network.ring().directories(signed.zone()),
                 places && owned.head().equals(signed) ? List.of() : mirrors());
@@ -97,26 +110,67 @@ final class OwnerVisit {
         }
     }
 
-    private void check() {
-        HeadAnswers answers = heads.survey(owned.head(), mirrors());
+    private HeadAnswers check() {
+        HeadAnswers answers = heads.survey(owned.published(), mirrors());
         owned = owner.store.learn(zone, answers);
-        long ageMillis = context.nowMillis() - owned.head().signedAtMillis();
-        if (isRenewed() && ageMillis >= renewalMillis()) {
+        if (context.isMisdated(owned.head())) {
+            redate();
+        }
+        if (isDue(owned.head(), context.confirmedMillis())) {
             resign(owned.head().mirrors(), owned.lifetimeMillis());
             context.count(ZoneEvent.RENEWED);
         }
         if (isLive()) {
             audit(answers);
         }
-        if (context.accepts(owned.head())) {
+        if (owned.isWaiting()) {
+            maintainPublished(answers);
+        }
+        ZoneHead head = owned.published();
+        if (context.accepts(head)) {
             announce(
-                    answers.lacking(owned.head()),
+                    answers.lacking(head),
                     mirrors().stream()
-                            .filter(node ->
-                                    answers.answered(node, it -> !it.head().equals(owned.head()))
-                                            || (owned.head().isWithdrawn()
-                                                    && !answers.reached().contains(node)))
+                            .filter(node -> answers.answered(
+                                            node, it -> !it.head().equals(head))
+                                    || (head.isWithdrawn() && !answers.reached().contains(node)))
                             .toList());
+        }
+        return answers;
+    }
+
+    /** Nobody accepts the head, and a renewal with the right date would rank below it. */
+    private void redate() {
+        change(old -> old.head().isWithdrawn()
+                ? old.withdrawn(HeadWriter.signed(owner.store.withdrawal(old, old.head())))
+                : old.with(HeadWriter.signed(old.key()
+                        .publish(
+                                Optional.of(old.head()),
+                                old.content(),
+                                settingsOf(old.head()),
+                                context.nowMillis(),
+                                context.random()))));
+    }
+
+    /** Keeps the earlier version alive, or stops waiting if its mirrors have lost it. */
+    private void maintainPublished(HeadAnswers answers) {
+        ZoneHead head = owned.published();
+        if (answers.isLost(head)) {
+            change(old -> old.mirroredAs(Optional.empty()));
+        } else if (isDue(head, context.confirmedMillis())) {
+            change(old -> old.withPublished(
+                    HeadWriter.signed(old.key().renew(head, settingsOf(head), context.nowMillis(), context.random()))));
+        }
+    }
+
+    private HeadSettings settingsOf(ZoneHead head) {
+        return new HeadSettings(
+                context.realm(), head.expiresAtMillis() - head.signedAtMillis(), head.copies(), head.mirrors());
+    }
+
+    private void repair(HeadAnswers answers) {
+        if (isLive() && !hasPacks() && !owned.isOvertaken() && !owned.holders().isEmpty()) {
+            owner.fetchPacks(owned.head(), answers);
         }
     }
 
@@ -148,6 +202,7 @@ final class OwnerVisit {
         warnings.addAll(placement.warnings);
         finished &= !placement.isUnfinished();
         setHolders(placement.holders);
+        finished &= owner.deposits.deposit(owned, holders, heads.isolation());
         // Having reached nobody may be this node's own fault, and is no reason to drop mirrors from the head.
         List<NodeId> named = placement.named();
         long leftMillis = owned.head().expiresAtMillis() - context.nowMillis();
@@ -161,7 +216,7 @@ final class OwnerVisit {
     private void announce(List<NodeId> lacking, Collection<NodeId> mirrors) {
         List<NodeId> contacts =
                 owner.tickets.contactsFor(owned).stream().map(Contact::node).toList();
-        Set<NodeId> stored = heads.put(owned.head(), List.of(), lacking, mirrors, contacts);
+        Set<NodeId> stored = heads.put(owned.published(), List.of(), lacking, mirrors, contacts);
         List<NodeId> all = owner.network.ring().directories(owned.head().zone());
         directories = (int) all.stream()
                 .filter(node -> stored.contains(node) || !lacking.contains(node))
@@ -213,9 +268,7 @@ final class OwnerVisit {
     }
 
     private List<NodeId> mirrors() {
-        return Stream.concat(owned.head().mirrors().stream(), owned.holders().stream())
-                .distinct()
-                .toList();
+        return owned.mirrors();
     }
 
     private MirrorClient client() {
@@ -235,9 +288,22 @@ final class OwnerVisit {
     }
 
     /** Half of the interval to all of it, by the head's hash, so that an owner's zones are not renewed together. */
-    private long renewalMillis() {
-        long half = Math.clamp(owned.lifetimeMillis() / 4, Intervals.SECOND, RENEWAL_MILLIS / 2);
-        return half + Math.floorMod(owned.head().hash().start(), half);
+    private static long renewalAtMillis(ZoneHead head) {
+        long half =
+                Math.clamp((head.expiresAtMillis() - head.signedAtMillis()) / 4, Intervals.SECOND, RENEWAL_MILLIS / 2);
+        return head.signedAtMillis() + half + Math.floorMod(head.hash().start(), half);
+    }
+
+    private boolean isDue(ZoneHead head, long nowMillis) {
+        return isRenewed() && nowMillis >= renewalAtMillis(head);
+    }
+
+    /** Whether there is something to do, should the clock be right. */
+    boolean needsClock() {
+        long now = context.nowMillis();
+        return isDue(owned.published(), now)
+                || owned.head().isPostdated(now)
+                || now >= owned.head().expiresAtMillis();
     }
 
     ZoneStatus status() {
@@ -245,15 +311,19 @@ final class OwnerVisit {
     }
 
     long usualDelayMillis() {
+        if (owned.isWaiting() || (owned.head().isWithdrawn() && !warnings.isEmpty())) {
+            return context.nowMillis() - owned.head().signedAtMillis() < Intervals.DAY
+                    ? URGENT_RETRY_MILLIS
+                    : Intervals.HOUR;
+        }
         return isLive() ? Intervals.HOUR : Intervals.DAY;
     }
 
     /** Until the head is to be renewed, or expires. */
     long latestDelayMillis() {
-        long leftMillis = (isRenewed()
-                        ? owned.head().signedAtMillis() + renewalMillis()
-                        : owned.head().expiresAtMillis())
-                - context.nowMillis();
+        long leftMillis =
+                (isRenewed() ? renewalAtMillis(owned.published()) : owned.head().expiresAtMillis())
+                        - context.nowMillis();
         return leftMillis > 0 ? leftMillis : Intervals.HOUR;
     }
 }

@@ -8,7 +8,6 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.remote.ZoneServer;
-import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneHead;
 
@@ -21,15 +20,15 @@ public final class SelfHosting {
 
     private final ZoneContext context;
     private final HiddenServices services;
-    private final PackStore packs;
+    private final OwnerStore store;
     private final int maxZones;
     private final Set<Bytes32> served = ConcurrentHashMap.newKeySet();
     private final SequencedSet<Bytes32> standby = new LinkedHashSet<>();
 
-    public SelfHosting(ZoneContext context, HiddenServices services, PackStore packs, int maxZones) {
+    public SelfHosting(ZoneContext context, HiddenServices services, OwnerStore store, int maxZones) {
         this.context = context;
         this.services = services;
-        this.packs = packs;
+        this.store = store;
         this.maxZones = maxZones;
     }
 
@@ -41,11 +40,25 @@ public final class SelfHosting {
         return served.contains(zone);
     }
 
-    /** Starts or stops the zone's service. */
-    synchronized void review(OwnedZone owned) {
+    /**
+     * Starts or stops the zone's service. Damage does not stop it, since the other chunks are still of use.
+     *
+     * @param recent the zone has just changed, and so displaces the one that has stood by longest
+     */
+    synchronized void review(OwnedZone owned, boolean recent) {
         Bytes32 zone = owned.hash();
         ZoneHead head = owned.head();
-        boolean servable = head.isLive(context.nowMillis()) && !head.packs().isEmpty() && packs.hasAll(head);
+        boolean servable = head.isLive(context.nowMillis())
+                && !head.packs().isEmpty()
+                && (store.packs().hasAll(head) || (serves(zone) && !owned.isOvertaken()));
+        if (recent
+                && servable
+                && owned.holders().size() == 1
+                && !serves(zone)
+                && served.size() >= Math.min(maxZones, MAX_STANDBY)
+                && !standby.isEmpty()) {
+            stop(standby.getFirst());
+        }
         if (servable && owned.holders().isEmpty()) {
             start(zone);
         } else if (servable
@@ -82,8 +95,13 @@ public final class SelfHosting {
     }
 
     private ZoneReply answer(Bytes32 zone, ZoneRequest request) {
-        return request instanceof ZoneRequest.GetChunk get && get.zone().hash().equals(zone)
-                ? packs.serve(get)
+        return request instanceof ZoneRequest.GetChunk get
+                        && get.zone().hash().equals(zone)
+                        && store.find(zone)
+                                .filter(it -> it.servedPacks(context.nowMillis())
+                                        .contains(get.id().pack()))
+                                .isPresent()
+                ? store.packs().serve(get)
                 : ZoneReply.Refusal.NOT_HELD;
     }
 }

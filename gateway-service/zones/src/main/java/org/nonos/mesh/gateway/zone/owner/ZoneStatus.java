@@ -16,6 +16,7 @@ public record ZoneStatus(
     public enum State {
         PLACING,
         MIRRORED,
+        WAITING,
         LOCAL,
         LABELS,
         UNAVAILABLE,
@@ -36,6 +37,9 @@ public record ZoneStatus(
         ZoneHead head = zone.head();
         if (!head.isLive(nowMillis)) {
             return head.isWithdrawn() ? State.WITHDRAWN : State.EXPIRED;
+        }
+        if (zone.isWaiting()) {
+            return State.WAITING;
         }
         if (head.packs().isEmpty()) {
             return State.LABELS;

@@ -156,7 +156,7 @@ public final class ZoneResolver {
         if (highest.keys().size() >= MAX_HEADS) {
             highest.values()
                     .filter(it -> it.version().equals(ZoneVersion.FIRST)
-                            || (it.version().epoch() == 1 && context.isObsolete(it)))
+                            || ((it.version().epoch() == 1 || it.isFinal()) && context.isObsolete(it)))
                     .forEach(it -> highest.remove(it.zone().hash()));
         }
         if (highest.keys().size() >= MAX_HEADS) {

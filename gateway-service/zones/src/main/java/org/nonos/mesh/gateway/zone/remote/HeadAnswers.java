@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.remote;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +38,14 @@ public record HeadAnswers(
         return heads().filter(context::accepts).max(Comparator.naturalOrder());
     }
 
+    /** Whether a higher head would have been found: one of these mirrors has answered, or most directories have. */
+    public boolean hasQuorum(Collection<NodeId> mirrors) {
+        return mirrors.stream().anyMatch(reached::contains)
+                || (directories.stream().allMatch(context.self()::equals)
+                        ? mirrors.isEmpty()
+                        : 2 * directories.stream().filter(reached::contains).count() > directories.size());
+    }
+
     /** The directories that did not show this head or a higher one. */
     public List<NodeId> lacking(ZoneHead head) {
         return directories.stream()
@@ -55,6 +64,11 @@ public record HeadAnswers(
                 .filter(node ->
                         answered(node, it -> it.holds() && it.head().packs().equals(head.packs())))
                 .toList();
+    }
+
+    /** Whether all mirrors that the head names have answered, and nobody has its packs. */
+    public boolean isLost(ZoneHead head) {
+        return reached.containsAll(head.mirrors()) && holding(head).isEmpty();
     }
 
     /** All that may have the packs: those that answered, those that the head names, then those with holder records. */

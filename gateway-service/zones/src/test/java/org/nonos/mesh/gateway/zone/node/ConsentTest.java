@@ -18,6 +18,7 @@ import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.mirror.Grant;
 import org.nonos.mesh.gateway.zone.mirror.MirrorResponder;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
+import org.nonos.mesh.gateway.zone.owner.ZoneHistory;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.gateway.zone.remote.MirrorClient;
 import org.nonos.mesh.protocol.capsule.Manifest;
@@ -84,9 +85,9 @@ class ConsentTest extends WithMesh {
         }
         long both = mirror.storage.mirroredPacks().usedBytes();
         mesh.advance(25 * Intervals.HOUR);
-        assertThat(mirror.storage.mirroredPacks().usedBytes())
-                .isEqualTo(both / 2)
-                .isEqualTo(owner.storage.ownPacks().usedBytes());
+        assertThat(mirror.storage.mirroredPacks().usedBytes()).isEqualTo(both / 2);
+        mesh.advance(ZoneHistory.KEPT_MILLIS);
+        assertThat(owner.storage.ownPacks().usedBytes()).isEqualTo(both / 2);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.owner.ZoneHistory;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 
 /** Kills a node before its first write, then before its second, and so on, until an update runs to its end. */
@@ -24,13 +25,13 @@ class CrashTest extends WithMesh {
             boolean acknowledged = tryToShare(next);
             killed = !victim.online;
             mirror.restart();
-            if (!acknowledged || owner.status(link).state() == ZoneStatus.State.MIRRORED) {
-                owner.online = false;
-            }
-            assertThat(reader.get(link)).as("killed before write %d", writes).isIn(next, acknowledged ? next : before);
+            boolean mirrored = acknowledged && owner.status(link).state() == ZoneStatus.State.MIRRORED;
+            owner.online = false;
+            assertThat(reader.get(link)).as("killed before write %d", writes).isIn(next, mirrored ? next : before);
 
             owner.restart();
             mesh.advance(2, Intervals.DAY);
+            mesh.advance(ZoneHistory.KEPT_MILLIS);
             assertThat(owner.status(link).state()).isEqualTo(ZoneStatus.State.MIRRORED);
             assertThat(owner.folder().resolve("zones/own-packs").toFile().list())
                     .hasSize(1);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
+import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.zone.Petname;
 import org.springframework.util.FileSystemUtils;
 
@@ -43,9 +44,8 @@ class MistakesTest extends WithMesh {
         withdraw();
         assertFails(
                 ZoneFailure.Reason.WITHDRAWN,
-                () -> owner.roles
-                        .owner()
-                        .rotate(owner.roles.owned().root(owner.owned(link).hash()), "x", false));
+                () -> owner.rotate(
+                        owner.roles.owned().root(owner.owned(link).hash()), "x", ZoneRecovery.Choice.OVERWRITE));
         String next = owner.share("x", SECOND);
         owner.restart();
 

@@ -15,6 +15,7 @@ import org.nonos.mesh.gateway.zone.directory.HeadDirectory;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
+import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.gateway.zone.remote.ZoneNode;
 import org.nonos.mesh.gateway.zone.remote.ZoneRing;
@@ -87,6 +88,7 @@ class NamesTest extends WithMesh {
         FileSystemUtils.copyRecursively(temp.resolve("backup"), owner.folder().resolve("zone-keys"));
         owner.restart();
 
+        assertThat(owner.context.clock().isConfirmed()).isTrue();
         // Cut off, it renews the old version.
         owner.partition = 1;
         mesh.advance(8 * Intervals.DAY);
@@ -96,6 +98,8 @@ class NamesTest extends WithMesh {
         assertThat(owner.status(link).overtaken()).isTrue();
         assertThat(reader.get(link)).isEqualTo(newer);
 
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> owner.setLabel("blog", "self", link));
+        owner.roles.owner().recovery().adopt(owner.owned(link));
         owner.setLabel("blog", "self", link);
         assertThat(mesh.add().get(link + "?min=1.3")).isEqualTo(newer);
         owner.share("blog", Arrays.copyOf(newer, MB + 1));
@@ -138,7 +142,8 @@ class NamesTest extends WithMesh {
         assertFails(ZoneFailure.Reason.WITHDRAWN, () -> reader.get(link));
         assertThat(owner.status(link).overtaken()).isTrue();
 
-        owner.roles.owner().rotate(root, "blog", false);
+        assertFails(ZoneFailure.Reason.WITHDRAWN, () -> owner.rotate(root, "blog", ZoneRecovery.Choice.NONE));
+        owner.rotate(root, "blog", ZoneRecovery.Choice.OVERWRITE);
         owner.online = false;
         thief.run();
         assertThat(reader.get(link + "?min=2.1")).isEqualTo(FIRST);
@@ -150,8 +155,8 @@ class NamesTest extends WithMesh {
         String link = owner.share("blog", FIRST);
         RootKey root = owner.roles.owned().root(owner.owned(link).hash());
         VirtualNode next = mesh.add();
-        assertFails(ZoneFailure.Reason.CONFLICT, () -> next.roles.owner().rotate(root, "moved", false));
-        next.roles.owner().rotate(root, "moved", true);
+        assertFails(ZoneFailure.Reason.CONFLICT, () -> next.rotate(root, "moved", ZoneRecovery.Choice.NONE));
+        next.rotate(root, "moved", ZoneRecovery.Choice.ADOPT);
         assertThat(next.status(link).state()).isEqualTo(ZoneStatus.State.MIRRORED);
         assertFails(ZoneFailure.Reason.CONFLICT, () -> owner.share("blog", THIRD));
         assertThat(reader.get(link + "?min=2.1")).isEqualTo(FIRST);

@@ -69,7 +69,7 @@ record VirtualNetwork(VirtualMesh mesh, VirtualNode from) implements ZoneNetwork
                         .findFirst()
                         .orElse(null);
         };
-        if (to == null || !to.online || !from.online || to.partition != from.partition) {
+        if (to == null || !from.reaches(to)) {
             return Optional.empty();
         }
         if (mesh.folder.isEmpty()) {

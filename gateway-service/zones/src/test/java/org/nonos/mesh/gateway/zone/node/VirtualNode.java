@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
+import org.nonos.mesh.gateway.zone.ClockCheck;
 import org.nonos.mesh.gateway.zone.InlineExecutor;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
@@ -27,6 +28,7 @@ import org.nonos.mesh.gateway.zone.mirror.Grant;
 import org.nonos.mesh.gateway.zone.owner.HiddenServices;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
+import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
@@ -41,6 +43,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.nonos.mesh.zone.ZoneLink;
@@ -67,6 +70,7 @@ public final class VirtualNode implements HiddenServices {
     volatile UnaryOperator<ZoneReply> tamper = UnaryOperator.identity();
 
     long lastSeenMillis;
+    long clockAheadMillis;
     int writesUntilKilled;
 
     private final VirtualMesh mesh;
@@ -92,14 +96,31 @@ public final class VirtualNode implements HiddenServices {
         context = new ZoneContext(
                 key,
                 VirtualMesh.REALM,
-                mesh::nowMillis,
+                this::wallMillis,
                 mesh::nowMillis,
                 mesh.random,
                 new InlineExecutor(mesh.time),
-                event -> events.merge(event, 1L, Long::sum));
+                event -> events.merge(event, 1L, Long::sum),
+                new ClockCheck(
+                        this::wallMillis,
+                        mesh::nowMillis,
+                        () -> mesh.nodes.values().stream().anyMatch(it -> !it.equals(this) && reaches(it))));
         storage = mesh.storage.apply(this);
         roles = NodeRoles.open(context, network, this, storage, limits);
         roles.ownerUpkeep().start();
+    }
+
+    private long wallMillis() {
+        return mesh.nowMillis() + clockAheadMillis;
+    }
+
+    /** Nodes whose clocks differ by days refuse each other's certificates. */
+    boolean reaches(VirtualNode other) {
+        return online && other.online && partition == other.partition && clockAheadMillis == other.clockAheadMillis;
+    }
+
+    void rotate(RootKey root, String name, ZoneRecovery.Choice choice) {
+        roles.owner().recovery().rotate(root, name, choice);
     }
 
     ZoneStorage openDisk() {

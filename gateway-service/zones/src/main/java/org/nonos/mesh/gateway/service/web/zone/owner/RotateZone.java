@@ -11,6 +11,7 @@ import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.TypedNames;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.OwnerStore;
+import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.zone.RootKey;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -20,15 +21,20 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "replaces the working key, and publishes what this node wrote last; adopt: the newest content instead. With a new name, takes the zone over")
+                "replaces the working key. If the newest version was written elsewhere, adopt keeps it, and overwrite publishes what this node wrote last. With a new name, takes the zone over")
 record RotateZone(NodeRoles roles) {
 
     @PostMapping("/zones/{zone}/rotate")
     Mono<ZoneJson> rotateZone(
             @PathVariable String zone,
             @RequestParam(defaultValue = "false") boolean adopt,
+            @RequestParam(defaultValue = "false") boolean overwrite,
             @RequestBody RootKeyJson body) {
         return ZoneCalls.call(() -> {
+            if (adopt && overwrite) {
+                throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "Choose either adopt or overwrite.");
+            }
+            ZoneRecovery.Choice otherwise = overwrite ? ZoneRecovery.Choice.OVERWRITE : ZoneRecovery.Choice.NONE;
             Optional<OwnedZone> owned = roles.typed().owned(zone);
             RootKey root = Optional.ofNullable(body.key())
                     .map(TypedNames::rootKey)
@@ -42,7 +48,8 @@ record RotateZone(NodeRoles roles) {
             }
             String name = owned.map(OwnedZone::name)
                     .orElseGet(() -> roles.ownName(zone).text());
-            return ZoneMapper.placed(roles, roles.owner().rotate(root, name, adopt));
+            return ZoneMapper.placed(
+                    roles, roles.owner().recovery().rotate(root, name, adopt ? ZoneRecovery.Choice.ADOPT : otherwise));
         });
     }
 }

@@ -25,6 +25,7 @@ import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.archive.TarSource;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.owner.ShareAttempt;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -106,7 +107,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
 
     private Written share(ShareRequest options, String title, Upload upload, InputStream body) throws IOException {
         try {
-            return new Written(roles.owner().share(options, title, upload), upload.changes());
+            return new Written(roles.owner().share(options, title, upload, ShareAttempt.plain()), upload.changes());
         } catch (ZoneFailure e) {
             if (e.reason() == ZoneFailure.Reason.STALE_BASE) {
                 // The client must see this answer, and may read none before it has sent everything.

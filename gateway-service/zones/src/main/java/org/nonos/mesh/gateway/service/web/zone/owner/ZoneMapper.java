@@ -24,7 +24,7 @@ import org.nonos.mesh.zone.ZoneVersion;
 /** An owned zone as JSON. */
 final class ZoneMapper {
     private static final String OVERTAKEN =
-            "This version was not written here. After a restored backup that is expected; otherwise run mesh zone rotate.";
+            "This version was not written here. After a restored backup run mesh zone recover; otherwise its key is stolen, so run mesh zone rotate.";
 
     private ZoneMapper() {}
 
@@ -50,10 +50,15 @@ final class ZoneMapper {
         WrittenVersion written = zone.written();
         boolean unlisted = status.directories() == 0 && !status.warnings().isEmpty();
         List<Contact> contacts = roles.tickets().contactsFor(zone);
-        ZoneLink bare = new ZoneLink(
-                zone.address(), "", ZoneVersion.FIRST, unlisted ? head.mirrors() : List.of(), Optional.empty());
+        // New readers then refuse the keys of earlier epochs.
+        ZoneVersion min = head.isFinal()
+                ? ZoneVersion.FIRST
+                : new ZoneVersion(head.version().epoch(), 1);
+        ZoneLink bare = new ZoneLink(zone.address(), "", min, unlisted ? head.mirrors() : List.of(), Optional.empty());
         ZoneLink link = extend.apply(
-                contacts.isEmpty() ? bare : ZoneLink.to(zone.address()).plus(contacts));
+                contacts.isEmpty()
+                        ? bare
+                        : new ZoneLink(zone.address(), "", min, List.of(), Optional.empty(), contacts));
         ZoneNotes notes = roles.owned().notesOf(hash);
         boolean ended = status.state() == ZoneStatus.State.WITHDRAWN || status.state() == ZoneStatus.State.EXPIRED;
         return new ZoneJson(

@@ -1,0 +1,182 @@
+package org.nonos.mesh.gateway.zone.owner;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
+import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.zone.HeadSettings;
+import org.nonos.mesh.zone.ZoneAddress;
+import org.nonos.mesh.zone.ZoneContent;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneVersion;
+
+/** The steps that all changes of an owner share: looking the zone up, and signing and storing its next head. */
+final class HeadWriter {
+    private final OwnerUpkeep upkeep;
+    private final ZoneContext context;
+    private final OwnerStore store;
+
+    HeadWriter(OwnerUpkeep upkeep) {
+        this.upkeep = upkeep;
+        this.context = upkeep.context;
+        this.store = upkeep.store;
+    }
+
+    /** @param write is given the lookup's answers, unless the zone is new */
+    Bytes32 change(Bytes32 zone, String name, Consumer<Optional<HeadAnswers>> write) {
+        try (var _ = store.lock(zone, name)) {
+            write.accept(lookUp(zone));
+        }
+        upkeep.changed(zone);
+        return zone;
+    }
+
+    Optional<HeadAnswers> lookUp(Bytes32 zone) {
+        upkeep.tickets.connect();
+        return store.find(zone).map(old -> {
+            HeadAnswers answers = upkeep.heads(zone).find(old.head().zone(), ZoneVersion.FIRST, old.mirrors());
+            store.learn(zone, answers);
+            store.update(
+                    zone,
+                    it -> answers.isLost(it.published())
+                            ? it.heldBy(it.head().isWithdrawn() ? it.holders() : List.of())
+                                    .mirroredAs(Optional.empty())
+                            : it);
+            return answers;
+        });
+    }
+
+    /** Writing on top of a foreign version would lose it, or pass a thief's content off as the owner's. */
+    void requireWritable(Bytes32 zone, boolean overwrite) {
+        store.find(zone).ifPresent(it -> {
+            if (it.head().isWithdrawn()) {
+                throw it.isOvertaken() ? withdrawnElsewhere() : withdrawn();
+            }
+            if (it.isOvertaken() && !overwrite) {
+                throw new ZoneFailure(
+                        ZoneFailure.Reason.CONFLICT,
+                        "The mesh has version " + it.head().version()
+                                + " of this zone, which was not written here, so nothing was changed."
+                                + " After a restored backup, mesh zone recover takes it over, or --overwrite replaces it. Otherwise the key is stolen: run mesh zone rotate.");
+            }
+        });
+    }
+
+    static ZoneFailure withdrawn() {
+        return new ZoneFailure(
+                ZoneFailure.Reason.WITHDRAWN,
+                "This zone's link was withdrawn, and stays so; sharing again under its name makes a new link.");
+    }
+
+    static ZoneFailure withdrawnElsewhere() {
+        return new ZoneFailure(
+                ZoneFailure.Reason.WITHDRAWN,
+                "This zone's link was withdrawn on another machine. If you did that, mesh withdraw frees the name for a new link."
+                        + " If a thief did, mesh zone rotate with --adopt or --overwrite makes the link work again.");
+    }
+
+    /**
+     * Signs the next version with the target's key, which may begin a new epoch.
+     *
+     * @param found what the lookup before this change has found
+     */
+    OwnedZone publish(
+            ZoneOwner.Target target, WrittenVersion version, ShareRequest request, Optional<HeadAnswers> found) {
+        Bytes32 zone = target.zone();
+        ZoneAddress address = target.key().address();
+        ZoneContent content = new ZoneContent(
+                version.content().files(),
+                version.content().files().map(_ -> upkeep.hosting.services().addressOf(zone)),
+                version.content().labels());
+        Optional<ZoneHead> foreign = found.flatMap(HeadAnswers::highest);
+        List<NodeId> earlier = store.find(zone)
+                .map(OwnedZone::head)
+                .or(() -> foreign)
+                .map(ZoneHead::mirrors)
+                .orElse(List.of());
+        boolean hasPacks =
+                version.packs().stream().allMatch(pack -> store.packs().has(zone, pack));
+        List<NodeId> mirrors = hasPacks ? upkeep.tickets.candidates(address.id(), earlier) : earlier;
+        target.root().ifPresent(store::saveRoot);
+        store.find(zone).ifPresent(store.history()::add);
+        OwnedZone next = store.compute(zone, old -> {
+            // A rotation drops the settings of a foreign head, which may be a thief's.
+            HeadSettings settings = request.settings(
+                    context.realm(),
+                    !target.name().isEmpty(),
+                    old.filter(it -> it.head().version().epoch() == target.key().epoch() || !it.isOvertaken()),
+                    count -> mirrors.stream().limit(count).toList());
+            ZoneHead head = signed(target.key()
+                    .publish(
+                            old.map(OwnedZone::head).or(() -> foreign),
+                            content,
+                            settings,
+                            context.nowMillis(),
+                            context.random()));
+            return new OwnedZone(
+                    target.name(),
+                    address,
+                    target.key().encodeSecret(),
+                    head,
+                    version.with(content),
+                    old.map(it -> it.holdersOf(head)).orElse(List.of()),
+                    old.flatMap(OwnedZone::mirrored).flatMap(it -> mirroredAfter(it.followedBy(content), head, found)));
+        });
+        if (request.fresh()) {
+            store.history().purge(zone);
+        }
+        store.history().add(next);
+        return next;
+    }
+
+    /** A version waits for a mirror if it has new packs, or if nobody could say whether a newer one exists. A rotation never waits. */
+    private static Optional<MirroredHead> mirroredAfter(
+            MirroredHead before, ZoneHead next, Optional<HeadAnswers> found) {
+        boolean samePacks = before.head().packs().equals(next.packs());
+        boolean rotates = before.head().version().epoch() != next.version().epoch();
+        boolean quorum =
+                found.filter(it -> it.hasQuorum(before.head().mirrors())).isPresent();
+        if (samePacks && (rotates || quorum)) {
+            return MirroredHead.of(next);
+        }
+        boolean usesMirrors = next.copies() > 0 && !(quorum && next.mirrors().isEmpty());
+        return Optional.of(before).filter(_ -> !rotates && usesMirrors);
+    }
+
+    /** Signs the same version with a new date and the request's settings. */
+    void renew(Bytes32 zone, ShareRequest request) {
+        store.update(zone, old -> {
+            if (old.name().isEmpty() && context.nowMillis() >= old.head().expiresAtMillis()) {
+                throw new ZoneFailure(
+                        ZoneFailure.Reason.EXPIRED,
+                        "The link has expired, and its files are deleted; share them again.");
+            }
+            HeadSettings settings = request.settings(
+                    context.realm(),
+                    !old.name().isEmpty(),
+                    Optional.of(old),
+                    _ -> old.head().mirrors());
+            return old.with(signed(old.key().renew(old.head(), settings, context.nowMillis(), context.random())));
+        });
+    }
+
+    void withdraw(Bytes32 zone) {
+        store.update(
+                zone,
+                old -> old.withdrawn(
+                        old.head().isWithdrawn() && !context.isMisdated(old.head())
+                                ? old.head()
+                                : signed(store.withdrawal(old, old.head()))));
+        context.count(ZoneEvent.WITHDRAWN);
+    }
+
+    static ZoneHead signed(Decoded<ZoneHead> head) {
+        return ZoneFailure.require(head, ZoneFailure.Reason.CONFLICT);
+    }
+}
