@@ -2,6 +2,7 @@
 #
 #   docker-compose up -d                                      a node (compiles it on first use)
 #   docker-compose --profile observability up -d              with Prometheus and Grafana
+#   docker-compose --profile web up -d                        with Caddy, for links that open in browsers (docs/web.md)
 #   docker-compose exec gateway mesh status                   or another mesh command
 #
 # Reads under docker-compose 1.29 and Compose v2. What can be set from outside is named in docs/deploy.md.
@@ -60,6 +61,10 @@ services:
       MESH_GATEWAY_RUNTIMESOCKET: /run/nonos-mesh-runtime/socket
       MESH_GATEWAY_ADVERTISEDENDPOINTS: ${MESH_ADVERTISED:-}
       MESH_GATEWAY_ZONES_OPENQUOTABYTES: ${MESH_MIRROR_QUOTA:-0}
+      # Listens only if there is a URL, and is not published: Caddy forwards to it.
+      MESH_GATEWAY_WEB_URL: ${MESH_WEB_URL:-}
+      MESH_GATEWAY_WEB_CONTACT: ${MESH_WEB_CONTACT:-}
+      MESH_GATEWAY_WEB_ADDRESS: 0.0.0.0
     networks: [local, peers]
     ports:
       - "${MESH_LINK_PORT:-40511}:40511/tcp"
@@ -156,6 +161,26 @@ services:
       - state:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh:ro
 
+  caddy:
+    image: caddy:2.11.2
+    profiles: [web]
+    restart: unless-stopped
+    read_only: true
+    cap_drop: [ALL]
+    cap_add: [NET_BIND_SERVICE]
+    security_opt: ["no-new-privileges:true"]
+    mem_limit: 256m
+    logging: *logging
+    tmpfs: ["/config:nosuid,nodev,size=1m"]
+    environment:
+      MESH_WEB_URL: ${MESH_WEB_URL:-}
+      MESH_WEB_LISTENER: gateway:8650
+    networks: [peers]
+    ports: ["${MESH_HTTP_PORT:-80}:80/tcp", "${MESH_HTTPS_PORT:-443}:443/tcp"]
+    volumes:
+      - ./packaging/Caddyfile:/etc/caddy/Caddyfile:ro
+      - caddy:/data
+
   prometheus:
     # A release with long-term support.
     image: prom/prometheus:v3.13.5
@@ -232,5 +257,6 @@ volumes:
   state: {}
   local-token: {}
   runtime: {}
+  caddy: {}
   prometheus: {}
   grafana: {}

@@ -48,6 +48,7 @@
     <module>gateway-service/runtime</module>
     <module>gateway-service/zones</module>
     <module>gateway-service/browser</module>
+    <module>gateway-service/web-mirror</module>
     <module>gateway-service</module>
     <module>node</module>
     <module>tools/meshctl</module>
@@ -247,6 +248,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>gateway-browser</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-web-mirror</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -46,6 +46,10 @@
       <artifactId>gateway-browser</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-web-mirror</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>

@@ -120,6 +120,18 @@ ingress:
   tlsSecret: ""
   annotations: {}
 
+# The first node as a web mirror, for links that open in browsers (docs/web.md). Empty host: off.
+web:
+  host: ""
+  # Where visitors report abuse.
+  contact: ""
+  className: ""
+  # A Secret with the certificate. Empty: the ingress controller's default.
+  tlsSecret: ""
+  annotations: {}
+  # Who may reach the listener: NetworkPolicyPeer objects, such as the ingress controller. Empty: anybody.
+  from: []
+
 # One service per node for links from outside the cluster.
 externalLinks:
   enabled: false

@@ -98,6 +98,13 @@ state: 8645
 {{- with include "mesh.mirrorBytes" .root | int64 -}}
 {{- $_ := set $settings "MESH_GATEWAY_ZONES_OPENQUOTABYTES" (toString .) -}}
 {{- end -}}
+{{- if (.root.Values.web).host -}}
+{{- /* Only the first pod finds a URL under its name. */ -}}
+{{- $_ := set $settings (printf "WEB_%s_0" $name | upper | replace "-" "_") (printf "https://%s" .root.Values.web.host) -}}
+{{- $_ := set $settings "MESH_GATEWAY_WEB_URL" "${WEB_$(POD_NAME):}" -}}
+{{- $_ := set $settings "MESH_GATEWAY_WEB_CONTACT" (required "web.contact must tell visitors where to report abuse" .root.Values.web.contact) -}}
+{{- $_ := set $settings "MESH_GATEWAY_WEB_ADDRESS" "0.0.0.0" -}}
+{{- end -}}
 {{- /* All pods have one template, so each gets every endpoint, and the node picks that of its pod's name. */ -}}
 {{- range $ordinal, $endpoint := .root.Values.externalLinks.endpoints -}}
 {{- $_ := set $settings (printf "EXTERNAL_%s_%d" $name $ordinal | upper | replace "-" "_") (printf "%s," $endpoint) -}}

@@ -33,6 +33,15 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "mesh.testLabels" . | nindent 14 }}
+    {{- if (.Values.web).host }}
+    - ports:
+        - port: 8650
+          protocol: TCP
+      {{- with .Values.web.from }}
+      from:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    {{- end }}
     {{- $prometheus := dict "namespaceSelector" dict "podSelector" (dict "matchLabels" (dict "app.kubernetes.io/name" "prometheus")) }}
     {{- with .Values.networkPolicy.metricsFrom | default (ternary (list $prometheus) list .Values.serviceMonitor.enabled) }}
     - ports:

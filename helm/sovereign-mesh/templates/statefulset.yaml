@@ -101,6 +101,10 @@ spec:
             - name: beacon
               containerPort: 40512
               protocol: UDP
+            {{- if ($root.Values.web).host }}
+            - name: web
+              containerPort: 8650
+            {{- end }}
             {{- end }}
           startupProbe:
             {{- include "mesh.probe" (dict "root" $root "path" "/livez" "port" $port) | nindent 12 }}

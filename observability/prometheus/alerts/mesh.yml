@@ -159,3 +159,19 @@ groups:
         annotations:
           summary: "Node {{ $labels.node }} has refused to list a new zone, since its directory is full."
           remedy: "Raise mesh.gateway.zones.max-heads; each head takes 20 kB of disk."
+
+      - alert: MeshWebBudgetSpent
+        expr: max by (node) (mesh_gateway_web_spent_budgets) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A ticket on node {{ $labels.node }} has used up its traffic, so its links do not open in browsers."
+          remedy: "mesh mirror list shows which. Allow more with mesh mirror web, unless it is abuse."
+
+      - alert: MeshWebRefusesVisitors
+        expr: sum by (node) (rate(mesh_gateway_web_requests_total{outcome=~"busy|limited"}[5m])) > 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The web mirror of node {{ $labels.node }} keeps turning requests away."
+          remedy: "Check that the proxy sends X-Forwarded-For. Unless it is a flood, raise mesh.gateway.web.max-connections or requests-per-second."

@@ -340,3 +340,32 @@ tests:
             exp_annotations:
               summary: "Node c has refused to list a new zone, since its directory is full."
               remedy: "Raise mesh.gateway.zones.max-heads; each head takes 20 kB of disk."
+
+  - name: a web mirror refuses visitors
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_web_spent_budgets{node="a"}'
+        values: '1x30'
+      - series: 'mesh_gateway_web_spent_budgets{node="b"}'
+        values: '0x30'
+      - series: 'mesh_gateway_web_requests_total{node="a",outcome="limited"}'
+        values: '0+300x30'
+      - series: 'mesh_gateway_web_requests_total{node="b",outcome="limited"}'
+        values: '0+10x30'
+      - series: 'mesh_gateway_web_requests_total{node="b",outcome="served"}'
+        values: '0+300x30'
+    alert_rule_test:
+      - eval_time: 25m
+        alertname: MeshWebBudgetSpent
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a}
+            exp_annotations:
+              summary: "A ticket on node a has used up its traffic, so its links do not open in browsers."
+              remedy: "mesh mirror list shows which. Allow more with mesh mirror web, unless it is abuse."
+      - eval_time: 25m
+        alertname: MeshWebRefusesVisitors
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a}
+            exp_annotations:
+              summary: "The web mirror of node a keeps turning requests away."
+              remedy: "Check that the proxy sends X-Forwarded-For. Unless it is a flood, raise mesh.gateway.web.max-connections or requests-per-second."

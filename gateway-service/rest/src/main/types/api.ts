@@ -45,7 +45,7 @@ declare namespace Api {
   interface Download { state: string; sentBytes: number; failure?: string }
   interface Name { name: string; link: string }
   interface Mirror { node: string; reached: boolean; quotaBytes: number; address?: string }
-  interface Grant { grantId: string; kind: string; note: string; quotaBytes: number; usedBytes: number; zones: number }
+  interface Grant { grantId: string; kind: string; note: string; quotaBytes: number; usedBytes: number; zones: number; webBytes: number; webSentBytes: number }
   interface MirroredZone {
     zoneId: string; grantId: string; state: string; expiresAtMillis: number; bytes: number; missingBytes: number; failure?: string;
   }

@@ -17,9 +17,10 @@ export const grantTitle = ({ kind, note, grantId }) =>
   kind === 'open' ? 'Strangers' : note || `${kind === 'seed' ? 'Seed' : 'Ticket'} ${brief(grantId)}`;
 
 /** @param {Record<string, string>} fields */
-async function makeTicket({ note, gigabytes, address }) {
+async function makeTicket({ note, gigabytes, address, traffic }) {
   const quotaBytes = Math.round(Number(gigabytes) * GIGABYTE);
-  const made = await send('POST', `mirror/tickets?${new URLSearchParams({ quotaBytes: String(quotaBytes), note, address })}`);
+  const webBytes = String(Math.round(Number(traffic) * GIGABYTE));
+  const made = await send('POST', `mirror/tickets?${new URLSearchParams({ quotaBytes: String(quotaBytes), note, address, webBytes })}`);
   showDialog(`A ticket for ${note || 'a friend'}`, html`
     ${made.warning && html`<p class="state warn">${made.warning}</p>`}
     <p>It is shown only once. Whoever has it can store ${size(quotaBytes)} here, by pasting it under Mirrors on their own page.</p>
@@ -29,12 +30,13 @@ async function makeTicket({ note, gigabytes, address }) {
 
 /** @param {Api.Grant} grant */
 function row(grant) {
-  const { grantId, quotaBytes, usedBytes, zones } = grant;
+  const { grantId, quotaBytes, usedBytes, zones, webBytes, webSentBytes } = grant;
   const title = grantTitle(grant);
   const revoked = quotaBytes === 0;
+  const traffic = webBytes ? `; to browsers ${size(webSentBytes)} of ${size(webBytes)} this month` : '';
   return html`
     <${Item} key=${grantId} icon="mirror" title=${title} aside=${plural(zones, 'share')}
-      detail=${revoked ? `Revoked; ${size(usedBytes)} still stored` : `${size(usedBytes)} of ${size(quotaBytes)}`}>
+      detail=${revoked ? `Revoked; ${size(usedBytes)} still stored` : `${size(usedBytes)} of ${size(quotaBytes)}${traffic}`}>
       <${ConfirmedAction} label=${revoked ? 'Delete' : 'Revoke'} about="the ${revoked ? 'copies' : 'space'} for ${title}"
         work=${() => send('DELETE', `mirror/grants/${grantId}?purge=${revoked}`)}
         consequence=${revoked ? 'Links without another copy may stop working.' : 'Nothing new is stored. What is here stays until it expires.'} />
@@ -48,6 +50,7 @@ export const Grants = ({ grants }) => html`
       <${Field} label="For whom (optional)" name="note" maxlength="200" />
       <${Field} label="Public address (optional)" name="address" maxlength="200" />
       <${Field} label="Space in GB" name="gigabytes" type="number" min="0.001" max="1000000" step="any" defaultValue="5" short required />
+      <${Field} label="GB a month to browsers (optional)" name="traffic" type="number" min="0" max="1000000" step="any" />
     <//>
     <${List} items=${grants} row=${row} empty="You offer no space. A ticket gives a friend some of your disk." />
   <//>`;

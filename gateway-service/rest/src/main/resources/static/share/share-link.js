@@ -24,14 +24,40 @@ async function invite({ zoneId }) {
     ${zone.link.includes('invite=') && html`<p class="quiet">It reveals this node’s id and addresses, and admits newcomers for seven days.</p>`}`);
 }
 
+/** @param {Api.Zone} zone */
+const isOnWeb = zone => zone.link.startsWith('https:');
+
+/** @param {string} url */
+const webWarning = url => `Browser readers are not anonymous, and whoever controls ${new URL(url).host} can serve code that steals the key.`;
+
+/** @param {Api.Zone} zone */
+async function putOnWeb({ zoneId }) {
+  const { url } = await send('POST', 'mirrors/web');
+  const question = html`<p>It will open on any phone or computer, with nothing installed.</p><p>${webWarning(url)}</p>`;
+  if (await showDialog('Make this link open in browsers?', question, { id: 'question', confirm: 'Make browser link' })) {
+    showDialog('A link for browsers', html`<${ShareLink} zone=${await send('PUT', `zones/${zoneId}/web`)} />`);
+  }
+}
+
+/** @param {Api.Zone} zone */
+async function takeOffWeb({ zoneId }) {
+  await send('DELETE', `zones/${zoneId}/web`);
+  closeDialog();
+}
+
 /** @param {{zone: Api.Zone, inviting?: boolean, children?: unknown}} props children: more buttons */
 export const ShareLink = ({ zone, inviting, children }) => html`
   <${SecretText} text=${zone.link} noun="link">
     ${!inviting && zone.reach === 'mesh' && html`<${Action} label="Invite outsiders" work=${() => invite(zone)} />`}
+    ${isOnWeb(zone)
+      ? html`<${Action} label="Take off the web" work=${() => takeOffWeb(zone)} />`
+      : zone.state === 'mirrored' && html`<${Action} label="For browsers" work=${() => putOnWeb(zone)} />`}
     ${children}
   <//>
   <div class="quiet">
-    <p class="state ${zone.reach === 'internet' ? 'good' : 'warn'}">${READERS[zone.reach]}</p>
+    ${isOnWeb(zone)
+      ? html`<p class="state good">Anybody who has the link can open it in a browser.</p><p class="state warn">${webWarning(zone.link)}</p>`
+      : html`<p class="state ${zone.reach === 'internet' ? 'good' : 'warn'}">${READERS[zone.reach]}</p>`}
     <${Availability} zone=${zone} />
     ${zone.state === 'placing' && html`<p>The link gives these files once that is done. Keep the node running; you may close this page.</p>`}
     ${zone.state === 'local' && html`

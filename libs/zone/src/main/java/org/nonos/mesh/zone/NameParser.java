@@ -25,7 +25,10 @@ final class NameParser {
     /** A name takes priority over a link within it, so that a path cannot redirect a name to another zone. */
     static Decoded<Resolution> parse(String typed, Function<Petname, Optional<ZoneLink>> petnames) {
         Matcher name = NAME.matcher(TypedText.line(typed));
-        if (typed.length() > InvitationText.MAX_CHARS || !name.matches() || isAddress(name.group(1))) {
+        if (typed.length() > InvitationText.MAX_CHARS
+                || !name.matches()
+                || isAddress(name.group(1))
+                || WebAddress.LINK_START.matcher(name.group()).lookingAt()) {
             return ZoneLink.parse(typed).then(link -> Decoded.ok(new Resolution.Zone(link)));
         }
         List<String> parts = List.of(name.group(1).split("\\.", -1));

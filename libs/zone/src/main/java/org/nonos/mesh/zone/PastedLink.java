@@ -42,7 +42,7 @@ final class PastedLink {
         if (pasted.length() > InvitationText.MAX_CHARS) {
             return Decoded.refused("oversized", "the text is too long; give only the link");
         }
-        String text = normalize(pasted);
+        String text = WebAddress.LINK_START.matcher(normalize(pasted)).replaceAll("mesh:");
         List<Candidate> candidates = candidates(text);
         List<Candidate> valid = candidates.stream()
                 .filter(it -> ZoneAddress.parse(it.digits()).isOk())

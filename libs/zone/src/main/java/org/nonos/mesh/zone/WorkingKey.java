@@ -3,6 +3,7 @@ package org.nonos.mesh.zone;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 
@@ -108,6 +109,14 @@ public final class WorkingKey {
     /** Whether this key can sign a head that follows that one. */
     public boolean canFollow(ZoneHead latest) {
         return revisionAfter(latest).asOptional().isPresent();
+    }
+
+    /** Lets a mirror serve the zone to browsers, or ends that. */
+    public WebConsent consent(NodeId mirror, boolean given, RandomGenerator random) {
+        return new WebConsent(
+                address.id(),
+                given,
+                key.sign(WebConsent.DOMAIN, WebConsent.signedPart(address.id(), mirror, given), random));
     }
 
     private Decoded<Long> revisionAfter(ZoneHead latest) {

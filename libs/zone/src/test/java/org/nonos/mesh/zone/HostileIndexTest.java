@@ -5,6 +5,7 @@ import static org.nonos.mesh.zone.TestZone.assertRefused;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,7 +58,16 @@ class HostileIndexTest {
     }
 
     private void readAll() throws IOException {
-        ZoneReader reader = new ZoneReader(finish(false), packs);
+        read(finish(false), packs);
+    }
+
+    /** {@link BrowserHostileIndexTest} gives the same cases to the other reader. */
+    void open(Snapshot snapshot, DiskPacks source) throws IOException {
+        assertThat(new ZoneReader(snapshot, source).entryCount()).isNotNegative();
+    }
+
+    void read(Snapshot snapshot, DiskPacks source) throws IOException {
+        ZoneReader reader = new ZoneReader(snapshot, source);
         reader.walk("", entry -> reader.read(entry, 0, entry.bytes()).transferTo(OutputStream.nullOutputStream()));
     }
 
@@ -155,7 +165,7 @@ class HostileIndexTest {
     void theRootIsCheckedBeforeAnyPageIsRead(int pages, int pageBytes, int rows, long contentBytes, String code) {
         extentPages.addAll(
                 Collections.nCopies(pages, new IndexPage(Extent.plain(0, 0, pageBytes), "", rows, 0, contentBytes)));
-        assertRefused(() -> new ZoneReader(finish(false), packs), code);
+        assertRefused(() -> open(finish(false), packs), code);
     }
 
     @Test
@@ -177,7 +187,7 @@ class HostileIndexTest {
     @ValueSource(strings = {"+a", "a b"})
     void aSingleFileIsOneFile(String paths) throws IOException {
         page(paths.split(" "));
-        assertRefused(() -> new ZoneReader(finish(true), packs).find("a"), "bad-entry");
+        assertRefused(() -> read(finish(true), packs), "bad-entry");
     }
 
     @Test
@@ -186,7 +196,30 @@ class HostileIndexTest {
         Snapshot snapshot = finish(false);
         byte[] shortChunk = new ZoneCipher(snapshot.lastPack().key()).encrypt(1, new byte[1], 1);
         for (byte[] chunk : List.of(packs.chunk(snapshot.packs().getFirst(), 0), new byte[3], shortChunk)) {
-            assertRefused(() -> new ZoneReader(snapshot, (id, index) -> chunk), "bad-chunk");
+            Files.write(
+                    packs.file(snapshot.packs().getFirst()),
+                    new ByteWriter().bytes(new byte[65_536]).bytes(chunk).toArray());
+            assertRefused(() -> open(snapshot, packs), "bad-chunk");
         }
+    }
+
+    @Test
+    void aRootCannotGiveItsOwnPacksNumberToAnother() throws IOException {
+        Extent root = writer.write(
+                new IndexRoot(false, List.of(new Pack(0, Bytes32.ZERO, new byte[32], 1)), List.of(), List.of())
+                        .encode());
+        writer.finishPack();
+        Pack pack = writer.finished().getFirst();
+
+        assertRefused(
+                () -> open(new Snapshot(List.of(Bytes32.ZERO, pack.capsuleId()), pack.key(), root), packs), "bad-pack");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void aBlockEndsWithItsLastByte(int excess) throws IOException {
+        file(1, 5, 5, new Extent(0, 0, 5, writer.write(new byte[1_000]).deflatedBytes() + excess, 1_000, 0));
+
+        assertRefused(this::readAll, "bad-block");
     }
 }

@@ -37,8 +37,11 @@ import org.bouncycastle.crypto.params.ParametersWithRandom;
 import org.bouncycastle.crypto.signers.Ed25519Signer;
 import org.bouncycastle.crypto.signers.MLDSASigner;
 import org.bouncycastle.util.test.FixedSecureRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.identity.Base32;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -76,6 +79,32 @@ class KnownAnswersTest {
         assertThat(ok(ok(ZoneHead.decode(head())).open(ADDRESS))).isEqualTo(content);
         assertSpecified("pack", HexFormat.of().formatHex(sha256(pack())));
         assertSpecified("head", HexFormat.of().formatHex(sha256(head())));
+    }
+
+    @Test
+    @Tag("slow")
+    void theBrowsersReaderReadsThem(@TempDir Path folder) throws Exception {
+        Files.write(folder.resolve(HexFormat.of().formatHex(from(192))), pack());
+
+        BrowserReader.ask("head", "#mesh:" + address(1), head(), NOW, folder);
+
+        assertThat(BrowserReader.ask("walk", ""))
+                .isEqualTo("61:executable:" + HexFormat.of().formatHex(sha256(new byte[65_536])));
+        assertRefused(() -> BrowserReader.ask("link", "#mesh:" + address(2)), "unknown-version");
+    }
+
+    /** Within the Ed25519 and the ML-DSA signature of the certificate, and then of the head. All other signatures are valid. */
+    @ParameterizedTest
+    @ValueSource(ints = {4_010, 5_000, 13_050, 14_000})
+    @Tag("slow")
+    void bothReadersVerifyAllFourSignatures(int position) throws CryptoException {
+        byte[] altered = head();
+        altered[position] ^= 1;
+        byte[] head =
+                position < 13_011 ? signed(from(32), "zone-head", Arrays.copyOf(altered, 13_011), from(128)) : altered;
+
+        assertRefused(ZoneHead.decode(head), "bad-signature");
+        assertRefused(() -> BrowserReader.ask("head", "#mesh:" + address(1), head, NOW, ""), "bad-signature");
     }
 
     @Test

@@ -69,10 +69,11 @@ class ComposeFileTest {
     }
 
     @Test
-    void observabilityIsAProfile() {
+    void observabilityAndTheWebAreProfiles() {
         for (String name : map(COMPOSE.get("services")).keySet()) {
             boolean ours = DockerHere.SERVICES.contains(name) || name.equals("runtime");
-            assertThat(service(name).get("profiles")).isEqualTo(ours ? null : List.of("observability"));
+            assertThat(service(name).get("profiles"))
+                    .isEqualTo(ours ? null : List.of(name.equals("caddy") ? "web" : "observability"));
         }
     }
 
@@ -130,5 +131,18 @@ class ComposeFileTest {
                 .containsEntry("network_mode", "none")
                 .containsEntry("read_only", true)
                 .containsEntry("volumes", List.of("runtime:/run/nonos-mesh-runtime"));
+    }
+
+    @Test
+    void caddyReachesTheWebListenerAndNeitherTheOtherLayersNorTheirData() {
+        assertThat(service("caddy"))
+                .containsEntry("networks", List.of("peers"))
+                .containsEntry("volumes", List.of("./packaging/Caddyfile:/etc/caddy/Caddyfile:ro", "caddy:/data"));
+        assertThat(map(service("caddy").get("environment")))
+                .containsEntry("MESH_WEB_LISTENER", "gateway:8650")
+                .containsEntry(
+                        "MESH_WEB_URL",
+                        map(service("gateway").get("environment")).get("MESH_GATEWAY_WEB_URL"));
+        assertThat(service("gateway").get("ports")).asString().doesNotContain("8650");
     }
 }

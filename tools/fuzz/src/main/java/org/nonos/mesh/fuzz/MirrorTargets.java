@@ -33,6 +33,8 @@ import org.nonos.mesh.zone.PackSink;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.Ticket;
+import org.nonos.mesh.zone.WebAddress;
+import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
 
@@ -117,6 +119,9 @@ final class MirrorTargets {
                                 new ZoneRequest.GetChunk(head.zone(), ID),
                                 new ZoneRequest.PutKey(TICKET.secret(), head.zone(), new byte[NamedKey.SEALED_BYTES]),
                                 new ZoneRequest.GetKey(TICKET.secret(), head.hash()),
+                                new ZoneRequest.CheckWeb(TICKET.secret()),
+                                new ZoneRequest.SetWeb(
+                                        new WebConsent(head.zone(), true, new byte[WebConsent.SIGNATURE_BYTES])),
                                 new ZoneRequest.CheckTicket(TICKET.secret()))
                         .map(RequestCodec::encode)
                         .toArray(byte[][]::new));
@@ -134,6 +139,7 @@ final class MirrorTargets {
                                 new ZoneReply.Chunk(chunk(PROOF)),
                                 new ZoneReply.Quota(9, 1),
                                 new ZoneReply.Key(head, CONTENT),
+                                new ZoneReply.Web(new WebAddress("https://files.example.org/")),
                                 ZoneReply.Refusal.FULL)
                         .map(ReplyCodec::encode)
                         .toArray(byte[][]::new));

@@ -5,5 +5,20 @@ package org.nonos.mesh.admin.zone;
  *
  * @param kind {@code ticket}, {@code open} or {@code seed}
  * @param quotaBytes 0 once it is revoked
+ * @param webBytes what browsers may fetch of its zones in a month; 0: nothing
+ * @param webSentBytes what they have fetched in this month
  */
-public record GrantJson(String grantId, String kind, String note, long quotaBytes, long usedBytes, int zones) {}
+public record GrantJson(
+        String grantId,
+        String kind,
+        String note,
+        long quotaBytes,
+        long usedBytes,
+        int zones,
+        long webBytes,
+        long webSentBytes) {
+    /** Without browsers. */
+    public GrantJson(String grantId, String kind, String note, long quotaBytes, long usedBytes, int zones) {
+        this(grantId, kind, note, quotaBytes, usedBytes, zones, 0, 0);
+    }
+}

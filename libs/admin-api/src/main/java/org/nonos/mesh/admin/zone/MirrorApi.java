@@ -26,6 +26,21 @@ public final class MirrorApi {
         return invite(quotaBytes, note).query("address", address, "");
     }
 
+    /** @param webBytes what browsers may fetch of the ticket's zones in a month; 0: nothing */
+    public static Call<TicketJson> invite(long quotaBytes, String note, String address, long webBytes) {
+        return invite(quotaBytes, note, address).query("webBytes", webBytes, 0L);
+    }
+
+    /** Changes what browsers may fetch of a ticket's zones in a month; 0: nothing. */
+    public static Call<GrantJson> setWebBudget(String grantId, long webBytes) {
+        return Call.put(GrantJson.class, "mirror/grants/{id}/web", grantId).query("webBytes", webBytes);
+    }
+
+    /** Asks the node's mirrors until one offers to serve browsers. */
+    public static Call<WebMirrorJson> findWeb() {
+        return Call.post(WebMirrorJson.class, "mirrors/web").repeatable().timeout(Call.LONG_TIMEOUT);
+    }
+
     /** Changes a grant's quota; that of {@link #OPEN} opens the mirror to strangers. */
     public static Call<GrantJson> setQuota(String grantId, long quotaBytes) {
         return Call.put(GrantJson.class, "mirror/grants/{id}", grantId).query("quotaBytes", quotaBytes);

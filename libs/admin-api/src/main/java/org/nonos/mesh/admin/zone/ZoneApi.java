@@ -65,6 +65,16 @@ public final class ZoneApi {
                 .header(TITLE_HEADER, URLEncoder.encode(folderName, UTF_8));
     }
 
+    /** Has a mirror serve the zone to browsers. Whoever controls that mirror's web address can steal the key. */
+    public static Call<ZoneJson> enableWeb(String zone) {
+        return Call.put(ZoneJson.class, "zones/{zone}/web", zone).timeout(Call.LONG_TIMEOUT);
+    }
+
+    /** Takes the zone off the web. */
+    public static Call<NoContent> disableWeb(String zone) {
+        return Call.delete("zones/{zone}/web", zone).timeout(Call.LONG_TIMEOUT);
+    }
+
     /** The zones that the node owns. */
     public static PagedList<ZoneJson> list() {
         return new PagedList<>(ZoneJson.class, "zones");

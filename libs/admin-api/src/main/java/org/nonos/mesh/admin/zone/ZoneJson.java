@@ -10,6 +10,7 @@ import org.nonos.mesh.admin.JsonEnums;
  *
  * @param zoneId {@code zone:} and a hash, which gives no access
  * @param name null for a plain share, which is not renewed
+ * @param link begins with {@code mesh:}, or with {@code https:} after {@link ZoneApi#enableWeb}
  * @param version {@code EPOCH.REVISION}
  * @param state placing, mirrored, local (readable only while this node runs), labels (no files),
  *     unavailable, expired or withdrawn
@@ -115,6 +116,11 @@ public record ZoneJson(
         EXPIRED,
         WITHDRAWN,
         UNKNOWN
+    }
+
+    /** Whether {@code link} also opens in a browser without a node. */
+    public boolean opensInBrowsers() {
+        return link.startsWith("https:");
     }
 
     public State knownState() {

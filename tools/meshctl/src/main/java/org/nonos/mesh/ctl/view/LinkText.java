@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.protocol.discovery.Reach;
+import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.ZoneLink;
 
 /** Who can use a link, and what it reveals. */
@@ -21,7 +22,9 @@ public final class LinkText {
     }
 
     private static Reach reach(ZoneJson zone) {
-        return Reach.of(link(zone).map(ZoneLink::endpoints).orElse(List.of()));
+        return zone.opensInBrowsers()
+                ? Reach.INTERNET
+                : Reach.of(link(zone).map(ZoneLink::endpoints).orElse(List.of()));
     }
 
     /** The subject of "… can get it". */
@@ -48,6 +51,13 @@ public final class LinkText {
             out.println(
                     "warning: nobody outside can reach this link unless they have IPv6 and no router filters it, as most home routers do");
         }
+    }
+
+    /** Empty unless the link opens in browsers. */
+    public static Optional<String> webWarning(ZoneJson zone) {
+        return WebAddress.of(zone.link().split("#", 2)[0])
+                .map(it -> "browser readers are not anonymous, and whoever controls " + it.url()
+                        + " can serve code that steals the key");
     }
 
     /** Empty unless the link names the owner's node. */

@@ -1,11 +1,13 @@
 package org.nonos.mesh.gateway.zone.message;
 
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.NamedKey;
+import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.ZoneHead;
 
 /** The bytes of replies. Decoding verifies signatures; chunks are for {@link ChunkVerifier}. */
@@ -16,6 +18,7 @@ public final class ReplyCodec {
     private static final int CHUNK = 133;
     private static final int QUOTA = 134;
     private static final int KEY = 135;
+    private static final int WEB = 137;
     private static final int REFUSED = 255;
 
     /** By their number on the wire. */
@@ -42,6 +45,7 @@ public final class ReplyCodec {
             case ZoneReply.Chunk it -> out.u8(CHUNK).bytes(it.chunk().bytes());
             case ZoneReply.Quota it -> out.u8(QUOTA).u63(it.quotaBytes()).u63(it.usedBytes());
             case ZoneReply.Key it -> out.u8(KEY).bytes(it.head().encode()).var(it.sealed());
+            case ZoneReply.Web it -> out.u8(WEB).text(it.address().url());
             case ZoneReply.Refusal it -> out.u8(REFUSED).u8(REFUSALS.indexOf(it));
         }
         return out.toArray();
@@ -71,6 +75,7 @@ public final class ReplyCodec {
                 new ZoneReply.Stored(Fields.readList(
                         in, RequestCodec.MAX_PACKS, () -> Fields.readCount(in, PackChunk.MAX_PER_PACK)));
             case QUOTA -> new ZoneReply.Quota(in.u63(), in.u63());
+            case WEB -> web(in);
             case REFUSED -> REFUSALS.get(below(in, REFUSALS.size()));
             default -> {
                 in.fail(RequestCodec.UNKNOWN_TYPE, "no such reply");
@@ -78,6 +83,16 @@ public final class ReplyCodec {
             }
         };
         return in.finish(() -> reply);
+    }
+
+    private static ZoneReply web(ByteReader in) {
+        String url = in.text(WebAddress.MAX_CHARS);
+        Optional<ZoneReply> reply =
+                WebAddress.of(url).filter(it -> it.url().equals(url)).map(ZoneReply.Web::new);
+        if (reply.isEmpty()) {
+            in.fail("bad-address", "this is no https address");
+        }
+        return reply.orElse(ZoneReply.Refusal.INVALID);
     }
 
     private static int below(ByteReader in, int limit) {

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.NamedKey;
 import org.nonos.mesh.zone.Ticket;
+import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
 
@@ -29,6 +30,8 @@ public final class RequestCodec {
     private static final int CHECK_TICKET = 6;
     private static final int PUT_KEY = 7;
     private static final int GET_KEY = 8;
+    private static final int CHECK_WEB = 10;
+    private static final int SET_WEB = 11;
 
     /** By their number on the wire. */
     private static final List<ZoneRequest.Mode> MODES =
@@ -36,9 +39,9 @@ public final class RequestCodec {
 
     private RequestCodec() {}
 
-    /** Whether decoding takes milliseconds. */
+    /** Whether decoding or answering takes milliseconds. */
     public static boolean carriesHead(byte[] message) {
-        return message.length > 0 && (message[0] == PUT_HEAD || message[0] == KEEP);
+        return message.length > 0 && (message[0] == PUT_HEAD || message[0] == KEEP || message[0] == SET_WEB);
     }
 
     public static byte[] encode(ZoneRequest request) {
@@ -58,6 +61,12 @@ public final class RequestCodec {
             case ZoneRequest.PutChunk it ->
                 write(out.u8(PUT_CHUNK), it.zone(), it.id()).bytes(it.chunk().bytes());
             case ZoneRequest.GetChunk it -> write(out.u8(GET_CHUNK), it.zone(), it.id());
+            case ZoneRequest.CheckWeb it -> out.u8(CHECK_WEB).var(it.ticket());
+            case ZoneRequest.SetWeb(WebConsent it) ->
+                out.u8(SET_WEB)
+                        .bytes(it.zone().toArray())
+                        .u8(it.given() ? 1 : 0)
+                        .bytes(it.signature());
             case ZoneRequest.CheckTicket it -> out.u8(CHECK_TICKET).var(it.ticket());
             case ZoneRequest.PutKey it ->
                 out.u8(PUT_KEY).bytes(it.zone().toArray()).var(it.ticket()).bytes(it.sealed());
@@ -78,6 +87,8 @@ public final class RequestCodec {
             case KEEP -> head(in).then(head -> keep(head, in));
             case PUT_CHUNK -> zone(in).then(zone -> putChunk(zone, in));
             case GET_CHUNK -> zone(in).then(zone -> Decoded.ok(new ZoneRequest.GetChunk(zone, chunkId(in))));
+            case CHECK_WEB -> Decoded.ok(new ZoneRequest.CheckWeb(in.var(Ticket.SECRET_BYTES)));
+            case SET_WEB -> zone(in).then(zone -> setWeb(zone, in));
             case CHECK_TICKET -> Decoded.ok(new ZoneRequest.CheckTicket(in.var(Ticket.SECRET_BYTES)));
             case PUT_KEY ->
                 zone(in).then(zone -> Decoded.ok(
@@ -104,6 +115,14 @@ public final class RequestCodec {
         ChunkId id = chunkId(in);
         byte[] chunk = in.bytes(PackChunk.BYTES);
         return in.finish(() -> new ZoneRequest.PutChunk(zone, id, new PackChunk(chunk)));
+    }
+
+    private static Decoded<ZoneRequest> setWeb(ZoneId zone, ByteReader in) {
+        int given = in.u8();
+        return given > 1
+                ? Decoded.refused("bad-consent", "consent is 0 or 1")
+                : Decoded.ok(
+                        new ZoneRequest.SetWeb(new WebConsent(zone, given == 1, in.bytes(WebConsent.SIGNATURE_BYTES))));
     }
 
     private static ChunkId chunkId(ByteReader in) {

@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.message;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Holder;
+import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.ZoneHead;
 
 /** The answers to a {@link ZoneRequest}. */
@@ -29,6 +30,8 @@ public sealed interface ZoneReply {
      * @param sealed empty if the owner has left no key
      */
     record Key(ZoneHead head, byte[] sealed) implements ZoneReply {}
+
+    record Web(WebAddress address) implements ZoneReply {}
 
     /** The stream stays open. */
     enum Refusal implements ZoneReply {

@@ -4,6 +4,7 @@ import java.util.List;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
 
@@ -36,6 +37,10 @@ public sealed interface ZoneRequest {
 
     /** Asks for what the mirror keeps for recovery of the ticket's next zone, in the order of their hashes. */
     record GetKey(byte[] ticket, Bytes32 after) implements ZoneRequest {}
+    /** Asks where this ticket's zones could be served to browsers. */
+    record CheckWeb(byte[] ticket) implements ZoneRequest {}
+
+    record SetWeb(WebConsent consent) implements ZoneRequest {}
 
     /** How the packs reach the mirror. */
     enum Mode {

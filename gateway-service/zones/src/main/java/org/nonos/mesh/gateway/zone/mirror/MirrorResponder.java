@@ -27,13 +27,16 @@ public final class MirrorResponder {
     private final HeadDirectory directory;
     private final MirrorStore store;
     private final MirrorUpkeep upkeep;
+    private final WebMirror web;
     private final ChunkVerifier verifier = new ChunkVerifier();
 
-    public MirrorResponder(ZoneContext context, HeadDirectory directory, MirrorStore store, MirrorUpkeep upkeep) {
+    public MirrorResponder(
+            ZoneContext context, HeadDirectory directory, MirrorStore store, MirrorUpkeep upkeep, WebMirror web) {
         this.context = context;
         this.directory = directory;
         this.store = store;
         this.upkeep = upkeep;
+        this.web = web;
     }
 
     public ZoneReply answer(ZoneRequest request) {
@@ -46,6 +49,9 @@ public final class MirrorResponder {
                 case ZoneRequest.GetChunk it -> store.serve(it);
                 case ZoneRequest.PutKey it -> store.putKey(it);
                 case ZoneRequest.GetKey it -> store.getKey(it);
+
+                case ZoneRequest.CheckWeb it -> web.offerFor(Grant.idOfTicket(it.ticket()));
+                case ZoneRequest.SetWeb it -> web.accept(it.consent());
                 case ZoneRequest.CheckTicket it ->
                     store.grants()
                             .ofTicket(it.ticket())

@@ -11,12 +11,14 @@ import org.nonos.mesh.gateway.zone.mirror.MirrorResponder;
 import org.nonos.mesh.gateway.zone.mirror.MirrorStore;
 import org.nonos.mesh.gateway.zone.mirror.MirrorUpkeep;
 import org.nonos.mesh.gateway.zone.mirror.Seeding;
+import org.nonos.mesh.gateway.zone.mirror.WebMirror;
 import org.nonos.mesh.gateway.zone.owner.HiddenServices;
 import org.nonos.mesh.gateway.zone.owner.KeyDeposits;
 import org.nonos.mesh.gateway.zone.owner.OwnerStore;
 import org.nonos.mesh.gateway.zone.owner.OwnerUpkeep;
 import org.nonos.mesh.gateway.zone.owner.SelfHosting;
 import org.nonos.mesh.gateway.zone.owner.TicketTable;
+import org.nonos.mesh.gateway.zone.owner.WebLinks;
 import org.nonos.mesh.gateway.zone.owner.ZoneHistory;
 import org.nonos.mesh.gateway.zone.owner.ZoneOwner;
 import org.nonos.mesh.gateway.zone.reader.DirectLookup;
@@ -40,6 +42,8 @@ public record NodeRoles(
         MirrorStore mirror,
         Auditor auditor,
         MirrorUpkeep mirrorUpkeep,
+        WebMirror webMirror,
+        WebLinks webLinks,
         MirrorResponder responder,
         ZoneServer server,
         Seeding seeding,
@@ -64,12 +68,15 @@ public record NodeRoles(
                 denied);
         Auditor auditor = new Auditor(context, network, storage.records(), storage.mirroredPacks());
         MirrorUpkeep mirrorUpkeep = new MirrorUpkeep(context, network, mirror, auditor, limits.repair());
-        MirrorResponder responder = new MirrorResponder(context, directory, mirror, mirrorUpkeep);
+
         OwnerStore owned = new OwnerStore(
                 context,
                 storage.keys(),
                 storage.ownPacks(),
                 new ZoneHistory(context, storage.records(), storage.ownPacks(), limits.historyBytes()));
+        WebMirror webMirror = new WebMirror(context, storage.keys(), storage.records(), mirror);
+        MirrorResponder responder = new MirrorResponder(context, directory, mirror, mirrorUpkeep, webMirror);
+
         TicketTable tickets = new TicketTable(context, network, storage.keys());
         OwnerUpkeep ownerUpkeep = new OwnerUpkeep(
                 context,
@@ -92,6 +99,8 @@ public record NodeRoles(
                 mirror,
                 auditor,
                 mirrorUpkeep,
+                webMirror,
+                new WebLinks(ownerUpkeep, storage.keys()),
                 responder,
                 new ZoneServer(context, limits.maxReaders(), responder::answer, mirrorUpkeep::refused),
                 new Seeding(context, network, mirror, mirrorUpkeep),
@@ -120,6 +129,7 @@ public record NodeRoles(
         ownerUpkeep.tick();
         mirrorUpkeep.tick();
         directory.tick();
+        webMirror.tick();
     }
 
     /** Deletes what the node stores for others or has read of these zones, and refuses them from now on. */

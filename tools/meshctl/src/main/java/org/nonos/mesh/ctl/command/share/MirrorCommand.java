@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.zone.GrantJson;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.MirrorJson;
 import org.nonos.mesh.admin.zone.MirroredZoneJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedSize;
@@ -20,6 +23,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.zone.Ticket;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -39,6 +43,31 @@ public final class MirrorCommand {
     private static final String QUOTA = "the most to store, such as 5G or 500MiB";
     private static final String GRANT = "its id, from mesh mirror list";
     private static final String PURGE = "delete its zones now, and not when they expire";
+
+    /** Of a new ticket, unless --traffic is given: its quota can be downloaded so many times a month. */
+    private static final double DOWNLOADS_PER_MONTH = 10;
+
+    static final class Web {
+        @Option(
+                names = "--web",
+                description = "also serve browsers, for zones whose owner asks; needs mesh.gateway.web.url")
+        boolean allowed;
+
+        @Option(
+                names = "--traffic",
+                paramLabel = "SIZE",
+                converter = TypedSize.class,
+                description = "with --web: the most that browsers fetch in a month (default: ten times the quota)")
+        @Nullable
+        Long trafficBytes;
+
+        long monthlyBytes(long quotaBytes) {
+            if (!allowed && trafficBytes != null) {
+                throw new CtlFailure(ExitCode.USAGE, "--traffic limits browsers; add --web");
+            }
+            return allowed ? Objects.requireNonNullElse(trafficBytes, (long) (DOWNLOADS_PER_MONTH * quotaBytes)) : 0;
+        }
+    }
 
     static final class Quota {
         @Option(
@@ -69,14 +98,20 @@ public final class MirrorCommand {
                             defaultValue = "",
                             description =
                                     "where others reach this node; several with commas (default: what it advertises)")
-                    String address) {
-        return node.ask(MirrorApi.invite(quota.bytes, note, address), ticket -> {
+                    String address,
+            @Mixin Web web) {
+        long webBytes = web.monthlyBytes(quota.bytes);
+        return node.ask(MirrorApi.invite(quota.bytes, note, address, webBytes), ticket -> {
             if (ticket.warning() != null) {
                 System.err.println("warning: " + ticket.warning());
             }
             System.out.println(ticket.ticket());
             System.err.println("whoever runs mesh mirror use TICKET can store " + Sizes.bytes(quota.bytes)
                     + " here, which you cannot read; mesh mirror revoke " + ticket.grantId() + " ends that");
+            if (webBytes > 0) {
+                System.err.println("browsers can fetch " + Sizes.bytes(webBytes)
+                        + " a month of what they share with --web; mesh doctor checks the web address");
+            }
             if (ticket.address() != null) {
                 System.err.println("it leads to " + ticket.address()
                         + ", as do the links made with it; a firewall must admit that TCP port");
@@ -134,6 +169,34 @@ public final class MirrorCommand {
                         Sizes.bytes(it.usedBytes()) + " of " + Sizes.bytes(it.quotaBytes()) + " taken"));
     }
 
+    @Command(
+            name = "web",
+            mixinStandardHelpOptions = true,
+            description = "Sets what browsers may fetch of a ticket's zones in a month.")
+    int web(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "GRANT", description = GRANT) String grant,
+            @Parameters(paramLabel = "SIZE", converter = SizeOrOff.class, description = "such as 50G, or off")
+                    long webBytes) {
+        return node.ask(
+                MirrorApi.setWebBudget(grantId(grant), webBytes),
+                it -> System.out.println(
+                        it.webBytes() == 0
+                                ? "its zones are not served to browsers"
+                                : "browsers have fetched " + webTraffic(it) + " this month"));
+    }
+
+    static final class SizeOrOff implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String typed) {
+            return typed.equalsIgnoreCase("off") ? Long.valueOf(0) : new TypedSize().convert(typed);
+        }
+    }
+
+    private static String webTraffic(GrantJson grant) {
+        return grant.webBytes() == 0 ? "-" : Sizes.bytes(grant.webSentBytes()) + " of " + Sizes.bytes(grant.webBytes());
+    }
+
     @Command(name = "revoke", mixinStandardHelpOptions = true, description = "Revokes a ticket.")
     int revoke(
             @Mixin NodeOptions node,
@@ -173,13 +236,14 @@ public final class MirrorCommand {
                     it.node(),
                     it.reached() ? Sizes.bytes(it.quotaBytes()) : "unknown",
                     Objects.requireNonNullElse(it.address(), "-")));
-            Table granted = new Table("GRANT", "KIND", "TAKEN", "QUOTA", "ZONES", "NOTE");
+            Table granted = new Table("GRANT", "KIND", "TAKEN", "QUOTA", "ZONES", "WEB THIS MONTH", "NOTE");
             grants.forEach(it -> granted.row(
                     it.grantId(),
                     it.kind(),
                     Sizes.bytes(it.usedBytes()),
                     it.quotaBytes() == 0 ? "revoked" : Sizes.bytes(it.quotaBytes()),
                     String.valueOf(it.zones()),
+                    webTraffic(it),
                     PeerText.plain(it.note())));
             Table stored = new Table("STORED ZONE", "GRANT", "VERSION", "SIZE", "COPIES", "UNTIL", "STATE");
             zones.forEach(it -> stored.row(

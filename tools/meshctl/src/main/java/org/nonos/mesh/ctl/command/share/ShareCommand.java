@@ -181,6 +181,7 @@ public final class ShareCommand implements Callable<Integer> {
                 try (NodeClient client = node.connect()) {
                     ShareOutcome outcome = new ShareOutcome(node, client, running.isOnDemand());
                     outcome.requireMirrorOrTerminal(options);
+                    form.requireWebMirror(client, options);
                     Answer<ZoneJson> stored = upload(client, files, options);
                     ChangeText.print(stored.value(), System.err);
                     return outcome.report(awaitPlacement(client, stored), form, qr);

@@ -96,6 +96,7 @@ record ShareOutcome(NodeOptions node, NodeClient client, boolean onDemand) {
                         .filter(it -> !it.isEmpty())
                         .map(it -> Character.toLowerCase(it.charAt(0)) + it.substring(1, it.length() - 1)))
                 .ifPresent(System.err::println);
+        LinkText.webWarning(zone).ifPresent(System.err::println);
         if (zone.knownState() == ZoneJson.State.LOCAL && zone.wantedCopies() > 0) {
             System.err.println(LinkText.MIRROR_HINT);
         }

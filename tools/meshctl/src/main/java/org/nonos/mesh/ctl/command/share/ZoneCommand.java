@@ -78,7 +78,7 @@ public final class ZoneCommand {
             @Parameters(arity = "1..*", paramLabel = "ZONE", description = ZONE) List<String> words,
             @Mixin LinkForm form) {
         return node.withNode(running -> {
-            if (form.invite) {
+            if (form.invite || form.web || form.noWeb) {
                 running.awaitPeers();
             }
             try (NodeClient client = node.connect()) {
@@ -86,6 +86,7 @@ public final class ZoneCommand {
                 LinkText.warnIfConfined(zone.value(), form.invite, System.err);
                 node.show(System.out, zone, it -> ZoneText.print(it, System.out));
                 LinkText.invitation(zone.value()).ifPresent(System.err::println);
+                LinkText.webWarning(zone.value()).ifPresent(System.err::println);
                 ZoneText.printWarnings(zone.value(), System.err);
             }
             return ExitCode.OK;

@@ -6,12 +6,15 @@ import org.nonos.mesh.admin.node.CheckJson;
 import org.nonos.mesh.admin.node.DiagnosisJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.health.DoctorCheck;
 import org.nonos.mesh.gateway.service.link.Links;
 import org.nonos.mesh.gateway.service.network.ClockService;
 import org.nonos.mesh.gateway.service.network.MappingService;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.ThisNode;
 import org.nonos.mesh.gateway.service.web.capsule.TransferListing;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.web.bind.annotation.GetMapping;
 import reactor.core.publisher.Mono;
 
@@ -25,8 +28,16 @@ final class ShowDiagnosis {
     private final Links links;
     private final MappingService mappings;
     private final ClockService clock;
+    private final ObjectProvider<DoctorCheck> features;
 
-    ShowDiagnosis(Links links, MappingService mappings, ClockService clock, LayerCalls layers, ThisNode node) {
+    ShowDiagnosis(
+            Links links,
+            MappingService mappings,
+            ClockService clock,
+            LayerCalls layers,
+            ThisNode node,
+            ObjectProvider<DoctorCheck> features) {
+        this.features = features;
         this.layers = layers;
         this.node = node;
         this.links = links;
@@ -38,16 +49,22 @@ final class ShowDiagnosis {
     Mono<DiagnosisJson> diagnosis() {
         return TransferListing.all(layers)
                 .onErrorReturn(List.of())
-                .map(fetches -> new DiagnosisJson(Stream.concat(
-                                network(),
-                                fetches.stream()
-                                        .filter(fetch -> fetch.endedAtMillis() == null)
-                                        .map(fetch -> TransferCheck.of(
-                                                fetch,
-                                                links.isCapped(),
-                                                this::roundTripMillis,
-                                                node.clock().getAsLong())))
-                        .toList()));
+                .zipWith(
+                        Blocking.call(this::checkFeatures),
+                        (fetches, ofFeatures) -> new DiagnosisJson(Stream.concat(
+                                        Stream.concat(network(), ofFeatures.stream()),
+                                        fetches.stream()
+                                                .filter(fetch -> fetch.endedAtMillis() == null)
+                                                .map(fetch -> TransferCheck.of(
+                                                        fetch,
+                                                        links.isCapped(),
+                                                        this::roundTripMillis,
+                                                        node.clock().getAsLong())))
+                                .toList()));
+    }
+
+    private List<CheckJson> checkFeatures() {
+        return features.orderedStream().flatMap(it -> it.run().stream()).toList();
     }
 
     private int roundTripMillis(String peer) {

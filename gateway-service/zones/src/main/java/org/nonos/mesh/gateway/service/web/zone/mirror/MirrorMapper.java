@@ -14,6 +14,7 @@ import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.mirror.Grant;
 import org.nonos.mesh.gateway.zone.mirror.MirroredZone;
 import org.nonos.mesh.gateway.zone.mirror.QuotaLedger;
+import org.nonos.mesh.gateway.zone.mirror.WebBudgets;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.TicketTable;
 import org.nonos.mesh.protocol.discovery.Contact;
@@ -45,7 +46,16 @@ final class MirrorMapper {
         return bytes;
     }
 
+    static long traffic(long bytes) {
+        if (bytes < 0) {
+            throw CallFailure.badRequest(
+                    ErrorCodes.BAD_REQUEST, "A traffic budget is a number of bytes, or 0 for none.");
+        }
+        return bytes;
+    }
+
     static GrantJson of(NodeRoles roles, Grant grant) {
+        Optional<WebBudgets.Budget> web = roles.webMirror().budgets().of(grant.id());
         QuotaLedger.Usage usage = roles.mirror().ledger().of(grant.id());
         return new GrantJson(
                 idOf(grant.id()),
@@ -53,7 +63,9 @@ final class MirrorMapper {
                 grant.note(),
                 grant.quotaBytes(),
                 usage.bytes(),
-                usage.zones());
+                usage.zones(),
+                web.map(WebBudgets.Budget::monthlyBytes).orElse(0L),
+                web.map(WebBudgets.Budget::sentBytes).orElse(0L));
     }
 
     static MirrorJson of(TicketTable.HeldTicket held) {

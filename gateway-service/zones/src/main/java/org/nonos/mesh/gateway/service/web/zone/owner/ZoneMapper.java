@@ -17,6 +17,7 @@ import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Reach;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneVersion;
@@ -59,12 +60,14 @@ final class ZoneMapper {
                 contacts.isEmpty()
                         ? bare
                         : new ZoneLink(zone.address(), "", min, List.of(), Optional.empty(), contacts));
+
+        Optional<WebAddress> web = roles.webLinks().of(hash);
         ZoneNotes notes = roles.owned().notesOf(hash);
         boolean ended = status.state() == ZoneStatus.State.WITHDRAWN || status.state() == ZoneStatus.State.EXPIRED;
         return new ZoneJson(
                 ZoneCalls.idOf(hash),
                 zone.name().isEmpty() ? null : zone.name(),
-                link.secretText(),
+                web.map(it -> it.secretText(link)).orElseGet(link::secretText),
                 head.version().toString(),
                 status.state().name().toLowerCase(Locale.ROOT),
                 head.expiresAtMillis(),

@@ -1,0 +1,10 @@
+package org.nonos.mesh.gateway.service.health;
+
+import java.util.Optional;
+import org.nonos.mesh.admin.node.CheckJson;
+
+/** A feature's part of {@code mesh doctor}. */
+public interface DoctorCheck {
+    /** May block for a few seconds. Empty if there is nothing to check. */
+    Optional<CheckJson> run();
+}

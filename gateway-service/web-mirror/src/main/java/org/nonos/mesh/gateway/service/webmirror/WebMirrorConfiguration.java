@@ -1,0 +1,19 @@
+package org.nonos.mesh.gateway.service.webmirror;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+
+/** Wires the web mirror. */
+@GatewayFeature
+@EnableConfigurationProperties(WebMirrorProperties.class)
+public class WebMirrorConfiguration {
+    @Bean
+    WebMirrorService gatewayWebMirror(
+            WebMirrorProperties properties, ZoneContext context, NodeRoles roles, MeterRegistry registry) {
+        return new WebMirrorService(properties, context, roles.webMirror(), registry);
+    }
+}

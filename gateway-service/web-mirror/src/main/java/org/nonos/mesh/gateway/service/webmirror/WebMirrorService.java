@@ -1,0 +1,75 @@
+package org.nonos.mesh.gateway.service.webmirror;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Optional;
+import org.nonos.mesh.admin.node.CheckJson;
+import org.nonos.mesh.gateway.service.health.DoctorCheck;
+import org.nonos.mesh.gateway.service.health.FindingSource;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.mirror.WebMirror;
+import org.nonos.mesh.kit.health.Finding;
+import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.kit.local.LocalServer;
+import org.springframework.context.SmartLifecycle;
+
+/** Runs the listener if the node has a public address, and reports on it. */
+final class WebMirrorService implements SmartLifecycle, FindingSource, DoctorCheck {
+    private record Started(WebListener listener, AddressCheck check) {}
+
+    private final WebMirrorProperties properties;
+    private final ZoneContext context;
+    private final WebMirror mirror;
+    private final WebMetrics metrics;
+    private volatile Optional<Started> started = Optional.empty();
+
+    WebMirrorService(WebMirrorProperties properties, ZoneContext context, WebMirror mirror, MeterRegistry registry) {
+        this.properties = properties;
+        this.context = context;
+        this.mirror = mirror;
+        this.metrics = new WebMetrics(registry, mirror.budgets()::countSpent);
+    }
+
+    @Override
+    public void start() {
+        started = properties.publicAddress().map(address -> {
+            ReaderFiles files =
+                    ReaderFiles.load(properties.contact(), context.random().nextLong());
+            WebListener listener = new WebListener(properties, files, mirror, metrics, context.steadyClock());
+            mirror.offerAt(address);
+            return new Started(listener, new AddressCheck(address.url(), listener.port(), files));
+        });
+    }
+
+    @Override
+    public void stop() {
+        started.ifPresent(it -> it.listener().close());
+        started = Optional.empty();
+        mirror.save();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return started.isPresent();
+    }
+
+    /** Before peers or the admin API can ask for the address. */
+    @Override
+    public int getPhase() {
+        return LocalServer.PHASE;
+    }
+
+    @Override
+    public void refresh(Findings findings) {
+        findings.when(
+                isRunning() && mirror.budgets().countSpent() > 0,
+                Finding.warning(
+                        "GATEWAY-WEB-BUDGET-SPENT",
+                        "A ticket has used up its traffic for this month, so its links do not open in browsers.",
+                        "mesh mirror list shows which, and mesh mirror web GRANT SIZE allows more."));
+    }
+
+    @Override
+    public Optional<CheckJson> run() {
+        return started.map(it -> it.check().run());
+    }
+}

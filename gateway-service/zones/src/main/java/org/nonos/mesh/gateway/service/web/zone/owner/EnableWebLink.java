@@ -1,0 +1,23 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import org.nonos.mesh.admin.zone.ZoneJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "has a mirror serve the zone to browsers; its link then begins with that mirror's https address")
+record EnableWebLink(NodeRoles roles) {
+    @PutMapping("/zones/{zone}/web")
+    Mono<ZoneJson> enableWebLink(@PathVariable String zone) {
+        return ZoneCalls.call(() -> {
+            Bytes32 hash = roles.typed().requireOwned(zone).hash();
+            roles.ownerUpkeep().statuses().awaitPlaced(hash);
+            roles.webLinks().enable(roles.owned().require(hash));
+            return ZoneMapper.of(roles, hash);
+        });
+    }
+}

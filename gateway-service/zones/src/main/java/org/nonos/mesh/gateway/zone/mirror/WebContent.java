@@ -1,0 +1,24 @@
+package org.nonos.mesh.gateway.zone.mirror;
+
+import org.nonos.mesh.gateway.zone.message.ChunkId;
+import org.nonos.mesh.protocol.wire.Bytes32;
+
+/** What a browser may have of a zone, which it names by its hash. Calls block on the disk, and never on the network. */
+public interface WebContent {
+    sealed interface Answer {}
+
+    record Served(byte[] bytes) implements Answer {}
+
+    enum Refusal implements Answer {
+        /** Also without either consent, so that a visitor cannot find out what else the mirror stores. */
+        UNKNOWN,
+        WITHDRAWN,
+        EXPIRED,
+        NOT_HELD,
+        BUDGET_SPENT
+    }
+
+    Answer head(Bytes32 zone);
+
+    Answer chunk(Bytes32 zone, ChunkId id);
+}
