@@ -124,6 +124,12 @@ public final class ForwardingLoop implements LinkListener, AutoCloseable {
         put(new Input(input));
     }
 
+    /** Wakes the plane once for all of them. */
+    void submitAll(List<ForwardingInput> inputs) {
+        inputs.forEach(input -> inbox.add(new Input(input)));
+        wake();
+    }
+
     /** Runs it on the plane's thread, behind all that was submitted before. */
     void execute(Runnable work) {
         put(new Errand(work));

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.forwarding.ForwardingInput;
+import org.nonos.mesh.gateway.radio.Receiver;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.cell.RelayMessage;
 
@@ -33,6 +34,7 @@ public final class MeshStream implements StreamSide, ByteStream {
     private @Nullable Receiver receiver;
 
     private int leave;
+    private int waiters;
     private boolean connected;
     private @Nullable EndReason heardEnd;
     private String heardDetail = "";
@@ -78,9 +80,11 @@ public final class MeshStream implements StreamSide, ByteStream {
     public void writable(int pieces) {
         Receiver to;
         synchronized (this) {
+            if (leave == 0) {
+                notifyAfterBatch();
+            }
             leave += pieces;
             to = receiver;
-            notifyAll();
         }
         if (to != null) {
             to.room();
@@ -96,13 +100,26 @@ public final class MeshStream implements StreamSide, ByteStream {
             }
             to = receiver;
             if (to == null) {
+                if (arrived.isEmpty()) {
+                    notifyAfterBatch();
+                }
                 arrived.add(data);
-                notifyAll();
             }
         }
         if (to != null) {
             pass(data, to);
         }
+    }
+
+    /** Waking a thread costs more than a cell does, so the plane first takes the other cells that it has. */
+    private void notifyAfterBatch() {
+        if (waiters > 0) {
+            loop.execute(this::notifyWaiters);
+        }
+    }
+
+    private synchronized void notifyWaiters() {
+        notifyAll();
     }
 
     private void pass(byte[] data, Receiver to) {
@@ -190,21 +207,28 @@ public final class MeshStream implements StreamSide, ByteStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws StreamFailure {
         synchronized (writing) {
-            for (int at = offset; at < offset + length; at += RelayMessage.MAX_DATA_BYTES) {
-                byte[] piece = Arrays.copyOfRange(bytes, at, pieceEnd(at, offset + length));
-                takeLeave();
-                loop.submit(new ForwardingInput.StreamSend(number, piece, 0, piece.length));
+            int end = offset + length;
+            for (int at = offset; at < end; ) {
+                List<ForwardingInput> pieces = new ArrayList<>();
+                for (int left = takeLeave(Math.ceilDiv(end - at, RelayMessage.MAX_DATA_BYTES)); left > 0; left--) {
+                    byte[] piece = Arrays.copyOfRange(bytes, at, pieceEnd(at, end));
+                    pieces.add(new ForwardingInput.StreamSend(number, piece, 0, piece.length));
+                    at += piece.length;
+                }
+                loop.submitAll(pieces);
             }
         }
     }
 
-    private synchronized void takeLeave() throws StreamFailure {
+    private synchronized int takeLeave(int wanted) throws StreamFailure {
         while (leave == 0) {
             refuseWhenBroken();
             await(Long.MAX_VALUE);
         }
         refuseWhenBroken();
-        leave--;
+        int taken = Math.min(leave, wanted);
+        leave -= taken;
+        return taken;
     }
 
     @Override
@@ -265,6 +289,7 @@ public final class MeshStream implements StreamSide, ByteStream {
     /** Every caller asks again in a loop. */
     @SuppressWarnings("WaitNotInLoop")
     private void await(long deadlineNanos) throws StreamFailure {
+        waiters++;
         try {
             if (deadlineNanos == Long.MAX_VALUE) {
                 wait();
@@ -278,6 +303,8 @@ public final class MeshStream implements StreamSide, ByteStream {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StreamFailure(EndReason.FAILED, "this node is stopping");
+        } finally {
+            waiters--;
         }
     }
 }

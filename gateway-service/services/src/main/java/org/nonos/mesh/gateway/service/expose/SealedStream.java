@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.expose;
 
+import java.nio.ByteBuffer;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.gateway.service.forwarding.Carrier;
 import org.nonos.mesh.gateway.service.forwarding.FramedStream;
@@ -11,6 +12,9 @@ import org.nonos.mesh.rendezvous.SealedRecords;
 
 /** A stream that its two ends alone can read: what the node between them could change or cut off ends in a failure. */
 final class SealedStream implements ByteStream {
+
+    /** Records in one write, which wakes the thread that carries them on. */
+    private static final int JOINED_RECORDS = 32;
 
     private final FramedStream records;
     private final SealedRecords out;
@@ -45,8 +49,14 @@ final class SealedStream implements ByteStream {
 
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) throws StreamFailure {
-        for (int at = 0; at < length; at += SealedRecords.MAX_TEXT_BYTES) {
-            record(bytes, offset + at, Math.min(SealedRecords.MAX_TEXT_BYTES, length - at));
+        for (int at = 0; at < length; ) {
+            int count = Math.min(JOINED_RECORDS, Math.ceilDiv(length - at, SealedRecords.MAX_TEXT_BYTES));
+            ByteBuffer joined =
+                    ByteBuffer.allocate(count * (Short.BYTES + SealedRecords.MAX_TEXT_BYTES + SealedRecords.TAG_BYTES));
+            for (int i = 0; i < count; i++, at += SealedRecords.MAX_TEXT_BYTES) {
+                joined.put(out.seal(bytes, offset + at, Math.min(SealedRecords.MAX_TEXT_BYTES, length - at)));
+            }
+            records.write(joined.array(), 0, joined.position());
         }
     }
 
