@@ -1,0 +1,183 @@
+"""The programs that are compared. Each has its defaults, except that it stays on loopback."""
+
+import contextlib
+import re
+import secrets
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from xml.sax.saxutils import quoteattr
+
+from processes import TIMEOUT_SECONDS, Word, background, run, until
+
+OWNER, READER = 1, 2
+
+
+class Mesh:
+    """Two running nodes; the owner serves its files itself."""
+
+    def __init__(self, checkout: Path, home: Path, stack: contextlib.ExitStack) -> None:
+        self.launcher = checkout / "mesh"
+        self.home = home
+        self.links: dict[Path, str] = {}
+        for node in OWNER, READER:
+            settings = [
+                "loopback=true",
+                "link-port=0",
+                "socks-port=0",
+                f"admin-port={27650 + node}",
+            ]
+            options = [f"--set=mesh.gateway.{it}" for it in settings]
+            stack.enter_context(
+                background(home / f"node-{node}.log", *self.words(node, "up", *options))
+            )
+        until(
+            "the nodes are linked",
+            lambda: self.is_linked(OWNER) and self.is_linked(READER),
+            1,
+        )
+
+    def words(self, node: int, *words: Word) -> list[Word]:
+        return [self.launcher, *words, f"--data={self.home}/node-{node}"]
+
+    def is_linked(self, node: int) -> bool:
+        try:
+            return bool(
+                re.search(
+                    r'"linked" *: *true', run(*self.words(node, "peers", "--json"))
+                )
+            )
+        except SystemExit:
+            return False
+
+    def share(self, folder: Path) -> None:
+        self.links[folder] = run(
+            *self.words(OWNER, "share", folder, "--as", folder.name)
+        )
+
+    def follow(self, folder: Path, copy: Path) -> None:
+        run(*self.words(READER, "follow", self.links[folder], "--once", "-o", copy))
+
+    def send(self, file: Path, folder: Path) -> None:
+        link = run(*self.words(OWNER, "share", file))
+        run(*self.words(READER, "get", link, "-o", folder))
+
+    @contextlib.contextmanager
+    def syncing(self, folder: Path, copy: Path) -> Iterator[None]:
+        self.share(folder)
+        watch = self.words(OWNER, "share", folder, "--as", folder.name, "--watch")
+        follow = self.words(READER, "follow", self.links[folder], "-o", copy)
+        with (
+            background(self.home / "watch.log", *watch),
+            background(self.home / "follow.log", *follow),
+        ):
+            yield
+
+
+class Restic:
+    """A new local repository."""
+
+    def __init__(self, home: Path) -> None:
+        self.variables = {
+            "RESTIC_REPOSITORY": str(home / "repository"),
+            "RESTIC_CACHE_DIR": str(home / "cache"),
+            "RESTIC_PASSWORD": secrets.token_hex(),
+        }
+        run("restic", "init", **self.variables)
+
+    def backup(self, folder: Path) -> None:
+        run("restic", "backup", folder, **self.variables)
+
+
+class Croc:
+    """A relay of its own."""
+
+    def __init__(self, home: Path, stack: contextlib.ExitStack) -> None:
+        self.home = home
+        self.variables = {
+            "CROC_CONFIG_DIR": str(home / "croc"),
+            "CROC_RELAY": "127.0.0.1:9009",
+        }
+        stack.enter_context(
+            background(
+                home / "relay.log",
+                "croc",
+                "relay",
+                "--host",
+                "127.0.0.1",
+                **self.variables,
+            )
+        )
+
+    def send(self, file: Path, folder: Path) -> None:
+        croc = [
+            "croc",
+            "--yes",
+            "--no-compress",
+            "--ignore-stdin",
+            "--disable-clipboard",
+        ]
+        variables = self.variables | {"CROC_SECRET": secrets.token_hex(8)}
+        log = self.home / "croc.log"
+        with background(log, *croc, "send", "--no-local", file, **variables) as sender:
+            until("croc has printed its code", lambda: b"Code is" in log.read_bytes())
+            # It prints the code before it has reached the relay.
+            time.sleep(0.05)
+            run(*croc, "--out", folder, **variables)
+            sender.wait(TIMEOUT_SECONDS)
+
+
+class Syncthing:
+    """Two devices that know each other's address."""
+
+    DISABLED = (
+        "globalAnnounceEnabled",
+        "localAnnounceEnabled",
+        "relaysEnabled",
+        "natEnabled",
+        "crashReportingEnabled",
+    )
+
+    def __init__(self, home: Path) -> None:
+        self.homes = {port: home / f"syncthing-{port}" for port in (22001, 22002)}
+        self.ids = {}
+        for port, own in self.homes.items():
+            run("syncthing", "generate", "--home", own)
+            self.ids[port] = run("syncthing", "device-id", "--home", own)
+
+    def configuration(self, port: int, folder: Path) -> str:
+        generated = (self.homes[port] / "config.xml").read_text()
+        members = "".join(f'<device id="{it}"/>' for it in self.ids.values())
+        devices = "".join(
+            f'<device id="{it}"><address>tcp://127.0.0.1:{at}</address></device>'
+            for at, it in self.ids.items()
+        )
+        disabled = "".join(f"<{it}>false</{it}>" for it in self.DISABLED)
+        return f"""{generated.splitlines()[0]}
+            <folder id="benchmark" path={quoteattr(str(folder))}>{members}</folder>
+            {devices}<gui enabled="false"/>
+            <options>
+              <listenAddress>tcp://127.0.0.1:{port}</listenAddress>
+              <urAccepted>-1</urAccepted>{disabled}
+            </options></configuration>"""
+
+    @contextlib.contextmanager
+    def syncing(self, folder: Path, copy: Path) -> Iterator[None]:
+        with contextlib.ExitStack() as stack:
+            for (port, home), path in zip(
+                self.homes.items(), (folder, copy), strict=True
+            ):
+                (home / "config.xml").write_text(self.configuration(port, path))
+                stack.enter_context(
+                    background(
+                        home / "log",
+                        "syncthing",
+                        "serve",
+                        "--no-browser",
+                        "--no-upgrade",
+                        "--no-restart",
+                        "--home",
+                        home,
+                    )
+                )
+            yield
