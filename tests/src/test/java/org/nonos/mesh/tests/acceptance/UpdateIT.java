@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Scanner;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -179,5 +181,20 @@ class UpdateIT {
                 new ProcessBuilder("du", "-k", copy.toString()).start().getInputStream(), UTF_8)) {
             assertThat(used.nextInt()).isLessThan(1_024);
         }
+    }
+
+    @Test
+    void aLargeDownloadLeavesOnlyItsIndexInTheCache() throws IOException {
+        byte[] content = new byte[33 << 20];
+        new SplittableRandom(1).nextBytes(content);
+        Files.write(source.resolve("large"), content);
+        share();
+        Path cache = Files.createDirectories(mesh.node(2).folder().resolve("gateway/zone-cache"));
+        long before = PathUtils.sizeOfDirectory(cache);
+        mesh.node(2).mesh("get", link, "-o", copy).done();
+
+        assertThat(Files.mismatch(source.resolve("large"), copy.resolve("large")))
+                .isNegative();
+        assertThat(PathUtils.sizeOfDirectory(cache) - before).isBetween(1L, 500_000L);
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -35,6 +36,7 @@ final class TrainCommand implements Callable<Integer> {
     private static final int LOOKS = 800;
 
     private static final int SHARED_BYTES = 16 << 20;
+    private static final int SMALL_FILES = 100;
     private static final int WAIT_SECONDS = 60;
 
     @Parameters(paramLabel = "JAR", description = "the node's packaged jar; the unpacked one is in app beside it")
@@ -76,12 +78,18 @@ final class TrainCommand implements Callable<Integer> {
             new SplittableRandom(0).nextBytes(content);
             Path folder = Files.createDirectory(scratch.path().resolve("shared"));
             Files.write(folder.resolve("file"), content);
-            if (MeshCtl.run("share", folder.toString(), "--as=training", "--data=" + from) == ExitCode.OK) {
-                MeshCtl.run(
-                        "get",
-                        owner.send(ZoneApi.show("training")).link(),
-                        "--output=" + folder + "-copy",
-                        "--data=" + to);
+            for (int i = 0; i < SMALL_FILES; i++) {
+                Files.write(folder.resolve("small-" + i), Arrays.copyOf(content, i));
+            }
+            String[] share = {"share", folder.toString(), "--as=training", "--data=" + from};
+            if (MeshCtl.run(share) == ExitCode.OK) {
+                String link = owner.send(ZoneApi.show("training")).link();
+                String[] follow = {"follow", link, "--once", "--output=" + folder + "-copy", "--data=" + to};
+                MeshCtl.run("get", link, "--output=" + folder + "-copy", "--data=" + to);
+                MeshCtl.run(follow);
+                Files.writeString(folder.resolve("small-0"), "changed");
+                MeshCtl.run(share);
+                MeshCtl.run(follow);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,14 +1,17 @@
 package org.nonos.mesh.ctl.publish;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.file.Parallel;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.zone.selection.CredentialFiles;
@@ -22,6 +25,9 @@ public record ScannedFolder(
         SortedMap<String, ScannedFile> files, SortedSet<String> folders, SortedMap<String, Omission> omitted) {
 
     private static final int MAX_LISTED_SECRETS = 20;
+
+    /** More readers would make a hard disk seek. */
+    private static final int MAX_THREADS = 4;
 
     /**
      * @param progress is told how many bytes have been read
@@ -38,11 +44,10 @@ public record ScannedFolder(
         SortedMap<String, Omission> omitted = new TreeMap<>(selection.omitted);
         List<String> secrets = new ArrayList<>();
         selection.dataFolders.forEach(name -> secrets.add(name + "/ is a node's data folder"));
-        long done = 0;
+        Iterator<ScannedFile> scanned =
+                scanAll(List.copyOf(some.values()), known, progress).iterator();
         for (Map.Entry<String, FileVersion> each : some.entrySet()) {
-            long before = done;
-            ScannedFile file = ScannedFile.scan(each.getValue(), known, read -> progress.accept(before + read));
-            done += each.getValue().bytes();
+            ScannedFile file = scanned.next();
             if (file.nodeSecret().isPresent()) {
                 secrets.add(
                         each.getKey() + " contains " + file.nodeSecret().get().describe());
@@ -58,6 +63,18 @@ public record ScannedFolder(
             throw refusal(secrets);
         }
         return new ScannedFolder(files, selection.folders, omitted);
+    }
+
+    private static List<ScannedFile> scanAll(List<FileVersion> files, KnownSecrets known, LongConsumer progress) {
+        AtomicLong total = new AtomicLong();
+        return Parallel.map(files, Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()), file -> {
+            AtomicLong reported = new AtomicLong();
+            return ScannedFile.scan(file, known, read -> {
+                synchronized (total) {
+                    progress.accept(total.addAndGet(read - reported.getAndSet(read)));
+                }
+            });
+        });
     }
 
     private static CtlFailure refusal(List<String> secrets) {

@@ -14,8 +14,19 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.PackSource;
 import org.nonos.mesh.zone.ZoneHead;
 
-/** The chunks for one download: from the node's own packs, from the cache, or fetched ahead. */
-record CachingSource(ZoneHead head, PackStore own, ChunkCache cache, DenyList denied, ReadAhead ahead, Bytes32 zone)
+/**
+ * The chunks for one download: from the node's own packs, from the cache, or fetched ahead.
+ *
+ * @param cachesContent otherwise only the index is added to the cache, which is what was not announced
+ */
+record CachingSource(
+        ZoneHead head,
+        PackStore own,
+        ChunkCache cache,
+        DenyList denied,
+        ReadAhead ahead,
+        Bytes32 zone,
+        boolean cachesContent)
         implements PackSource, AutoCloseable {
 
     @Override
@@ -28,9 +39,12 @@ record CachingSource(ZoneHead head, PackStore own, ChunkCache cache, DenyList de
         Optional<PackChunk> local =
                 ahead.isRequested(id) ? Optional.empty() : own.read(zone, id).or(() -> cache.get(id));
         return local.orElseGet(() -> {
+            boolean cached = cachesContent || !ahead.isRequested(id);
             PackChunk fetched = ahead.take(id);
             denied.requireAllowed(zone);
-            cache.put(id, fetched, head.packs());
+            if (cached) {
+                cache.put(id, fetched, head.packs());
+            }
             return fetched;
         });
     }

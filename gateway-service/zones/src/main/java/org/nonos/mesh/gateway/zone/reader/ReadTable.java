@@ -35,6 +35,9 @@ import org.nonos.mesh.zone.ZoneReader;
 public final class ReadTable {
     private static final int MAX_READS = 256;
 
+    /** A larger download that is saved whole would only evict what is read again. */
+    private static final long MAX_CACHED_COPY_BYTES = 32L << 20;
+
     /** Of all requests of browsers together: 32 MiB. */
     private static final int MAX_CHUNKS_AHEAD = 512;
 
@@ -98,7 +101,7 @@ public final class ReadTable {
         ChunkFetcher fetcher = fetcherOf(zone);
         List<Selection> selected = new ArrayList<>();
         if (zone.content().files().isPresent()) {
-            run(zone, fetcher, whole, reader -> selected.add(Selection.of(reader, path)));
+            run(zone, fetcher, whole, true, reader -> selected.add(Selection.of(reader, path)));
         } else if (!path.isEmpty()) {
             throw Selection.noSuchFile();
         }
@@ -119,7 +122,7 @@ public final class ReadTable {
                 .files()
                 .map(files -> new BrowsedZone(
                         files,
-                        work -> withSource(zone, new ReadAhead(fetcher, chunksAhead), work),
+                        work -> withSource(zone, new ReadAhead(fetcher, chunksAhead), true, work),
                         context.executor()));
     }
 
@@ -139,17 +142,26 @@ public final class ReadTable {
 
     /** Blocks, also while too many others run. */
     public void download(Read read, Download download) {
+        download(read, true, download);
+    }
+
+    /** Like {@link #download}, for all files of the read. */
+    public void downloadAll(Read read, Download download) {
+        download(read, read.selection().map(Selection::bytes).orElse(0L) <= MAX_CACHED_COPY_BYTES, download);
+    }
+
+    private void download(Read read, boolean cachesContent, Download download) {
         read.failure().set("");
         try {
-            run(read.zone(), read.fetcher(), false, download);
+            run(read.zone(), read.fetcher(), false, cachesContent, download);
         } catch (ZoneFailure e) {
             read.failure().set(e.sentence());
             throw e;
         }
     }
 
-    private void run(FoundZone zone, ChunkFetcher fetcher, boolean whole, Download download) {
-        downloads.run(() -> withSource(zone, new ReadAhead(fetcher), source -> {
+    private void run(FoundZone zone, ChunkFetcher fetcher, boolean whole, boolean cachesContent, Download download) {
+        downloads.run(() -> withSource(zone, new ReadAhead(fetcher), cachesContent, source -> {
             if (whole && !own.hasAll(zone.head())) {
                 source.fetchAll();
             }
@@ -157,14 +169,15 @@ public final class ReadTable {
         }));
     }
 
-    private void withSource(FoundZone zone, ReadAhead ahead, SourceUser work) {
+    private void withSource(FoundZone zone, ReadAhead ahead, boolean cachesContent, SourceUser work) {
         try (CachingSource source = new CachingSource(
                 zone.head(),
                 own,
                 zone.direct().isPresent() ? directCache : cache,
                 denied,
                 ahead,
-                zone.head().zone().hash())) {
+                zone.head().zone().hash(),
+                cachesContent)) {
             work.run(source);
         } catch (ZoneException e) {
             throw ZoneFailure.of(e.code(), String.valueOf(e.getMessage()), ZoneFailure.Reason.MALFORMED);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
+import java.util.List;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.springframework.core.io.buffer.DataBuffer;
@@ -12,13 +13,20 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 
 /** A request's body for a thread that blocks. Spring's own stream copies one byte at a time. */
 final class RequestBodies {
-    private static final int BUFFERS_AHEAD = 32;
+    /** The server reads 8 KiB at a time, and waking the thread for each would cost more than encrypting it. */
+    private static final int BATCH_BUFFERS = 16;
+
+    private static final int BATCHES_AHEAD = 8;
 
     private RequestBodies() {}
 
     /** Reading fails with an {@code IOException} if the client goes away. */
     static InputStream open(ServerHttpRequest request) {
-        Stream<byte[]> parts = request.getBody().map(RequestBodies::take).toStream(BUFFERS_AHEAD);
+        Stream<byte[]> parts = request.getBody()
+                .map(RequestBodies::take)
+                .buffer(BATCH_BUFFERS)
+                .toStream(BATCHES_AHEAD)
+                .flatMap(List::stream);
         Iterator<byte[]> next = parts.iterator();
         return new InputStream() {
             private ByteBuffer part = ByteBuffer.allocate(0);

@@ -24,9 +24,17 @@ final class Downloads {
 
     private Downloads() {}
 
-    static Mono<Void> send(ReadTable reads, ReadTable.Read read, ServerHttpResponse response, Body body) {
+    /** @param all whether the body has all files of the read */
+    static Mono<Void> send(ReadTable reads, ReadTable.Read read, boolean all, ServerHttpResponse response, Body body) {
         response.getHeaders().setContentType(MediaType.APPLICATION_OCTET_STREAM);
-        Consumer<OutputStream> writer = out -> reads.download(read, reader -> body.write(reader, out));
+        Consumer<OutputStream> writer = out -> {
+            ReadTable.Download download = reader -> body.write(reader, out);
+            if (all) {
+                reads.downloadAll(read, download);
+            } else {
+                reads.download(read, download);
+            }
+        };
         return response.writeWith(Flux.from(DataBufferUtils.outputStreamPublisher(
                         writer, response.bufferFactory(), ZoneCalls.OWN_THREAD, BUFFER_BYTES))
                 .onErrorMap(ZoneFailure.class, ZoneCalls::failure));

@@ -22,7 +22,7 @@ record ListEntries(NodeRoles roles) {
     @GetMapping("/reads/{id}/entries")
     Mono<Void> listEntries(@PathVariable String id, ServerHttpResponse response) {
         return ZoneCalls.call(() -> roles.reads().require(id))
-                .flatMap(read -> Downloads.send(roles.reads(), read, response, (reader, out) -> {
+                .flatMap(read -> Downloads.send(roles.reads(), read, false, response, (reader, out) -> {
                     // Not closed after a failure, which would complete the array.
                     JsonGenerator json =
                             JsonMapper.shared().createGenerator(out).writeStartArray();

@@ -36,7 +36,7 @@ record ReadArchive(NodeRoles roles) {
             throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "from and offset are 0 or more.");
         }
         return ZoneCalls.call(() -> reads.require(id))
-                .flatMap(read -> Downloads.send(reads, read, response, (reader, out) -> {
+                .flatMap(read -> Downloads.send(reads, read, only.isEmpty(), response, (reader, out) -> {
                     TarSink tar = new TarSink(out, read.zone().head().signedAtMillis());
                     read.selection().orElseThrow().copy(reader, only, from, offset, tar);
                     tar.finish();

@@ -35,6 +35,7 @@ record ReadFile(NodeRoles roles) {
             return Downloads.send(
                     roles.reads(),
                     read,
+                    range == null,
                     response,
                     (reader, out) ->
                             reader.read(file, part.offset(), part.length()).transferTo(out));

@@ -52,7 +52,7 @@ record StartDownload(NodeRoles roles, DownloadTable downloads) {
                 .file()
                 .map(file -> file(file, progress))
                 .orElseGet(() -> zip(selection, name, read.zone().head().signedAtMillis(), progress));
-        return Downloads.send(roles.reads(), read, response, body)
+        return Downloads.send(roles.reads(), read, true, response, body)
                 .doOnError(e -> progress.fail(e instanceof CallFailure failure ? failure.detail() : INTERRUPTED))
                 .doFinally(_ -> progress.fail(INTERRUPTED))
                 .or(progress.whenCancelled().then(disconnect(response)));
