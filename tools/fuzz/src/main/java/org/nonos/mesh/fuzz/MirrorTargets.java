@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.ChunkVerifier;
+import org.nonos.mesh.gateway.zone.message.DraftId;
 import org.nonos.mesh.gateway.zone.message.HolderRecords;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.message.ReplyCodec;
@@ -117,6 +118,14 @@ final class MirrorTargets {
                                 new ZoneRequest.Keep(head, ZoneRequest.Mode.FETCH, TICKET.secret(), List.of()),
                                 new ZoneRequest.PutChunk(head.zone(), ID, chunk(PROOF)),
                                 new ZoneRequest.GetChunk(head.zone(), ID),
+                                new ZoneRequest.PutDraft(
+                                        new DraftId(TICKET.secret(), head.zone()),
+                                        1,
+                                        new byte[ShardLayout.CHUNK_BYTES]),
+                                new ZoneRequest.ProveDraft(
+                                        new DraftId(TICKET.secret(), head.zone()),
+                                        ID,
+                                        List.of(new byte[PackChunk.PROOF_BYTES])),
                                 new ZoneRequest.PutKey(TICKET.secret(), head.zone(), new byte[NamedKey.SEALED_BYTES]),
                                 new ZoneRequest.GetKey(TICKET.secret(), head.hash()),
                                 new ZoneRequest.CheckWeb(TICKET.secret()),

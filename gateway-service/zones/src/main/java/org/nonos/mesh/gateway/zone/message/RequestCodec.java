@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.message;
 import java.util.List;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -32,6 +33,8 @@ public final class RequestCodec {
     private static final int GET_KEY = 8;
     private static final int CHECK_WEB = 10;
     private static final int SET_WEB = 11;
+    private static final int PUT_DRAFT = 12;
+    private static final int PROVE_DRAFT = 13;
 
     /** By their number on the wire. */
     private static final List<ZoneRequest.Mode> MODES =
@@ -60,6 +63,15 @@ public final class RequestCodec {
             }
             case ZoneRequest.PutChunk it ->
                 write(out.u8(PUT_CHUNK), it.zone(), it.id()).bytes(it.chunk().bytes());
+            case ZoneRequest.PutDraft it ->
+                write(out.u8(PUT_DRAFT), it.draft()).u32(it.index()).bytes(it.content());
+            case ZoneRequest.ProveDraft it ->
+                Fields.writeList(
+                        write(out.u8(PROVE_DRAFT), it.draft())
+                                .bytes32(it.first().pack())
+                                .u32(it.first().index()),
+                        it.proofs(),
+                        out::bytes);
             case ZoneRequest.GetChunk it -> write(out.u8(GET_CHUNK), it.zone(), it.id());
             case ZoneRequest.CheckWeb it -> out.u8(CHECK_WEB).var(it.ticket());
             case ZoneRequest.SetWeb(WebConsent it) ->
@@ -86,6 +98,21 @@ public final class RequestCodec {
             case PUT_HEAD -> head(in).then(head -> Decoded.ok(new ZoneRequest.PutHead(head, Fields.readHolders(in))));
             case KEEP -> head(in).then(head -> keep(head, in));
             case PUT_CHUNK -> zone(in).then(zone -> putChunk(zone, in));
+            case PUT_DRAFT ->
+                draft(in)
+                        .then(draft -> Decoded.ok(new ZoneRequest.PutDraft(
+                                draft,
+                                Fields.readCount(in, PackChunk.MAX_PER_PACK - 1),
+                                in.bytes(ShardLayout.CHUNK_BYTES))));
+            case PROVE_DRAFT ->
+                draft(in)
+                        .then(draft -> Decoded.ok(new ZoneRequest.ProveDraft(
+                                draft,
+                                chunkId(in),
+                                Fields.readList(
+                                        in,
+                                        ZoneRequest.ProveDraft.MAX_PROOFS,
+                                        () -> in.bytes(PackChunk.PROOF_BYTES)))));
             case GET_CHUNK -> zone(in).then(zone -> Decoded.ok(new ZoneRequest.GetChunk(zone, chunkId(in))));
             case CHECK_WEB -> Decoded.ok(new ZoneRequest.CheckWeb(in.var(Ticket.SECRET_BYTES)));
             case SET_WEB -> zone(in).then(zone -> setWeb(zone, in));
@@ -123,6 +150,14 @@ public final class RequestCodec {
                 ? Decoded.refused("bad-consent", "consent is 0 or 1")
                 : Decoded.ok(
                         new ZoneRequest.SetWeb(new WebConsent(zone, given == 1, in.bytes(WebConsent.SIGNATURE_BYTES))));
+    }
+
+    private static ByteWriter write(ByteWriter out, DraftId draft) {
+        return out.bytes(draft.zone().toArray()).var(draft.ticket());
+    }
+
+    private static Decoded<DraftId> draft(ByteReader in) {
+        return zone(in).then(zone -> Decoded.ok(new DraftId(in.var(Ticket.SECRET_BYTES), zone)));
     }
 
     private static ChunkId chunkId(ByteReader in) {

@@ -28,6 +28,14 @@ public sealed interface ZoneRequest {
     /** Uploads the next chunk of a pack that the mirror has agreed to store. */
     record PutChunk(ZoneId zone, ChunkId id, PackChunk chunk) implements ZoneRequest {}
 
+    /** Uploads the next whole chunk of a pack that is still being written; index 0 begins a new draft. */
+    record PutDraft(DraftId draft, int index, byte[] content) implements ZoneRequest {}
+
+    /** Stands for a {@link PutChunk} of each of so many chunks of the draft, joined with its proof. */
+    record ProveDraft(DraftId draft, ChunkId first, List<byte[]> proofs) implements ZoneRequest {
+        public static final int MAX_PROOFS = 32;
+    }
+
     record GetChunk(ZoneId zone, ChunkId id) implements ZoneRequest {}
 
     record CheckTicket(byte[] ticket) implements ZoneRequest {}

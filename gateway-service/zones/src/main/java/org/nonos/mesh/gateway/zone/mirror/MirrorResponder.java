@@ -11,6 +11,7 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.directory.HeadDirectory;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.ChunkVerifier;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
@@ -46,6 +47,8 @@ public final class MirrorResponder {
                 case ZoneRequest.PutHead it -> putHead(it);
                 case ZoneRequest.Keep it -> keep(it);
                 case ZoneRequest.PutChunk it -> putChunk(it);
+                case ZoneRequest.PutDraft it -> store.drafts.put(it);
+                case ZoneRequest.ProveDraft it -> proveDraft(it);
                 case ZoneRequest.GetChunk it -> store.serve(it);
                 case ZoneRequest.PutKey it -> store.putKey(it);
                 case ZoneRequest.GetKey it -> store.getKey(it);
@@ -135,5 +138,18 @@ public final class MirrorResponder {
             upkeep.wake(zone, NEWS_DELAY_MILLIS);
         }
         return new ZoneReply.Done();
+    }
+
+    private ZoneReply proveDraft(ZoneRequest.ProveDraft request) {
+        ZoneReply reply = new ZoneReply.Done();
+        for (int i = 0; i < request.proofs().size() && reply instanceof ZoneReply.Done; i++) {
+            ChunkId id = new ChunkId(request.first().pack(), request.first().index() + i);
+            reply = store.drafts
+                    .take(request.draft(), id.index(), request.proofs().get(i))
+                    .map(chunk ->
+                            putChunk(new ZoneRequest.PutChunk(request.draft().zone(), id, chunk)))
+                    .orElse(ZoneReply.Refusal.NOT_HELD);
+        }
+        return reply;
     }
 }

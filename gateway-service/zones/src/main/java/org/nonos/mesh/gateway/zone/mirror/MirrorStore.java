@@ -24,6 +24,7 @@ import org.nonos.mesh.zone.ZoneHead;
 /** A mirror's promises and packs, kept in step. A promise is on disk before it is given, and packs before their head is shown. */
 public final class MirrorStore {
 
+    final DraftTable drafts;
     private final ZoneContext context;
     private final RowTable<MirroredZone> table;
     private final PackStore packs;
@@ -42,6 +43,7 @@ public final class MirrorStore {
         this.grants = grants;
         this.denied = denied;
         this.ledger = new QuotaLedger(context, packs);
+        this.drafts = new DraftTable(context, packs, grants, ledger, denied);
         this.recovery = new RecoveryTable(tables);
         table.values().forEach(this::count);
         packs.zones().forEach(this::deleteUnpromised);
@@ -147,6 +149,9 @@ public final class MirrorStore {
         }
         if (usable.isEmpty()) {
             return ZoneReply.Refusal.NO_CONSENT;
+        }
+        if (offered.isPresent() && drafts.discardAll()) {
+            return promise(head, chunks, offered, untilMillis);
         }
         context.count(ZoneEvent.MIRROR_FULL);
         return ZoneReply.Refusal.FULL;

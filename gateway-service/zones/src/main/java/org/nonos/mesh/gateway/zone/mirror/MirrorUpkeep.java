@@ -56,6 +56,7 @@ public final class MirrorUpkeep {
 
     public void tick() {
         schedule.runDue(this::visit);
+        store.drafts.expire();
     }
 
     void wake(Bytes32 zone, long delayMillis) {

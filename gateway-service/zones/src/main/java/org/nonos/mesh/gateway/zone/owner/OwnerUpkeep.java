@@ -1,12 +1,15 @@
 package org.nonos.mesh.gateway.zone.owner;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.Schedule;
 import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.message.DraftId;
 import org.nonos.mesh.gateway.zone.remote.ChunkFetcher;
 import org.nonos.mesh.gateway.zone.remote.Destination;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
@@ -16,13 +19,17 @@ import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.Route;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.store.Scrubber;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneId;
 
 /** Visits each owned zone after a change, and about hourly. A visit continues whatever a crash has interrupted. */
 public final class OwnerUpkeep {
     /** How long an expired plain share is still listed. */
     private static final long LISTED_MILLIS = 7 * Intervals.DAY;
+
+    private static final int MAX_EARLY_UPLOADS = 16;
 
     final ZoneContext context;
     final ZoneNetwork network;
@@ -37,6 +44,9 @@ public final class OwnerUpkeep {
 
     /** Zones whose last change has reached a mirror whole. */
     private final Set<Bytes32> delivered = ConcurrentHashMap.newKeySet();
+
+    /** Of the latest shares. */
+    final Map<Bytes32, EarlyUpload> earlyUploads = Collections.synchronizedMap(new BoundedMap<>(MAX_EARLY_UPLOADS));
 
     private final Schedule schedule;
     private final StatusTable statuses;
@@ -121,6 +131,25 @@ public final class OwnerUpkeep {
                                 answers.holders(head).stream()
                                         .<Destination>map(Destination.Mirror::new)
                                         .toList()));
+    }
+
+    /** To the invited mirrors that {@link Placement} will upload to. */
+    EarlyUpload uploadEarly(ZoneId zone, ShareRequest request) {
+        int copies = request.copies()
+                .or(() -> store.find(zone.hash()).map(it -> it.head().copies()))
+                .orElse(Placement.UPLOADS);
+        Isolation isolation = heads(zone.hash()).isolation();
+        EarlyUpload early = new EarlyUpload(
+                store.packs(),
+                zone.hash(),
+                tickets.candidates(zone, List.of()).stream()
+                        .filter(tickets::isInvitedBy)
+                        .limit(Math.min(copies, Placement.UPLOADS))
+                        .map(mirror -> new DraftSender(
+                                context, network, isolation, mirror, new DraftId(tickets.secretFor(mirror), zone)))
+                        .toList());
+        earlyUploads.put(zone.hash(), early);
+        return early;
     }
 
     void changed(Bytes32 zone) {

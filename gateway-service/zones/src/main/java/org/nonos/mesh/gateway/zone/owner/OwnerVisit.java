@@ -197,7 +197,8 @@ final class OwnerVisit {
     }
 
     private void place(List<NodeId> holders, List<NodeId> excluded) {
-        Placement placement = new Placement(client(), owner.tickets, holders);
+        Placement placement =
+                new Placement(client(), owner.tickets, holders, Optional.ofNullable(owner.earlyUploads.get(zone)));
         placement.run(excluded, progress);
         warnings.addAll(placement.warnings);
         finished &= !placement.isUnfinished();

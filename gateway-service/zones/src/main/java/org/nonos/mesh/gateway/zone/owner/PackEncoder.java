@@ -20,20 +20,25 @@ final class PackEncoder implements PackSink, AutoCloseable {
     private static final Coding CODING = Coding.FOUR_PLUS_TWO;
 
     /** Hashing takes longer than all else that a writer does, so this many generations are hashed on other threads. */
-    private static final int MAX_HASHING = 4;
+    private static final int MAX_HASHING = 8;
+
+    private static final long FLUSH_BYTES = 32L << 20;
 
     private final PackStore store;
     private final Bytes32 zone;
     private final ZoneContext context;
+    private final EarlyUpload early;
     private final List<byte[]> generation = new ArrayList<>();
     private final List<CompletableFuture<List<Bytes32>>> hashes = new ArrayList<>();
     private PackStore.@Nullable Draft draft;
+    private CompletableFuture<?> flushing = CompletableFuture.completedFuture(true);
     private long length;
 
-    PackEncoder(PackStore store, Bytes32 zone, ZoneContext context) {
+    PackEncoder(PackStore store, Bytes32 zone, ZoneContext context, EarlyUpload early) {
         this.store = store;
         this.zone = zone;
         this.context = context;
+        this.early = early;
     }
 
     @Override
@@ -43,6 +48,10 @@ final class PackEncoder implements PackSink, AutoCloseable {
         }
         draft.append(chunk);
         length += chunk.length;
+        early.appended(draft);
+        if (length % FLUSH_BYTES == 0 && flushing.isDone()) {
+            flushing = CompletableFuture.runAsync(draft::flush, context.executor());
+        }
         generation.add(chunk);
         if (generation.size() == CODING.dataShards()) {
             hashGeneration();
@@ -54,8 +63,10 @@ final class PackEncoder implements PackSink, AutoCloseable {
         if (number >= MAX_HASHING) {
             hashes.get(number - MAX_HASHING).join();
         }
-        List<byte[]> shards = new ShardLayout(length, CODING).shards(number, generation);
-        hashes.add(CompletableFuture.supplyAsync(() -> ShardLayout.hashes(shards), context.executor()));
+        ShardLayout layout = new ShardLayout(length, CODING);
+        List<byte[]> chunks = List.copyOf(generation);
+        hashes.add(CompletableFuture.supplyAsync(
+                () -> ShardLayout.hashes(layout.shards(number, chunks)), context.executor()));
         generation.clear();
     }
 
@@ -77,6 +88,7 @@ final class PackEncoder implements PackSink, AutoCloseable {
             return new PackChunk.Proof(layout.chunkLength(index), manifest.encode(), neighbours, tree.path(number))
                     .encode();
         });
+        early.committed(manifest.capsuleId());
         close();
         return manifest.capsuleId();
     }

@@ -4,8 +4,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
@@ -17,7 +21,7 @@ import org.nonos.mesh.zone.ZoneHead;
 
 /** One round of asking mirrors to store a version. The owner uploads to two; the others fetch from those. */
 final class Placement {
-    private static final int UPLOADS = 2;
+    static final int UPLOADS = 2;
 
     /** Each costs a timeout. */
     private static final int MAX_UNREACHABLE_OPEN = 4;
@@ -29,15 +33,18 @@ final class Placement {
 
     private final MirrorClient client;
     private final TicketTable tickets;
+    private final Optional<EarlyUpload> early;
+    private final Map<NodeId, MirrorClient.Result> uploaded = new HashMap<>();
     private final Set<NodeId> fetching = new LinkedHashSet<>();
     private final Set<NodeId> absentFriends = new LinkedHashSet<>();
     private final boolean isRepairedByMirrors;
     private int unreachableOpen;
 
     /** @param holders that have the version already; they replace lost open mirrors themselves */
-    Placement(MirrorClient client, TicketTable tickets, Collection<NodeId> holders) {
+    Placement(MirrorClient client, TicketTable tickets, Collection<NodeId> holders, Optional<EarlyUpload> early) {
         this.client = client;
         this.tickets = tickets;
+        this.early = early;
         this.holders = new LinkedHashSet<>(holders);
         this.isRepairedByMirrors = holders.stream().anyMatch(client.head().mirrors()::contains);
     }
@@ -55,6 +62,14 @@ final class Placement {
         int placed = 0;
         Deque<NodeId> candidates = new ArrayDeque<>(tickets.candidates(head.zone(), head.mirrors()));
         candidates.removeAll(excluded);
+        if (holders.isEmpty()) {
+            List<NodeId> friends = candidates.stream()
+                    .filter(tickets::isInvitedBy)
+                    .limit(Math.min(wanted, UPLOADS))
+                    .toList();
+            uploaded.putAll(new ParallelUploads(client.context().executor(), progress)
+                    .run(friends, (node, own) -> keep(node, ZoneRequest.Mode.UPLOAD, own)));
+        }
         while (placed < wanted && !candidates.isEmpty()) {
             NodeId node = candidates.remove();
             int unreachableBefore = unreachableOpen;
@@ -71,16 +86,18 @@ final class Placement {
         }
     }
 
-    private boolean ask(NodeId node, MirrorClient.Progress progress) {
-        MirrorClient.Result result = client.keep(
-                node,
-                holders.size() < UPLOADS ? ZoneRequest.Mode.UPLOAD : ZoneRequest.Mode.FETCH,
-                tickets.secretFor(node),
-                progress);
+    private MirrorClient.Result keep(NodeId node, ZoneRequest.Mode mode, MirrorClient.Progress progress) {
+        early.ifPresent(it -> it.complete(node, client.head()));
+        MirrorClient.Result result = client.keep(node, mode, tickets.secretFor(node), progress);
         // The owner leaves on the strength of this answer, so it is checked.
         boolean unproven = result == MirrorClient.Result.COMPLETE
                 && client.audit(node, client.context().random().nextLong()) != MirrorClient.Verdict.PASSED;
-        switch (unproven ? MirrorClient.Result.UNREACHABLE : result) {
+        return unproven ? MirrorClient.Result.UNREACHABLE : result;
+    }
+
+    private boolean ask(NodeId node, MirrorClient.Progress progress) {
+        ZoneRequest.Mode mode = holders.size() < UPLOADS ? ZoneRequest.Mode.UPLOAD : ZoneRequest.Mode.FETCH;
+        switch (Objects.requireNonNullElseGet(uploaded.get(node), () -> keep(node, mode, progress))) {
             case COMPLETE -> holders.add(node);
             case FETCHING -> fetching.add(node);
             case FULL -> warn(node, "is full; withdraw something, or ask its operator for a larger quota");

@@ -56,8 +56,10 @@ final class VersionWriter {
         }
     }
 
-    WrittenVersion write(ZoneContent before, ShareRequest request, FileSource source) throws IOException {
-        try (PackEncoder sink = new PackEncoder(packs, zone, context)) {
+    WrittenVersion write(ZoneContent before, ShareRequest request, FileSource source, EarlyUpload early)
+            throws IOException {
+        try (early;
+                PackEncoder sink = new PackEncoder(packs, zone, context, early)) {
             ZoneWriter.Result result = writeFiles(open(before.files(), request, source, sink), request, source);
             ZoneReader written = read(result.snapshot());
             written.list("", "", ZoneNotes.MAX_TITLE_CHARS)

@@ -84,7 +84,8 @@ public final class ZoneOwner {
             WrittenVersion next = writer.write(
                     before.content(),
                     request,
-                    FilteredSource.of(files, attempt.source().orElseGet(() -> store.sourceOf(target.name()))));
+                    FilteredSource.of(files, attempt.source().orElseGet(() -> store.sourceOf(target.name()))),
+                    upkeep.uploadEarly(target.key().address().id(), request));
             if (next.empties(before) && !request.force()) {
                 throw new ZoneFailure(
                         ZoneFailure.Reason.CONFLICT,

@@ -18,6 +18,14 @@ public interface PackStore {
     interface Draft extends AutoCloseable {
         void append(byte[] content);
 
+        /** A whole chunk that was appended, from any thread. Empty once the draft has ended, or if the store cannot read drafts. */
+        default Optional<byte[]> read(int index) {
+            return Optional.empty();
+        }
+
+        /** Writes what was appended to the disk, from any thread, so that {@link #commit} has less to wait for. */
+        default void flush() {}
+
         /** Durable when it returns. */
         void commit(Bytes32 pack, IntFunction<byte[]> proofs);
 

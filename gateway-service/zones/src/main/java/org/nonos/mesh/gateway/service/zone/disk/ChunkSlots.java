@@ -27,9 +27,14 @@ final class ChunkSlots {
         writeSlot(file, index, ByteBuffer.allocate(BYTES).put(Integer.BYTES, chunk.bytes()));
     }
 
-    /** The proof follows later. */
-    static void writeContent(FileChannel file, int index, byte[] content) throws IOException {
-        writeSlot(file, index, ByteBuffer.allocate(BYTES).put(CONTENT_AT, content));
+    /** The proof follows later. The buffer serves for all chunks of one file. */
+    static void writeContent(FileChannel file, int index, byte[] content, ByteBuffer slot) throws IOException {
+        writeSlot(
+                file,
+                index,
+                slot.clear()
+                        .put(CONTENT_AT, content)
+                        .put(CONTENT_AT + content.length, new byte[ShardLayout.CHUNK_BYTES - content.length]));
     }
 
     static void writeProof(FileChannel file, int index, byte[] proof) throws IOException {

@@ -1,10 +1,12 @@
 package org.nonos.mesh.gateway.service.zone.disk;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.store.PackStore;
@@ -114,12 +117,11 @@ public final class FilePackStore implements PackStore {
         return Math.min(folder.freeBytes(), quota.freeBytes());
     }
 
-    private FileChannel openToAppend(String name, int index) throws IOException {
+    private void requireRoom(int index) {
         quota.requireRoomForChunk();
         if (index % ROOM_CHECK_CHUNKS == 0 && folder.freeBytes() == 0) {
             throw folder.failure(StoreTrouble.FULL);
         }
-        return folder.openToWrite(name);
     }
 
     private final class PackFile {
@@ -177,7 +179,8 @@ public final class FilePackStore implements PackStore {
             if (deleted || index != stored) {
                 return;
             }
-            try (FileChannel file = openToAppend(name + ZoneFolder.PART, index)) {
+            requireRoom(index);
+            try (FileChannel file = folder.openToWrite(name + ZoneFolder.PART)) {
                 ChunkSlots.write(file, index, chunk);
                 if (index + 1 == chunks) {
                     commit(file, name + ZoneFolder.PART);
@@ -231,6 +234,8 @@ public final class FilePackStore implements PackStore {
     private final class FileDraft implements Draft {
         private final Bytes32 zone;
         private final String name = drafts.incrementAndGet() + ZoneFolder.PART;
+        private final ByteBuffer slot = ByteBuffer.allocate(ChunkSlots.BYTES);
+        private @Nullable FileChannel open;
         private int chunks;
 
         FileDraft(Bytes32 zone) {
@@ -239,17 +244,44 @@ public final class FilePackStore implements PackStore {
 
         @Override
         public void append(byte[] content) {
-            try (FileChannel file = openToAppend(name, chunks)) {
+            requireRoom(chunks);
+            try {
                 quota.addChunks(1);
-                ChunkSlots.writeContent(file, chunks++, content);
+                ChunkSlots.writeContent(channel(), chunks++, content, slot);
             } catch (IOException e) {
                 throw folder.failure(e);
             }
         }
 
+        private FileChannel channel() throws IOException {
+            if (open == null) {
+                open = folder.openToWrite(name);
+            }
+            return open;
+        }
+
+        @Override
+        public Optional<byte[]> read(int index) {
+            try {
+                return ChunkSlots.read(folder.resolve(name), index)
+                        .map(it -> Arrays.copyOfRange(it.bytes(), PackChunk.PROOF_BYTES, PackChunk.BYTES));
+            } catch (IOException e) {
+                return Optional.empty();
+            }
+        }
+
+        @Override
+        public void flush() {
+            try (FileChannel file = FileChannel.open(folder.resolve(name))) {
+                file.force(false);
+            } catch (IOException e) {
+                // The draft has ended, or the commit meets the same error on its own descriptor.
+            }
+        }
+
         @Override
         public void commit(Bytes32 pack, IntFunction<byte[]> proofs) {
-            try (FileChannel file = folder.openToWrite(name)) {
+            try (FileChannel file = channel()) {
                 for (int index = 0; index < chunks; index++) {
                     ChunkSlots.writeProof(file, index, proofs.apply(index));
                 }
@@ -263,7 +295,11 @@ public final class FilePackStore implements PackStore {
         @Override
         public void close() {
             releaseQuota();
-            folder.delete(name);
+            try (var _ = open) {
+                folder.delete(name);
+            } catch (IOException e) {
+                throw folder.failure(e);
+            }
         }
 
         private void releaseQuota() {
