@@ -75,6 +75,7 @@
     <javet.version>5.0.6</javet.version>
     <graalvm.version>25.0.2</graalvm.version>
     <guava.version>33.6.0-jre</guava.version>
+    <directory-watcher.version>0.19.1</directory-watcher.version>
     <jsoup.version>1.24.1</jsoup.version>
     <fabric8.version>7.8.0</fabric8.version>
     <helm-java.version>0.0.21</helm-java.version>
@@ -259,6 +260,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.methvin</groupId>
+        <artifactId>directory-watcher</artifactId>
+        <version>${directory-watcher.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jsoup</groupId>

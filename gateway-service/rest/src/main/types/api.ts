@@ -14,7 +14,7 @@ declare namespace Api {
     peers: Peer;
     receipts: Receipt;
     'runtime/capsules': Running;
-    zones: Zone;
+    zones: Zone; jobs: Job;
   }
 
   /** Other answers, by path. */
@@ -38,6 +38,9 @@ declare namespace Api {
     retainedBytes: number; mirrors: string[]; sentBytes: number; totalBytes: number; warnings: string[]; reach: string; anonymity: string; title: string;
     changes?: { added: number; changed: number; removed: number; identical: boolean };
   }
+  interface KeptVersion { version: string; current: boolean; sharedAtMillis: number; entries: number; bytes: number }
+  interface History { versions: KeptVersion[]; keptDays: number; budgetBytes: number }
+  interface Job { jobId: string; kind: string; subject: string; kept: boolean; version: string; succeededAtMillis: number; problem: string }
   interface Read {
     readId: string; kind: string; target: string; path: string; zoneId?: string; confirmed: boolean; entries: number; bytes: number;
     labels: Record<string, string>;

@@ -9,6 +9,7 @@ import { Item } from '../ui/item.js';
 import { List } from '../ui/list.js';
 import { Panel } from '../ui/panel.js';
 import { Availability, hasEnded } from './availability.js';
+import { History } from './history.js';
 import { ShareLink } from './share-link.js';
 import { titleOf } from './titles.js';
 
@@ -20,6 +21,8 @@ function row(zone) {
       detail=${html`<${Availability} zone=${zone} />`}>
       <${Action} label="Link" about="to ${title}" work=${() => void showDialog(title, html`<${ShareLink} zone=${zone} />`)} />
       <${OpenSite} target=${zone.link} about=${title} />
+      ${zone.name && !hasEnded(zone) && html`
+        <${Action} label="History" about="of ${title}" work=${() => void showDialog(`History of ${title}`, html`<${History} zoneId=${zone.zoneId} />`)} />`}
       <${ConfirmedAction} label="Withdraw" about=${title} work=${() => send('POST', `zones/${zone.zoneId}/withdraw`)}
         consequence="The link stops working, and mirrors delete their copies. What people have downloaded stays with them." />
     <//>`;

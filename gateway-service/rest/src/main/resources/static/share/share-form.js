@@ -5,6 +5,7 @@ import { useLostFocus } from '../ui/focus.js';
 import { Item } from '../ui/item.js';
 import { Progress } from '../ui/progress.js';
 import { Omissions } from './omissions.js';
+import { Replacement } from './replacement.js';
 import { share } from './upload.js';
 
 const DAY_SECONDS = 86_400;
@@ -29,15 +30,18 @@ export function ShareForm({ selection, zones, task, onDiscard, onIncludeSecrets,
   const [sent, setSent] = useState(0);
   const button = useLostFocus();
   const bytes = useMemo(() => sum(entries.map(entry => entry.file?.size ?? 0)), [entries]);
-  const replaces = zones.some(zone => zone.name === name.toLowerCase());
+  const named = zones.find(zone => zone.name === name.toLowerCase());
+  const replaces = named !== undefined && named.state !== 'withdrawn';
   const detail = entries.length ? contentSize({ entries: entries.length, bytes }) : 'Nothing to share';
   const summary = html`<ul><${Item} icon=${single ? 'file' : 'folder'} title=${title} detail=${detail} /></ul>`;
 
   /** @param {SubmitEvent} event */
   function submit(event) {
     event.preventDefault();
+    const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+    const guards = { force: String(form.has('force')), overwrite: String(form.has('overwrite')) };
     setSent(0);
-    task.run(async signal => onShared(await share(selection, name ? { name } : { seconds }, signal, setSent)));
+    task.run(async signal => onShared(await share(selection, name ? { name, ...guards } : { seconds }, signal, setSent)));
   }
 
   if (task.busy) {
@@ -61,7 +65,7 @@ export function ShareForm({ selection, zones, task, onDiscard, onIncludeSecrets,
         <${Field} label="Name, to update it later (optional)" name="name" value=${name} ...${NAME_INPUT}
           onInput=${(/** @type {Input} */ event) => setName(event.currentTarget.value)} />
       </div>
-      ${replaces && html`<p class="note warn" role="status">This replaces “${name}”. Everyone who has its link can read the new files.</p>`}
+      ${named && html`<${Replacement} name=${named.name} replaces=${replaces} />`}
       <div class="buttons">
         <button class="primary" ref=${button} disabled=${entries.length === 0}>${replaces ? 'Replace files' : 'Create link'}</button>
         <button type="button" onClick=${onDiscard}>Discard</button>

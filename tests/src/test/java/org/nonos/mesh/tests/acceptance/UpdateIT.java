@@ -74,7 +74,7 @@ class UpdateIT {
         try (SharedFiles files =
                         SharedFiles.ofFolder(List.of(source), List.of(), false, Source.Checks.FORMATS_ONLY, policy);
                 NodeClient client = NodeClient.ofDataFolder(mesh.node(1).folder(), "")) {
-            link = files.share(client, new ShareOptions(name, null, null, false, false, false), sent::set)
+            link = files.share(client, new ShareOptions(name, null, null, false, false, false), call -> call, sent::set)
                     .value()
                     .link();
         }

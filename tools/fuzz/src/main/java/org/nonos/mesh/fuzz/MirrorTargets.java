@@ -118,6 +118,7 @@ final class MirrorTargets {
                                 new ZoneRequest.Keep(head, ZoneRequest.Mode.FETCH, TICKET.secret(), List.of()),
                                 new ZoneRequest.PutChunk(head.zone(), ID, chunk(PROOF)),
                                 new ZoneRequest.GetChunk(head.zone(), ID),
+                                new ZoneRequest.AwaitHead(head.zone(), head.version()),
                                 new ZoneRequest.PutDraft(
                                         new DraftId(TICKET.secret(), head.zone()),
                                         1,

@@ -45,8 +45,11 @@ class ShareCommandTest extends WithFakeZone {
         assertThat(ran.out()).isEqualTo(LINK + "\n");
         assertThat(ran.err()).contains("leaving out .env", "1 copy on a mirror");
         List<String> sent = new ArrayList<>();
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(
-                new ByteArrayInputStream(node.calls().getFirst().body()))) {
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(new ByteArrayInputStream(node.calls().stream()
+                .filter(it -> it.method().equals("POST"))
+                .findFirst()
+                .orElseThrow()
+                .body()))) {
             tar.forEach(entry -> sent.add("%s %o %s"
                     .formatted(entry.getName(), entry.getMode() & 0777, new String(tar.readAllBytes(), UTF_8))
                     .strip()));
@@ -209,5 +212,20 @@ class ShareCommandTest extends WithFakeZone {
                 .on("POST zones/z/withdraw", 200, "{\"state\":\"withdrawn\",\"warnings\":[\"may still work\"]}");
 
         assertFails(mesh("withdraw", LINK), 75, "may still work", "not complete");
+    }
+
+    @Test
+    void anInterruptionCancelsTheShareAndPrintsNoLink() throws IOException {
+        Thread command = Thread.currentThread();
+        node.on("POST zones?background=true", 201, zone("placing")).on("GET zones/z", 200, zone("placing"));
+        node.beforeUpload(() -> {
+            command.interrupt();
+            return null;
+        });
+        Files.writeString(out(), "x");
+        Ran ran = mesh("share", work.toString());
+        Thread.interrupted();
+        assertThat(ran.out()).isEmpty();
+        assertThat(node.calls()).anyMatch(it -> it.target().matches("shares/.+/cancel"));
     }
 }

@@ -114,4 +114,9 @@ public final class ReadApi {
     public static Call<NoContent> removeName(String name) {
         return Call.delete("names/{name}", name);
     }
+
+    /** Waits up to half a minute for a version after that of the read. */
+    public static Call<NewsJson> awaitNews(String id) {
+        return Call.post(NewsJson.class, "reads/{id}/wait", id);
+    }
 }

@@ -18,6 +18,9 @@ public final class ZoneApi {
     /** The type of a tar entry that keeps the previous version's entries from its name to its link name, inclusive. */
     public static final byte KEEP_ENTRY = 'R';
 
+    /** An id of the caller's choice for one share, for {@link #describe} and {@link #cancel}. */
+    public static final String SHARE_HEADER = "Mesh-Share";
+
     private static final Duration UPLOAD_TIMEOUT = Duration.ofDays(1);
 
     private ZoneApi() {}
@@ -141,5 +144,61 @@ public final class ZoneApi {
                 .query("adopt", adopt, false)
                 .json(new RootKeyJson(rootKey))
                 .timeout(Call.LONG_TIMEOUT);
+    }
+
+    /** Like {@link #rotate}, and replaces a version that was written elsewhere by what this node wrote last. */
+    public static Call<ZoneJson> rotateAndOverwrite(String zone, @Nullable String rootKey) {
+        return rotate(zone, rootKey, false).query("overwrite", true);
+    }
+
+    /**
+     * Gives a share its {@link #SHARE_HEADER id}.
+     *
+     * @param overwrite even if the newest version was written elsewhere
+     */
+    public static Call<ZoneJson> identified(Call<ZoneJson> share, String id, boolean overwrite) {
+        return share.header(SHARE_HEADER, id).query("overwrite", overwrite, false);
+    }
+
+    /** Before a share: what its zone remembers if it succeeds. */
+    public static Call<NoContent> describe(String id, SourceJson source) {
+        return Call.put(NoContent.class, "shares/{id}", id).json(source);
+    }
+
+    /** Stops or undoes a share. */
+    public static Call<CancellationJson> cancel(String id) {
+        return Call.post(CancellationJson.class, "shares/{id}/cancel", id);
+    }
+
+    /** What is remembered for a name, also after its zone was withdrawn. */
+    public static Call<SourceJson> source(String name) {
+        return Call.get(SourceJson.class, "sources/{name}", name);
+    }
+
+    /** Replaces that, from the next version on. */
+    public static Call<NoContent> setSource(String name, SourceJson source) {
+        return Call.put(NoContent.class, "sources/{name}", name).json(source);
+    }
+
+    /** The versions that can be restored. */
+    public static Call<HistoryJson> history(String zone) {
+        return Call.get(HistoryJson.class, "zones/{zone}/history", zone);
+    }
+
+    /** Shares an earlier version's files as the next version. */
+    public static Call<ZoneJson> restore(String zone, String version, boolean overwrite) {
+        return Call.post(ZoneJson.class, "zones/{zone}/history/{version}/restore", zone, version)
+                .query("overwrite", overwrite, false)
+                .timeout(UPLOAD_TIMEOUT);
+    }
+
+    /** Gets the keys of named zones that are younger than a restored backup from the invited mirrors. */
+    public static Call<RecoveryJson> recoverKeys() {
+        return Call.post(RecoveryJson.class, "zones/recover").timeout(Call.LONG_TIMEOUT);
+    }
+
+    /** Fetches the newest version, and goes on from it. */
+    public static Call<ZoneJson> adopt(String zone) {
+        return Call.post(ZoneJson.class, "zones/{zone}/adopt", zone).timeout(UPLOAD_TIMEOUT);
     }
 }

@@ -13,7 +13,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param link begins with {@code mesh:}, or with {@code https:} after {@link ZoneApi#enableWeb}
  * @param version {@code EPOCH.REVISION}
  * @param state placing, mirrored, local (readable only while this node runs), labels (no files),
- *     unavailable, expired or withdrawn
+ *     unavailable, expired, withdrawn, or waiting (readers get the version before, until a mirror takes this one)
  * @param entries files and folders
  * @param addedBytes what the last version added to the stored packs
  * @param retainedBytes deleted content that readers can still decrypt
@@ -115,6 +115,7 @@ public record ZoneJson(
         UNAVAILABLE,
         EXPIRED,
         WITHDRAWN,
+        WAITING,
         UNKNOWN
     }
 

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,18 @@ public final class NodeClient implements AutoCloseable {
     /** {@link #loginUrl} on a terminal; what goes anywhere else may end in a log. */
     public String pageHint(boolean terminal) {
         return terminal ? loginUrl() : url() + " (mesh page prints the address that signs in)";
+    }
+
+    /** Empty for status 404, with which an older node also answers a path that it lacks. */
+    public <T> Optional<T> sendIfFound(Call<T> call) {
+        try {
+            return Optional.of(send(call));
+        } catch (NodeRefusal e) {
+            if (e.exitCode() != ExitCode.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     public <T> T send(Call<T> call) {

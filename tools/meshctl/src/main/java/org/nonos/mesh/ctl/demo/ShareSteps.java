@@ -98,8 +98,8 @@ final class ShareSteps {
         out.println("  node 1$ mesh share photos/");
         try (SharedFiles files = SharedFiles.ofFolder(
                 List.of(folder), List.of(), false, Source.Checks.FORMATS_ONLY, ReadPolicy.EVERYTHING)) {
-            ZoneJson zone =
-                    files.share(owner.client(), ShareOptions.DEFAULT, _ -> {}).value();
+            ZoneJson zone = files.share(owner.client(), ShareOptions.DEFAULT, call -> call, _ -> {})
+                    .value();
             Demo.require(zone.knownState() == ZoneJson.State.MIRRORED, "the mirror has no copy: " + zone.warnings());
             out.println("  " + zone.link());
             out.println("  " + ZoneText.availability(zone));

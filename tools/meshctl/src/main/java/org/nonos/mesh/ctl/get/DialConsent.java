@@ -34,6 +34,10 @@ public final class DialConsent {
         given = true;
     }
 
+    public boolean isGiven() {
+        return given;
+    }
+
     private static boolean asks(String what) {
         return Terminal.console()
                 .map(console -> console.readLine(

@@ -14,8 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.zone.ShareOptions;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
@@ -136,28 +138,30 @@ public final class SharedFiles implements AutoCloseable {
     }
 
     /** @param progress is told how many bytes of the files have been sent */
-    public Answer<ZoneJson> share(NodeClient client, ShareOptions options, LongConsumer progress) {
+    public Answer<ZoneJson> share(
+            NodeClient client, ShareOptions options, UnaryOperator<Call<ZoneJson>> extend, LongConsumer progress) {
         try {
-            return upload(client, options, progress);
+            return upload(client, options, extend, progress);
         } catch (NodeRefusal e) {
             if (!NodeRefusal.hasCode(e, RefusalCode.STALE_BASE)) {
                 throw e;
             }
             checked = checker.check(ShareCache.EMPTY);
-            return upload(client, options, progress);
+            return upload(client, options, extend, progress);
         }
     }
 
-    private Answer<ZoneJson> upload(NodeClient client, ShareOptions options, LongConsumer progress) {
+    private Answer<ZoneJson> upload(
+            NodeClient client, ShareOptions options, UnaryOperator<Call<ZoneJson>> extend, LongConsumer progress) {
         SharePlan plan = checked.plan();
         ScannedFolder content = checked.content();
         try (Source source =
                 new Source(paths.getFirst(), new FolderTar(content, plan, policy.times(), progress), -1, content)) {
             Answer<ZoneJson> answer = source.upload(
                     client,
-                    body -> plan.base
+                    body -> extend.apply(plan.base
                             .map(base -> ZoneApi.update(body, options, title(), base.hex()))
-                            .orElseGet(() -> ZoneApi.share(body, options, title())),
+                            .orElseGet(() -> ZoneApi.share(body, options, title()))),
                     _ -> {});
             Optional<Bytes32> contentId = Optional.ofNullable(answer.value().changes())
                     .flatMap(it -> Bytes32.parseHex(it.contentId()).asOptional());

@@ -25,6 +25,11 @@ public final class ZoneText {
         return Sizes.bytes(bytes) + (entries == 1 ? "" : " in " + Sizes.count(entries) + " files and folders");
     }
 
+    /** A withdrawal has the highest number there is, which tells nobody anything. */
+    public static String version(ZoneJson zone) {
+        return zone.knownState() == ZoneJson.State.WITHDRAWN ? "-" : zone.version();
+    }
+
     /** What the zone holds. */
     public static String title(ZoneJson zone) {
         return zone.title().isEmpty() ? size(zone.entries(), zone.bytes()) : PeerText.plain(zone.title());
@@ -44,6 +49,7 @@ public final class ZoneText {
                         + ", so this machine may be switched off";
             case LOCAL -> "no mirror has a copy, so the link works only while this node runs";
             case UNAVAILABLE -> "stored on this node, but nobody serves it, so the link does not work yet";
+            case WAITING -> "readers get the version before, until a mirror takes this one";
             case LABELS -> "no files, only labels";
             case PLACING -> "being copied to mirrors";
             case EXPIRED -> "expired on " + time(zone.expiresAtMillis());
@@ -59,7 +65,7 @@ public final class ZoneText {
         Table rows = new Table("link", zone.link())
                 .row("name", Objects.requireNonNullElse(zone.name(), "-"))
                 .row("id", zone.zoneId())
-                .row("version", zone.version())
+                .row("version", version(zone))
                 .row("holds", title(zone))
                 .row("state", availability(zone))
                 .row("readers", LinkText.readers(zone))

@@ -12,6 +12,7 @@ import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
+import org.nonos.mesh.zone.ZoneVersion;
 
 /** The bytes of requests. Decoding verifies every signature. */
 public final class RequestCodec {
@@ -31,6 +32,7 @@ public final class RequestCodec {
     private static final int CHECK_TICKET = 6;
     private static final int PUT_KEY = 7;
     private static final int GET_KEY = 8;
+    private static final int AWAIT_HEAD = 9;
     private static final int CHECK_WEB = 10;
     private static final int SET_WEB = 11;
     private static final int PUT_DRAFT = 12;
@@ -82,6 +84,11 @@ public final class RequestCodec {
             case ZoneRequest.CheckTicket it -> out.u8(CHECK_TICKET).var(it.ticket());
             case ZoneRequest.PutKey it ->
                 out.u8(PUT_KEY).bytes(it.zone().toArray()).var(it.ticket()).bytes(it.sealed());
+            case ZoneRequest.AwaitHead it ->
+                out.u8(AWAIT_HEAD)
+                        .bytes(it.zone().toArray())
+                        .u32(it.known().epoch())
+                        .u32(it.known().revision());
             case ZoneRequest.GetKey it -> out.u8(GET_KEY).var(it.ticket()).bytes32(it.after());
         }
         return out.toArray();
@@ -120,6 +127,7 @@ public final class RequestCodec {
             case PUT_KEY ->
                 zone(in).then(zone -> Decoded.ok(
                         new ZoneRequest.PutKey(in.var(Ticket.SECRET_BYTES), zone, in.bytes(NamedKey.SEALED_BYTES))));
+            case AWAIT_HEAD -> zone(in).then(zone -> awaitHead(zone, in.u32(), in.u32()));
             case GET_KEY -> Decoded.ok(new ZoneRequest.GetKey(in.var(Ticket.SECRET_BYTES), in.bytes32()));
             default -> Decoded.refused(UNKNOWN_TYPE, "no such request");
         };
@@ -143,6 +151,12 @@ public final class RequestCodec {
         byte[] chunk = in.bytes(PackChunk.BYTES);
         return in.finish(() -> new ZoneRequest.PutChunk(zone, id, new PackChunk(chunk)));
     }
+
+    private static Decoded<ZoneRequest> awaitHead(ZoneId zone, long epoch, long revision) {
+        return Math.min(epoch, revision) < 1
+                ? Decoded.refused("bad-version", "epoch and revision begin at 1")
+                : Decoded.ok(new ZoneRequest.AwaitHead(zone, new ZoneVersion(epoch, revision)));
+}
 
     private static Decoded<ZoneRequest> setWeb(ZoneId zone, ByteReader in) {
         int given = in.u8();

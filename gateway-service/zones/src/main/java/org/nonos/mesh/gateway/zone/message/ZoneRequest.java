@@ -7,6 +7,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
+import org.nonos.mesh.zone.ZoneVersion;
 
 /** What a node is asked. Each request gets one reply, in order. */
 public sealed interface ZoneRequest {
@@ -49,6 +50,9 @@ public sealed interface ZoneRequest {
     record CheckWeb(byte[] ticket) implements ZoneRequest {}
 
     record SetWeb(WebConsent consent) implements ZoneRequest {}
+
+    /** Is answered as soon as the node shows a head of a higher version, and refused after 25 s without one. */
+    record AwaitHead(ZoneId zone, ZoneVersion known) implements ZoneRequest {}
 
     /** How the packs reach the mirror. */
     enum Mode {

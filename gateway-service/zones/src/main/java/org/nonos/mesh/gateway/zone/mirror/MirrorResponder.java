@@ -50,6 +50,7 @@ public final class MirrorResponder {
                 case ZoneRequest.PutDraft it -> store.drafts.put(it);
                 case ZoneRequest.ProveDraft it -> proveDraft(it);
                 case ZoneRequest.GetChunk it -> store.serve(it);
+                case ZoneRequest.AwaitHead it -> await(it);
                 case ZoneRequest.PutKey it -> store.putKey(it);
                 case ZoneRequest.GetKey it -> store.getKey(it);
 
@@ -85,6 +86,16 @@ public final class MirrorResponder {
                 .orElse(ZoneReply.Refusal.NOT_HELD);
     }
 
+    private ZoneReply await(ZoneRequest.AwaitHead request) {
+        Bytes32 zone = request.zone().hash();
+        return head(zone, Bytes32.ZERO) instanceof ZoneReply.Head
+                ? store.waiters.await(
+                        zone,
+                        () -> head(zone, Bytes32.ZERO) instanceof ZoneReply.Head it
+                                && it.head().orElseThrow().version().compareTo(request.known()) > 0)
+                : ZoneReply.Refusal.NOT_HELD;
+    }
+
     private ZoneReply putHead(ZoneRequest.PutHead request) {
         Bytes32 zone = request.head().zone().hash();
         if (store.find(zone)
@@ -94,6 +105,7 @@ public final class MirrorResponder {
         }
         boolean followed = store.follow(request.head());
         ZoneReply listed = directory.put(request.head(), request.holders());
+        store.waiters.wake(zone);
         // A withdrawal has nothing to end at a node that stores nothing of the zone, or another withdrawal.
         boolean ended = request.head().isWithdrawn()
                 && context.accepts(request.head())

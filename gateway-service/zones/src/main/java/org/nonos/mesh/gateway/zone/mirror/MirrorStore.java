@@ -32,6 +32,7 @@ public final class MirrorStore {
     private final DenyList denied;
     private final QuotaLedger ledger;
     private final RecoveryTable recovery;
+    final HeadWaiters waiters;
     private final Set<Bytes32> withheld = ConcurrentHashMap.newKeySet();
     private final Map<Bytes32, Long> progressAtMillis = new HashMap<>();
 
@@ -43,6 +44,7 @@ public final class MirrorStore {
         this.grants = grants;
         this.denied = denied;
         this.ledger = new QuotaLedger(context, packs);
+        this.waiters = new HeadWaiters(context);
         this.drafts = new DraftTable(context, packs, grants, ledger, denied);
         this.recovery = new RecoveryTable(tables);
         table.values().forEach(this::count);
@@ -322,6 +324,7 @@ public final class MirrorStore {
         if (!old.equals(Optional.of(next))) {
             table.put(zone, next);
             count(next);
+            waiters.wake(zone);
             old.ifPresent(it -> ledger.add(it, -1));
             packs.retain(zone, next.packs().keySet());
             if (next.bytes() == 0) {

@@ -106,7 +106,7 @@ public final class OwnerStore {
         return sources.get(Hashes.sha256(name.getBytes(UTF_8))).orElse(ZoneSource.NONE);
     }
 
-    void remember(String name, ZoneSource source) {
+    public void remember(String name, ZoneSource source) {
         if (!name.isEmpty() && !source.equals(sourceOf(name))) {
             sources.put(Hashes.sha256(name.getBytes(UTF_8)), source);
         }

@@ -29,6 +29,8 @@ public final class OwnerUpkeep {
     /** How long an expired plain share is still listed. */
     private static final long LISTED_MILLIS = 7 * Intervals.DAY;
 
+    /** More than an upload sends ahead of its confirmations. */
+    private static final long IN_FLIGHT_BYTES = 16 << 20;
     private static final int MAX_EARLY_UPLOADS = 16;
 
     final ZoneContext context;
@@ -113,8 +115,12 @@ public final class OwnerUpkeep {
         return !awaitingClock.isEmpty();
     }
 
-    boolean isDelivered(Bytes32 zone) {
-        return delivered.contains(zone);
+    /** Also while the rest of an upload may be on its way. */
+    boolean mayBeDelivered(Bytes32 zone) {
+        ZoneStatus status = statuses.of(zone);
+        return delivered.contains(zone)
+                || (status.state() == ZoneStatus.State.PLACING
+                        && status.totalBytes() - status.sentBytes() < IN_FLIGHT_BYTES);
     }
 
     /** Fetches the packs of that head which this node lacks, as far as their holders answer. */

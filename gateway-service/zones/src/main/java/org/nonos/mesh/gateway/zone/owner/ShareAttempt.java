@@ -3,6 +3,7 @@ package org.nonos.mesh.gateway.zone.owner;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** One run of {@link ZoneOwner#share}: what its sender says beside the files, and the handle by which it is cancelled. */
 public final class ShareAttempt {
@@ -16,38 +17,44 @@ public final class ShareAttempt {
         TOO_LATE
     }
 
-    private final Optional<ZoneSource> source;
-    private final boolean overwrite;
+    private Optional<ZoneSource> source = Optional.empty();
+    private boolean overwrite;
+    private Optional<Bytes32> zone = Optional.empty();
     private Supplier<Outcome> undo = () -> Outcome.CANCELLED;
     private boolean cancelled;
 
-    /**
-     * @param source replaces what the zone remembers
-     * @param overwrite even if the newest version was written elsewhere
-     */
-    public ShareAttempt(Optional<ZoneSource> source, boolean overwrite) {
-        this.source = source;
-        this.overwrite = overwrite;
+    /** Replaces what the zone remembers. */
+    public synchronized ShareAttempt from(ZoneSource other) {
+        source = Optional.of(other);
+        return this;
     }
 
-    public static ShareAttempt plain() {
-        return new ShareAttempt(Optional.empty(), false);
+    /** Whether to go on even if the newest version was written elsewhere. */
+    public synchronized ShareAttempt overwriting(boolean chosen) {
+        overwrite = chosen;
+        return this;
     }
 
-    Optional<ZoneSource> source() {
+    synchronized Optional<ZoneSource> source() {
         return source;
     }
 
-    boolean overwrites() {
+    synchronized boolean overwrites() {
         return overwrite;
     }
 
+    /** Present once the version is stored. */
+    public synchronized Optional<Bytes32> zone() {
+        return zone;
+    }
+
     /** Runs the step that stores the version and returns how to undo it, unless the upload is cancelled. */
-    synchronized void commit(Supplier<Supplier<Outcome>> step) {
+    synchronized void commit(Bytes32 hash, Supplier<Supplier<Outcome>> step) {
         if (cancelled) {
             throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, "The upload was cancelled, so nothing was shared.");
         }
         undo = step.get();
+        zone = Optional.of(hash);
     }
 
     /** May be called at any time, and again. */

@@ -1,13 +1,17 @@
 package org.nonos.mesh.gateway.zone.owner;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.message.Fields;
@@ -35,7 +39,7 @@ import org.nonos.mesh.zone.ZoneLink;
 /** The mirrors that have invited this node, and the order in which an owner asks mirrors. */
 public final class TicketTable {
 
-    /** @param quota what the mirror said when the ticket was added, if it answered */
+    /** @param quota what the mirror said when it last answered; 0 once it has revoked the ticket */
     public record HeldTicket(Ticket ticket, Optional<ZoneReply.Quota> quota) {}
 
     private static final RowFormat<HeldTicket> FORMAT = new RowFormat<>(
@@ -48,9 +52,13 @@ public final class TicketTable {
                     Fields.readList(in, 1, () -> new ZoneReply.Quota(in.u63(), in.u63())).stream()
                             .findFirst()));
 
+    private static final long REFRESH_MILLIS = 10 * Intervals.SECOND;
+    private static final long REFRESH_TIMEOUT_MILLIS = 2 * Intervals.SECOND;
+
     private final ZoneContext context;
     private final ZoneNetwork network;
     private final RowTable<HeldTicket> table;
+    private final AtomicLong refreshAtMillis = new AtomicLong(Long.MIN_VALUE);
     private final DirectTable direct;
 
     public TicketTable(ZoneContext context, ZoneNetwork network, RowTable.Source tables) {
@@ -95,12 +103,7 @@ public final class TicketTable {
                     ZoneFailure.Reason.CONFLICT,
                     "This node uses " + HeadSettings.MAX_MIRRORS + " mirrors; drop one with mesh mirror forget.");
         }
-        Optional<ZoneReply> reply = ticket.contact().map(this::join).orElse(true)
-                ? network.ask(
-                        new Destination.Mirror(ticket.mirror()),
-                        Isolation.of("ticket", key),
-                        new ZoneRequest.CheckTicket(ticket.secret()))
-                : Optional.empty();
+        Optional<ZoneReply> reply = ticket.contact().map(this::join).orElse(true) ? check(ticket) : Optional.empty();
         if (reply.equals(Optional.of(ZoneReply.Refusal.NO_CONSENT))) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_TICKET,
@@ -159,7 +162,7 @@ public final class TicketTable {
                 .filter(it -> it.realmTag() == NodeFacts.tagOf(context.realm()));
     }
 
-    public void remove(NodeId mirror) {
+    public synchronized void remove(NodeId mirror) {
         if (!isInvitedBy(mirror)) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.NOT_FOUND,
@@ -167,6 +170,34 @@ public final class TicketTable {
         }
         direct.forget(mirror);
         table.remove(mirror.key());
+    }
+
+    /** Asks the mirrors for their quotas unless it has just done so, and waits briefly for them. */
+    public List<HeldTicket> refreshed() {
+        long now = context.steadyMillis();
+        List<HeldTicket> asked =
+                refreshAtMillis.getAndUpdate(due -> due <= now ? now + REFRESH_MILLIS : due) <= now ? all() : List.of();
+        Mailbox<HeldTicket> ended = context.executor().newMailbox();
+        asked.forEach(held -> context.executor().execute(() -> {
+            check(held.ticket()).ifPresent(reply -> update(held.ticket(), reply));
+            ended.put(held);
+        }));
+        asked.forEach(_ -> ended.take(now + REFRESH_TIMEOUT_MILLIS - context.steadyMillis()));
+        return all();
+    }
+
+    private Optional<ZoneReply> check(Ticket ticket) {
+        return network.ask(
+                new Destination.Mirror(ticket.mirror()),
+                Isolation.of("ticket", ticket.mirror().key()),
+                new ZoneRequest.CheckTicket(ticket.secret()));
+    }
+
+    private synchronized void update(Ticket ticket, ZoneReply reply) {
+        if ((reply == ZoneReply.Refusal.NO_CONSENT ? new ZoneReply.Quota(0, 0) : reply) instanceof ZoneReply.Quota quota
+                && Arrays.equals(secretFor(ticket.mirror()), ticket.secret())) {
+            table.put(ticket.mirror().key(), new HeldTicket(ticket, Optional.of(quota)));
+        }
     }
 
     public List<HeldTicket> all() {

@@ -64,7 +64,7 @@ public final class ZoneOwner {
     }
 
     public Bytes32 share(ShareRequest request, FileSource files) throws IOException {
-        return share(request, "", files, ShareAttempt.plain());
+        return share(request, "", files, new ShareAttempt());
     }
 
     /** @param title what the owner's list calls the files; if it is empty, their first names */
@@ -92,7 +92,7 @@ public final class ZoneOwner {
                         "This update would remove all or nearly all of the zone, at its followers too, so nothing was shared."
                                 + " Check the source, such as whether its disk is mounted; mesh share --force shares it anyway.");
             }
-            attempt.commit(() -> {
+            attempt.commit(zone, () -> {
                 // A visit may have learnt of another version while the files were written.
                 heads.requireWritable(zone, attempt.overwrites());
                 Earlier earlier = new Earlier(
@@ -171,7 +171,7 @@ public final class ZoneOwner {
             store.history().drop(zone, version);
             store.remember(owned.name(), earlier.source());
             store.annotate(zone, _ -> earlier.notes());
-            return earlier.version().isEmpty() || (owned.isWaiting() && !upkeep.isDelivered(zone))
+            return earlier.version().isEmpty() || (owned.isWaiting() && !upkeep.mayBeDelivered(zone))
                     ? ShareAttempt.Outcome.CANCELLED
                     : ShareAttempt.Outcome.REVERTED;
         });
@@ -201,7 +201,7 @@ public final class ZoneOwner {
                     sink -> reader.walk(
                             "",
                             entry -> sink.add(entry, reader.attributes(entry), reader.read(entry, 0, entry.bytes()))),
-                    new ShareAttempt(Optional.empty(), overwrite));
+                    new ShareAttempt().overwriting(overwrite));
         } catch (IOException e) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,

@@ -102,6 +102,11 @@ public final class ZoneRecovery {
             requireQuorum(found.orElseThrow(), owned.head());
             heads.requireWritable(zone, true);
             WrittenVersion version = fetched(owned.written(), owned.head(), owned.address(), found.get());
+            if (owned.isOvertaken()) {
+                // The folder at the remembered place is as old as the backup.
+                ZoneSource source = store.sourceOf(owned.name());
+                store.remember(owned.name(), new ZoneSource(List.of(), source.excludes(), source.noTimes()));
+            }
             store.history().add(store.update(zone, it -> it.adopting(version)));
         });
     }

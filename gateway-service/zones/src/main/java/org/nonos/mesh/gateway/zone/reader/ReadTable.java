@@ -13,9 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.remote.ChunkFetcher;
+import org.nonos.mesh.gateway.zone.remote.Destination;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.ReadAhead;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
@@ -28,6 +32,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneException;
+import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
 import org.nonos.mesh.zone.ZoneReader;
 
@@ -132,6 +137,26 @@ public final class ReadTable {
                 .map(mirror -> Isolation.of(DirectLookup.ROLE, id.hash()).directTo(Set.of(mirror)))
                 .orElseGet(() -> Isolation.of(ZoneResolver.ROLE, id.hash()));
         return new ChunkFetcher(context, network, isolation, id, zone.holders());
+    }
+
+    /**
+     * Waits at the best mirror, or else at a directory, over circuits even if the files are read directly. Returns whether that node has a
+     * newer version; empty if it does not wait.
+     */
+    public Optional<Boolean> awaitNews(Read read) {
+        ZoneHead head = read.zone().head();
+        return Stream.concat(
+                        read.zone().holders().stream().filter(Destination.Mirror.class::isInstance),
+                        network.ring().directories(head.zone()).stream().map(Destination.Directory::new))
+                .findFirst()
+                .flatMap(node -> network.ask(
+                        node,
+                        Isolation.of(
+                                read.zone().direct().isPresent() ? DirectLookup.ROLE : ZoneResolver.ROLE,
+                                head.zone().hash()),
+                        new ZoneRequest.AwaitHead(head.zone(), head.version())))
+                .filter(reply -> reply instanceof ZoneReply.Done || reply == ZoneReply.Refusal.OUTDATED)
+                .map(ZoneReply.Done.class::isInstance);
     }
 
     public Read require(String id) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.remote.MirrorClient;
+import org.springframework.util.FileSystemUtils;
 
 class RepairTest extends WithMesh {
     private String link;
@@ -101,5 +102,15 @@ class RepairTest extends WithMesh {
         assertThat(holders()).hasSize(6);
         mesh.advance(Intervals.DAY);
         assertThat(holders()).hasSize(5);
+    }
+
+    @Test
+    void aMirrorThatHasLostItsDiskIsFilledAgain() throws IOException {
+        open.subList(5, 8).forEach(it -> it.online = false);
+        FileSystemUtils.deleteRecursively(open.getFirst().folder());
+        open.getFirst().restart();
+        mesh.advance(Intervals.DAY);
+        mesh.advance(72 * Intervals.HOUR);
+        assertThat(holders()).containsExactly(0, 1, 2, 3, 4);
     }
 }

@@ -40,6 +40,9 @@ public final class VirtualMesh {
 
     final Function<VirtualNode, ZoneStorage> storage;
 
+    /** Whether requests to a node's own address pass the codecs, which verify signatures and so take most of the time. */
+    public boolean encodes = true;
+
     private volatile Map<Integer, ZoneRing> rings = Map.of();
 
     public VirtualMesh(Path folder, long seed) {
@@ -68,6 +71,13 @@ public final class VirtualMesh {
         return node;
     }
 
+    /** A reader that is on no ring. */
+    public VirtualNode visitor() {
+        VirtualNode node = new VirtualNode(this, new IdentityKey(new byte[IdentityKey.SEED_BYTES]), LIMITS);
+        node.restart();
+        return node;
+    }
+
     List<VirtualNode> addOpenMirrors(int count, long quotaBytes) {
         return Stream.generate(() -> add(new ZoneLimits(quotaBytes, 4_096, 32, 64, true)))
                 .limit(count)
@@ -85,7 +95,7 @@ public final class VirtualMesh {
     }
 
     /** A node stays listed for a day after it was last online, as its record does. */
-    void discover() {
+    public void discover() {
         nodes.values().stream().filter(it -> it.online).forEach(it -> it.lastSeenMillis = nowMillis());
         rings = nodes.values().stream()
                 .filter(it -> nowMillis() - it.lastSeenMillis <= Intervals.DAY)

@@ -77,6 +77,9 @@ record VirtualNetwork(VirtualMesh mesh, VirtualNode from) implements ZoneNetwork
         }
         ScriptedPipe pipe = new ScriptedPipe(List.of(RequestCodec.encode(request)), () -> {});
         try {
+            if (!mesh.encodes && !(destination instanceof Destination.Owner)) {
+                return Optional.of(to.roles.responder().answer(request));
+            }
             (destination instanceof Destination.Owner it ? to.services.get(it.service()) : to.roles.server())
                     .serve(pipe);
         } catch (VirtualNode.Killed e) {

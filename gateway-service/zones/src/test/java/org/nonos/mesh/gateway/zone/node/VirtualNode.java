@@ -53,7 +53,7 @@ public final class VirtualNode implements HiddenServices {
     private static final Set<String> WRITES = Set.of("put", "remove", "append", "commit", "retain", "close");
 
     /** The end of a process: nothing that it does afterwards reaches the disk. */
-    static final class Killed extends RuntimeException {
+    public static final class Killed extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
@@ -65,13 +65,13 @@ public final class VirtualNode implements HiddenServices {
     public NodeRoles roles;
     ZoneContext context;
     public ZoneStorage storage;
-    volatile boolean online;
-    volatile int partition;
+    public volatile boolean online;
+    public volatile int partition;
     volatile UnaryOperator<ZoneReply> tamper = UnaryOperator.identity();
 
     long lastSeenMillis;
-    long clockAheadMillis;
-    int writesUntilKilled;
+    public long clockAheadMillis;
+    public int writesUntilKilled;
 
     private final VirtualMesh mesh;
     private final IdentityKey key;
@@ -89,7 +89,7 @@ public final class VirtualNode implements HiddenServices {
     }
 
     /** With nothing but what is on its disk. */
-    void restart() {
+    public void restart() {
         online = true;
         writesUntilKilled = Integer.MAX_VALUE;
         services.clear();
@@ -119,7 +119,7 @@ public final class VirtualNode implements HiddenServices {
         return online && other.online && partition == other.partition && clockAheadMillis == other.clockAheadMillis;
     }
 
-    void rotate(RootKey root, String name, ZoneRecovery.Choice choice) {
+    public void rotate(RootKey root, String name, ZoneRecovery.Choice choice) {
         roles.owner().recovery().rotate(root, name, choice);
     }
 
@@ -152,7 +152,7 @@ public final class VirtualNode implements HiddenServices {
                 }));
     }
 
-    Path folder() {
+    public Path folder() {
         return mesh.folder.orElseThrow().resolve(id.shortName());
     }
 
@@ -164,7 +164,7 @@ public final class VirtualNode implements HiddenServices {
         return events.getOrDefault(event, 0L);
     }
 
-    Grant invite(VirtualNode friend, long quotaBytes) {
+    public Grant invite(VirtualNode friend, long quotaBytes) {
         Ticket ticket = roles.mirror().grants().invite(quotaBytes, "");
         friend.roles.useMirror(ticket);
         return roles.mirror().grants().ofTicket(ticket.secret()).orElseThrow();
@@ -204,7 +204,7 @@ public final class VirtualNode implements HiddenServices {
         }
     }
 
-    void setLabel(String zone, String label, String target) {
+    public void setLabel(String zone, String label, String target) {
         roles.owner()
                 .setLabel(
                         roles.owner().target(Optional.of(roles.ownName(zone))),
@@ -212,11 +212,11 @@ public final class VirtualNode implements HiddenServices {
                         Optional.of(roles.typed().target(target)));
     }
 
-    OwnedZone owned(String target) {
+    public OwnedZone owned(String target) {
         return roles.typed().requireOwned(target);
     }
 
-    ZoneStatus status(String target) {
+    public ZoneStatus status(String target) {
         return roles.ownerUpkeep().statuses().of(owned(target).hash());
     }
 
@@ -227,7 +227,7 @@ public final class VirtualNode implements HiddenServices {
                 .isPresent();
     }
 
-    ReadTable.Read open(String target) {
+    public ReadTable.Read open(String target) {
         ZoneLink link = roles.resolver().linkOf(target);
         return roles.reads().open(roles.lookup().find(link, false, choice), link.path(), false);
     }

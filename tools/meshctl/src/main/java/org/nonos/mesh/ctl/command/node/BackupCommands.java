@@ -51,6 +51,10 @@ public final class BackupCommands {
             Backup.restore(file, data, bar);
             bar.clear();
             System.out.println("restored into " + data + "; start it only where the original runs no more");
+            if (Files.isDirectory(data.resolve("gateway/zone-keys/tickets"))) {
+                System.out.println(
+                        "mesh zone recover -o DIR gets back what you have shared under a name since this backup");
+            }
             return ExitCode.OK;
         }
     }

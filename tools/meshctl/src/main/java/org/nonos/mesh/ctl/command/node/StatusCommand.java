@@ -1,12 +1,18 @@
 package org.nonos.mesh.ctl.command.node;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.nonos.mesh.admin.node.FindingJson;
 import org.nonos.mesh.admin.node.LayerJson;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.node.StatusJson;
+import org.nonos.mesh.admin.zone.JobApi;
+import org.nonos.mesh.admin.zone.JobJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.JobText;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Table;
 import picocli.CommandLine.Command;
@@ -26,7 +32,19 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return node.ask(NodeApi.status(), StatusCommand::print);
+        return node.ask(NodeApi.status(), answer -> {
+            print(answer);
+            JobText.print(jobs(node), System.out);
+        });
+    }
+
+    /** None for the read-only token, a stopped node or an older one. */
+    static List<JobJson> jobs(NodeOptions node) {
+        try (NodeClient client = node.connect()) {
+            return client.list(JobApi.list()).toList();
+        } catch (CtlFailure e) {
+            return List.of();
+        }
     }
 
     private static void print(StatusJson answer) {

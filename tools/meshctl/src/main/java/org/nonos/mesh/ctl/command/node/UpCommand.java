@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.network.JoinOutcome;
+import org.nonos.mesh.ctl.job.JobSupervisor;
 import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeMemory;
@@ -89,6 +91,8 @@ public final class UpCommand implements Callable<Integer> {
         }));
         if (process.awaitReady(120_000)) {
             FolderSettings.remember(data, arguments());
+            Optional.ofNullable(System.getenv("SOVEREIGN_MESH_LAUNCHER"))
+                    .ifPresent(launcher -> JobSupervisor.start(data, launcher));
             greet();
         }
         int status = process.waitFor();

@@ -2,12 +2,29 @@ package org.nonos.mesh.ctl.command.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.nonos.mesh.admin.zone.JobApi;
+import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.autostart.Autostart;
 import org.nonos.mesh.ctl.autostart.Launch;
 import org.nonos.mesh.ctl.autostart.UserService;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.job.JobFolder;
+import org.nonos.mesh.ctl.job.JobReport;
+import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.ctl.view.JobText;
+import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The node as a background service of this user. */
 @Command(
@@ -45,6 +62,67 @@ public final class UserServiceCommand {
             description = "Shows the service; status 0 if its node is ready, 66 if there is none, else 69.")
     int status() throws IOException, InterruptedException {
         return autostart().status();
+    }
+
+    @Command(
+            name = "jobs",
+            mixinStandardHelpOptions = true,
+            description = "Lists the watches and follows that run or are kept.")
+    void jobs(@Mixin NodeOptions node) throws IOException {
+        JobFolder folder = new JobFolder(node.data);
+        Map<String, JobJson> all = new TreeMap<>();
+        for (String id : folder.ids()) {
+            all.put(
+                    id,
+                    folder.read(id)
+                            .map(it -> folder.status(it, "It does not run; mesh service install starts it."))
+                            .orElse(new JobJson(
+                                    id,
+                                    "-",
+                                    "-",
+                                    true,
+                                    "",
+                                    0,
+                                    "Its file is damaged; give its command with --keep again.")));
+        }
+        StatusCommand.jobs(node).forEach(it -> all.put(it.jobId(), it));
+        node.show(
+                System.out,
+                JsonMapper.shared().<JsonNode>valueToTree(Map.of("items", all.values())),
+                () -> JobText.print(List.copyOf(all.values()), System.out));
+        if (all.isEmpty()) {
+            System.err.println("there are none; give --keep to mesh share --watch or mesh follow");
+        }
+    }
+
+    @Command(
+            name = "forget",
+            mixinStandardHelpOptions = true,
+            description = "Ends a kept watch or follow; its link and its files stay.")
+    void forget(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "JOB", description = "its id, the watched zone's name, or the followed folder")
+                    String typed)
+            throws IOException {
+        JobFolder folder = new JobFolder(node.data);
+        List<String> spellings = List.of(
+                TypedText.word(typed).toLowerCase(Locale.ROOT),
+                Path.of(typed).toAbsolutePath().normalize().toString());
+        List<String> found = folder.ids().stream()
+                .filter(id -> spellings.contains(id)
+                        || folder.read(id)
+                                .filter(it -> spellings.contains(it.subject()))
+                                .isPresent())
+                .toList();
+        if (found.size() != 1) {
+            throw new CtlFailure(
+                    ExitCode.NOT_FOUND,
+                    (found.isEmpty() ? "no such job is kept" : "that names two jobs")
+                            + "; mesh service jobs lists their ids");
+        }
+        folder.remove(found.getFirst());
+        JobReport.send(node.own(), JobApi.remove(found.getFirst()));
+        System.out.println("forgotten; it stops within seconds");
     }
 
     private static Autostart autostart() {

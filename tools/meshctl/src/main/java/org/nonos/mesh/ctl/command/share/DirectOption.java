@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.command.share;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -13,4 +14,9 @@ final class DirectOption {
                     "skip the relays: faster and still encrypted, but the mirror sees your node and IP address (default: see mesh mirror direct)")
     @Nullable
     Boolean chosen;
+
+    /** The same choice for another command line. */
+    List<String> arguments() {
+        return chosen == null ? List.of() : List.of(chosen ? "--direct" : "--no-direct");
+    }
 }

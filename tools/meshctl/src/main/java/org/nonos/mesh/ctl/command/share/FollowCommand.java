@@ -2,11 +2,13 @@ package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
@@ -20,6 +22,8 @@ import org.nonos.mesh.ctl.get.FollowOutcome;
 import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
+import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.view.ChangeText;
@@ -66,8 +70,13 @@ public final class FollowCommand implements Callable<Integer> {
             names = "--every",
             paramLabel = "DURATION",
             converter = TypedDuration.class,
-            description = "the mean time between lookups (default: 15m)")
-    Duration every = Duration.ofMinutes(15);
+            description =
+                    "only look the zone up, with this mean interval (default: a mirror tells of each version at once)")
+    @Nullable
+    Duration every;
+
+    @Mixin
+    KeepOption job = new KeepOption();
 
     private boolean reported;
 
@@ -77,6 +86,64 @@ public final class FollowCommand implements Callable<Integer> {
         if (target.capsuleId().isPresent()) {
             throw new CtlFailure(ExitCode.USAGE, "a capsule has no versions; read it with mesh get");
         }
+        job.check(node);
+        if (once || job.keep) {
+            follow(target, (folder, session) -> update(folder, session, target));
+            if (job.keep) {
+                job.save(node, !node.own().isStopped(), asJob(target));
+            }
+            return ExitCode.OK;
+        }
+        try (JobReport report = job.report(node, asJob(target))) {
+            try {
+                follow(target, (folder, session) -> repeat(folder, session, target, report));
+            } catch (CtlFailure e) {
+                report.failed(String.valueOf(e.getMessage()));
+                throw e;
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private Job asJob(ReadTarget target) {
+        String folder = output.toAbsolutePath().normalize().toString();
+        List<String> arguments = new ArrayList<>(List.of("follow", "-", "--output=" + folder));
+        arguments.addAll(direct.arguments());
+        if (every != null) {
+            arguments.add("--every=" + every.toSeconds() + "s");
+        }
+        if (consent.isGiven()) {
+            arguments.add("--dial");
+        }
+        return new Job("follow", folder, arguments, target.text());
+    }
+
+    private void repeat(FollowedFolder folder, ReadSession session, ReadTarget target, JobReport report)
+            throws IOException, InterruptedException {
+        FollowPause pause = new FollowPause(every);
+        while (true) {
+            Optional<ReadJson> read = Optional.empty();
+            try {
+                read = Optional.of(update(folder, session, target));
+                if (read.get().confirmed()) {
+                    report.succeeded(String.valueOf(read.get().version()));
+                } else {
+                    report.failed("No node that has the zone can be reached, so there may be a newer version.");
+                }
+            } catch (CtlFailure e) {
+                handle(e);
+                report.failed(String.valueOf(e.getMessage()));
+            }
+            pause.await(session, read);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Rounds {
+        void run(FollowedFolder folder, ReadSession session) throws IOException, InterruptedException;
+    }
+
+    private void follow(ReadTarget target, Rounds rounds) throws InterruptedException {
         try (FollowedFolder folder = new FollowedFolder(
                         output,
                         InstantSource.system(),
@@ -86,18 +153,12 @@ public final class FollowCommand implements Callable<Integer> {
             session.chooseDirect(direct.chosen);
             folder.recover();
             session.preferOwnNode();
-            while (true) {
-                try {
-                    update(folder, session, target);
-                } catch (CtlFailure e) {
-                    handle(e);
-                }
-                if (once) {
-                    return ExitCode.OK;
-                }
-                // A fixed rhythm would let a directory recognise this reader.
-                Thread.sleep(every.toMillis() / 2 + new SecureRandom().nextLong(every.toMillis()));
-            }
+            rounds.run(folder, session);
+        } catch (CtlFailure e) {
+            throw NodeRefusal.hasCode(e, RefusalCode.LINK_WITHDRAWN)
+                    ? new CtlFailure(
+                            e.exitCode(), e.getMessage() + " Following has ended; " + output + " is left as it is.")
+                    : e;
         } catch (IOException e) {
             throw new CtlFailure(
                     ExitCode.FAILED,
@@ -105,7 +166,7 @@ public final class FollowCommand implements Callable<Integer> {
         }
     }
 
-    private void update(FollowedFolder folder, ReadSession session, ReadTarget target)
+    private ReadJson update(FollowedFolder folder, ReadSession session, ReadTarget target)
             throws IOException, InterruptedException {
         Answer<ReadJson> answer = session.open();
         ReadJson read = answer.value();
@@ -121,6 +182,7 @@ public final class FollowCommand implements Callable<Integer> {
                 .ifPresent(path -> System.err.println("what was replaced or removed stays for up to "
                         + FollowedFolder.RETENTION.toDays() + " days in " + path));
         reported = true;
+        return read;
     }
 
     private String toJson(ObjectNode read, FollowOutcome outcome) {
@@ -144,16 +206,12 @@ public final class FollowCommand implements Callable<Integer> {
 
     /** Returns if a later round may succeed. After one success, that includes faults that the owner's next version can fix. */
     private void handle(CtlFailure failure) {
-        if (NodeRefusal.hasCode(failure, RefusalCode.LINK_WITHDRAWN)) {
-            throw new CtlFailure(
-                    failure.exitCode(),
-                    failure.getMessage() + " Following has ended; " + output + " is left as it is.");
-        }
+
         boolean temporary = ReadSession.mayPass(failure)
                 || failure.exitCode() == ExitCode.UNREACHABLE
                 || NodeRefusal.hasCode(failure, RefusalCode.LINK_EXPIRED);
         boolean refused = failure.exitCode() == ExitCode.DENIED || NodeRefusal.hasCode(failure, RefusalCode.DENIED);
-        if (once || refused || !(temporary || reported)) {
+        if (NodeRefusal.hasCode(failure, RefusalCode.LINK_WITHDRAWN) || refused || !(temporary || reported)) {
             throw failure;
         }
         System.err.println("warning: not updated, trying again later: " + failure.getMessage());

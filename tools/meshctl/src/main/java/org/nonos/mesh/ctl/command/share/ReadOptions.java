@@ -5,12 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.publish.ReadPolicy;
+import org.nonos.mesh.ctl.publish.ShareSource;
 import picocli.CommandLine.Option;
 
 /** The options of {@code share} that say what is read of the files. */
 final class ReadOptions {
 
-    @Option(names = "--no-times", description = "leave out when the files were modified")
+    @Option(names = "--no-times", description = "leave out when the files were modified; remembered with --as")
     boolean noTimes;
 
     @Option(
@@ -19,11 +20,11 @@ final class ReadOptions {
     boolean rescan;
 
     /** @param everything as for {@code --fresh} and {@code --dry-run} */
-    ReadPolicy policy(Path dataFolder, @Nullable String name, boolean everything) {
+    ReadPolicy policy(Path dataFolder, @Nullable String name, boolean everything, ShareSource source) {
         return new ReadPolicy(
                 Optional.ofNullable(name).map(it -> ReadPolicy.cacheOf(dataFolder, NameCommand.name(it))),
                 rescan || everything,
-                !noTimes,
+                !source.noTimes(),
                 Set.of());
     }
 }

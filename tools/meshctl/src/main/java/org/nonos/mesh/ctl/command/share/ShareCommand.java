@@ -1,32 +1,36 @@
 package org.nonos.mesh.ctl.command.share;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.zone.ShareOptions;
-import org.nonos.mesh.admin.zone.ZoneApi;
+import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
-import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.file.FileTrouble;
-import org.nonos.mesh.ctl.get.SlowNotice;
+import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.publish.FileChanged;
 import org.nonos.mesh.ctl.publish.Preview;
 import org.nonos.mesh.ctl.publish.ReadPolicy;
+import org.nonos.mesh.ctl.publish.ShareSource;
 import org.nonos.mesh.ctl.publish.SharedFiles;
 import org.nonos.mesh.ctl.publish.Source;
+import org.nonos.mesh.ctl.run.OnDemandNode;
 import org.nonos.mesh.ctl.run.OwnNode;
-import org.nonos.mesh.ctl.view.ChangeText;
+import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
@@ -50,7 +54,10 @@ public final class ShareCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "PATH", description = "files and folders; - alone reads standard input")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "PATH",
+            description = "files and folders; - alone reads standard input (default with --as: as before)")
     List<Path> paths = List.of();
 
     @Option(
@@ -84,6 +91,24 @@ public final class ShareCommand implements Callable<Integer> {
     @Option(names = "--force", description = "update the zone even if that removes all or nearly all of it")
     boolean force;
 
+    @Option(names = "--overwrite", description = "update the zone even if its newest version was written elsewhere")
+    boolean overwrite;
+
+    @Option(
+            names = "--watch",
+            description = "with --as: share again whenever the files have changed and settled, until Ctrl-C")
+    boolean watch;
+
+    @Mixin
+    KeepOption job = new KeepOption();
+
+    /** For a kept watch, which must not make a new link after a withdrawal. */
+    @Option(names = "--zone-id", hidden = true)
+    String zoneId = "";
+
+    @Option(names = "--reset-excludes", description = "forget the zone's remembered --exclude and --no-times")
+    boolean resetExcludes;
+
     @Option(names = "--qr", description = "also show the link as a QR code")
     boolean qr;
 
@@ -99,7 +124,7 @@ public final class ShareCommand implements Callable<Integer> {
     @Option(
             names = "--exclude",
             paramLabel = "PATTERN",
-            description = "leave out what matches, as .meshignore files do; repeatable")
+            description = "leave out what matches, as .meshignore files do; repeatable, and remembered with --as")
     List<String> excludes = new ArrayList<>();
 
     @Option(
@@ -107,43 +132,71 @@ public final class ShareCommand implements Callable<Integer> {
             description = "include well-known secret files, such as .env; never a node's secrets")
     boolean includeSecrets;
 
-    @Option(names = "--dry-run", description = "list what would be shared, and share nothing; needs no node")
+    @Option(names = "--dry-run", description = "list what would be shared, and share nothing")
     boolean dryRun;
 
     @Override
     public Integer call() throws IOException {
-        ShareOptions options = options();
+        check();
         try {
             if (dryRun) {
-                preview();
-                return ExitCode.OK;
+                return preview();
             }
-            return share(options);
+            return job.supervised ? watch(zoneId) : share();
         } catch (CtlFailure e) {
             throw SharedFiles.reworded(e);
         }
     }
 
     /** Checked here as well as by the node, since the files are read before it is asked. */
-    private ShareOptions options() {
-        boolean single = isSingleFile();
+    private void check() {
+        require(!paths.isEmpty() || name != null, "PATH is missing; name a file or folder");
         form.check();
+        job.check(node);
         require(!paths.contains(Path.of("")), "PATH is empty; name a file or folder, or . for this folder");
-        require(excludes.isEmpty() || !single, "--exclude applies to a folder, and " + paths.getFirst() + " is none");
+        require(
+                excludes.isEmpty() || !typed().isSingleFile(),
+                "--exclude applies to a folder, and "
+                        + paths.stream().findFirst().orElse(Path.of("")) + " is none");
+        require(!job.keep || watch, "--keep needs --watch");
+        require(!watch || (name != null && !dryRun), "--watch needs --as NAME, and does not go with --dry-run");
+        require(
+                !watch || typed().toJson().paths().size() == paths.size(),
+                "--watch needs files or folders, not standard input");
         require(copies == null || (copies >= 0 && copies <= MAX_COPIES), "--copies takes 0 to " + MAX_COPIES);
+        options(typed(), true);
+    }
+
+    /** @param first the options that switch a guard off do not apply to the later rounds of a watch */
+    private ShareOptions options(ShareSource source, boolean first) {
         return new ShareOptions(
                 name == null ? null : NameCommand.name(name),
-                seconds(lifetime),
-                copies,
-                single,
-                fresh,
+                first ? seconds(lifetime) : null,
+                first ? copies : null,
+                source.isSingleFile(),
+                first && fresh,
                 true,
-                force,
+                first && force,
                 direct.chosen);
     }
 
-    private boolean isSingleFile() {
-        return paths.size() == 1 && !Files.isDirectory(paths.getFirst());
+    private ShareSource typed() {
+        return new ShareSource(paths, excludes, reading.noTimes);
+    }
+
+    private ShareSource source(NodeClient client) {
+        if (name == null) {
+            return typed();
+        }
+        SourceJson remembered = new ShareUpload(node, client).remembered(NameCommand.name(name));
+        ShareSource source = typed().after(remembered, resetExcludes);
+        if (!remembered.paths().isEmpty()
+                && !remembered.paths().equals(source.toJson().paths())) {
+            System.err.println("note: " + name + " was last shared from "
+                    + PeerText.plain(remembered.paths().getFirst())
+                    + (remembered.paths().size() > 1 ? " and others" : ""));
+        }
+        return source;
     }
 
     static @Nullable Long seconds(@Nullable Duration lifetime) {
@@ -159,8 +212,19 @@ public final class ShareCommand implements Callable<Integer> {
         }
     }
 
-    private void preview() throws IOException {
-        try (SharedFiles files = scan()) {
+    private int preview() throws IOException {
+        if (name == null || !(node.own().exists() || node.own().remote())) {
+            return preview(typed().after(SourceJson.NONE, false));
+        }
+        return node.withNode(_ -> {
+            try (NodeClient client = node.connect()) {
+                return preview(source(client));
+            }
+        });
+    }
+
+    private int preview(ShareSource source) throws IOException {
+        try (SharedFiles files = scan(source, policy(source))) {
             Preview preview = files.preview(Objects.requireNonNullElse(name, ""));
             node.show(System.out, preview.toJson(), () -> {
                 preview.printFiles(System.out);
@@ -168,69 +232,78 @@ public final class ShareCommand implements Callable<Integer> {
             });
             files.warnOfOutsideResources(System.err);
         }
+        return ExitCode.OK;
     }
 
-    private int share(ShareOptions options) throws IOException {
+    private int share() {
         OwnNode own = node.own();
-        if (!Terminal.isInteractive() && !own.exists() && own.isStopped()) {
+        if (!Terminal.isInteractive() && !watch && !own.exists() && own.isStopped()) {
             throw ShareOutcome.nobodyServes("nothing was shared");
         }
-        try (SharedFiles files = scan()) {
-            return node.withNode(running -> {
-                running.awaitPeers();
-                try (NodeClient client = node.connect()) {
-                    ShareOutcome outcome = new ShareOutcome(node, client, running.isOnDemand());
-                    outcome.requireMirrorOrTerminal(options);
-                    form.requireWebMirror(client, options);
-                    Answer<ZoneJson> stored = upload(client, files, options);
-                    ChangeText.print(stored.value(), System.err);
-                    return outcome.report(awaitPlacement(client, stored), form, qr);
+        return node.withNode(running -> {
+            try (NodeClient client = node.connect()) {
+                ShareOutcome outcome = new ShareOutcome(node, client, running.isOnDemand() && (!watch || job.keep));
+                Answer<ZoneJson> placed = shareFirst(client, running, outcome);
+                int status = outcome.report(placed, form, qr);
+                if (job.keep) {
+                    job.save(
+                            node, !running.isOnDemand(), watchJob(placed.value().zoneId()));
                 }
-            });
+                return watch && !job.keep ? watch(placed.value().zoneId()) : status;
+            }
+        });
+    }
+
+    private Answer<ZoneJson> shareFirst(NodeClient client, OnDemandNode running, ShareOutcome outcome)
+            throws IOException {
+        ShareSource source = source(client);
+        ShareOptions options = options(source, true);
+        Set<Path> busy = new HashSet<>();
+        while (true) {
+            try (SharedFiles files = scan(source, policy(source).withBusy(busy))) {
+                Preview.printOmitted(files.preview("").omitted(), System.err);
+                files.warnOfOutsideResources(System.err);
+                running.awaitPeers();
+                outcome.requireMirrorOrTerminal(options); form.requireWebMirror(client, options);
+                return new ShareUpload(node, client).run(files, source, options, overwrite, outcome::stored);
+            } catch (FileChanged e) {
+                if (!watch || fresh || source.isSingleFile() || !busy.add(e.path())) {
+                    throw e;
+                }
+            }
         }
     }
 
-    private SharedFiles scan() {
+    private ReadPolicy policy(ShareSource source) {
+        return reading.policy(node.data, name, fresh || dryRun, source);
+    }
+
+    private SharedFiles scan(ShareSource source, ReadPolicy policy) {
         try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "checking")) {
             Source.Checks checks = new Source.Checks(node.secrets(), bar::expect, bar);
-            ReadPolicy policy = reading.policy(node.own().data(), name, fresh || dryRun);
-            return isSingleFile()
-                    ? SharedFiles.ofFile(paths.getFirst(), checks, policy)
-                    : SharedFiles.ofFolder(paths, excludes, includeSecrets, checks, policy);
+            return source.isSingleFile()
+                    ? SharedFiles.ofFile(source.paths().getFirst(), checks, policy)
+                    : SharedFiles.ofFolder(source.paths(), source.excludes(), includeSecrets, checks, policy);
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.NOT_FOUND, "cannot read " + FileTrouble.sentence(e));
         }
     }
 
-    private Answer<ZoneJson> upload(NodeClient client, SharedFiles files, ShareOptions options) throws IOException {
-        try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "encrypting")) {
-            Preview preview = files.preview("");
-            Preview.printOmitted(preview.omitted(), System.err);
-            files.warnOfOutsideResources(System.err);
-            bar.expect(preview.length());
-            return files.share(client, options, bar);
+    private Job watchJob(String id) {
+        String zone = NameCommand.name(Objects.requireNonNull(name));
+        List<String> arguments = new ArrayList<>(List.of("share", "--watch", "--as=" + zone, "--zone-id=" + id));
+        arguments.addAll(direct.arguments());
+        if (includeSecrets) {
+            arguments.add("--include-secrets");
         }
+        return new Job("watch", zone, arguments, "");
     }
 
-    private Answer<ZoneJson> awaitPlacement(NodeClient client, Answer<ZoneJson> stored) {
-        Answer<ZoneJson> zone = stored;
-        Polling polling = new Polling();
-        try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "mirroring")) {
-            new SlowNotice()
-                    .watch(bar, () -> client.send(ZoneApi.route(stored.value().zoneId())));
-            while (zone.value().knownState() == ZoneJson.State.PLACING) {
-                if (zone.value().totalBytes() > 0) {
-                    bar.expect(zone.value().totalBytes());
-                    bar.accept(zone.value().sentBytes());
-                }
-                polling.pause();
-                zone = client.exchange(ZoneApi.show(stored.value().zoneId()));
-            }
-        } catch (CtlFailure e) {
-            System.err.println("the node has stored the files; mesh zone show "
-                    + stored.value().zoneId() + " prints their link and state");
-            throw e;
+    private int watch(String id) throws IOException {
+        Job watched = watchJob(id);
+        try (JobReport report = job.report(node, watched)) {
+            return new ShareWatch(node, watched.subject(), id, report, this::scan, source -> options(source, false))
+                    .run();
         }
-        return zone;
     }
 }

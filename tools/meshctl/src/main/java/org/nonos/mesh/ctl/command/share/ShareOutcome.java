@@ -13,6 +13,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.LinkText;
 import org.nonos.mesh.ctl.view.QrText;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -22,12 +23,27 @@ import org.nonos.mesh.zone.ZoneVersion;
 
 /**
  * Tells who can get a new link, and keeps it working where only this machine has the files.
- *
- * @param onDemand the node stops with this command
  */
-record ShareOutcome(NodeOptions node, NodeClient client, boolean onDemand) {
+final class ShareOutcome {
 
     private static final long WATCH_MILLIS = 2_000;
+
+    private final NodeOptions node;
+    private final NodeClient client;
+    private final boolean onDemand;
+    private boolean identical;
+
+    /** @param onDemand the node stops with this command */
+    ShareOutcome(NodeOptions node, NodeClient client, boolean onDemand) {
+        this.node = node;
+        this.client = client;
+        this.onDemand = onDemand;
+    }
+
+    void stored(ZoneJson zone) {
+        ChangeText.print(zone, System.err);
+        identical = zone.changes() != null && zone.changes().identical();
+    }
 
     static CtlFailure nobodyServes(String consequence) {
         return new CtlFailure(
@@ -60,6 +76,12 @@ record ShareOutcome(NodeOptions node, NodeClient client, boolean onDemand) {
             System.err.print(QrText.of(zone.link(), Terminal.isInteractive())
                     .orElse("warning: the link is too long for a QR code\n"));
         }
+        if (zone.knownState() == ZoneJson.State.WAITING) {
+            ZoneText.printWarnings(zone, System.err);
+            System.err.println("version " + zone.version() + " is stored here, but not shared yet"
+                    + (onDemand ? "; no node runs to try again, so repeat this command later" : ""));
+            return ExitCode.TRY_LATER;
+        }
         explain(zone, serves);
         if (serves) {
             serve(zone.zoneId());
@@ -77,10 +99,11 @@ record ShareOutcome(NodeOptions node, NodeClient client, boolean onDemand) {
     }
 
     private void explain(ZoneJson zone, boolean serves) {
-        boolean update = zone.name() != null && !zone.version().equals(ZoneVersion.FIRST.toString());
+        boolean update = identical || (zone.name() != null && !zone.version().equals(ZoneVersion.FIRST.toString()));
         System.err.println("shared " + ZoneText.size(zone.entries(), zone.bytes())
                 + (update
-                        ? " as version " + zone.version() + ", which added " + Sizes.bytes(zone.addedBytes())
+                        ? " as version " + zone.version()
+                                + (identical ? "" : ", which added " + Sizes.bytes(zone.addedBytes()))
                         : zone.name() != null ? " under a new link" : "")
                 + "; " + LinkText.readers(zone) + " can get it until " + ZoneText.time(zone.expiresAtMillis()));
         if (zone.retainedBytes() > 0) {

@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "zone",
         mixinStandardHelpOptions = true,
-        description = "Shows what this node has shared, and manages its labels and keys.")
+        description = "Shows what this node has shared, and manages its versions, labels and keys.",
+        subcommands = {HistoryCommands.History.class, HistoryCommands.Restore.class, RecoverCommand.class})
 public final class ZoneCommand {
 
     static final String ZONE = "the zone's name, link or id";
@@ -59,8 +60,8 @@ public final class ZoneCommand {
         return new String[] {
             Objects.requireNonNullElse(zone.name(), "-"),
             ZoneText.title(zone),
-            zone.version(),
-            zone.state(),
+            ZoneText.version(zone),
+            zone.state() + (zone.warnings().isEmpty() ? "" : " (see zone show)"),
             Sizes.bytes(zone.bytes()),
             zone.mirrors().size() + " of " + zone.wantedCopies(),
             ZoneText.checked(zone),
@@ -200,15 +201,27 @@ public final class ZoneCommand {
                     @Nullable
                     Path file,
             @Option(names = "--adopt", description = "keep the newest content in the mesh, which may be a thief's")
-                    boolean adopt) {
+                    boolean adopt,
+            @Option(names = "--overwrite", description = "replace the newest content by what this node wrote last")
+                    boolean overwrite) {
+        if (adopt && overwrite) {
+            throw new CtlFailure(ExitCode.USAGE, "choose either --adopt or --overwrite");
+        }
+        String key = file == null ? null : RootKeyFile.read(file);
         return change(
                 node,
-                () -> ZoneApi.rotate(nameOrId(node, zone), file == null ? null : RootKeyFile.read(file), adopt),
+                () -> overwrite
+                        ? ZoneApi.rotateAndOverwrite(nameOrId(node, zone), key)
+                        : ZoneApi.rotate(nameOrId(node, zone), key, adopt),
                 it -> "rotated to version " + it.version()
-                        + ". Pass on this link, with which new readers refuse the old key:\n" + withMinimum(it));
+                        + ". Make a new backup. Pass on this link, with which new readers refuse the old key:\n"
+                        + withMinimum(it));
     }
 
     private static String withMinimum(ZoneJson zone) {
+        if (zone.link().contains("?min=")) {
+            return zone.link();
+        }
         return NameCommand.valid(
                         ZoneLink.parse(zone.link() + (zone.link().contains("?") ? "&" : "?") + "min=" + zone.version()))
                 .secretText();
@@ -232,6 +245,11 @@ public final class ZoneCommand {
             throw new CtlFailure(
                     ExitCode.TRY_LATER,
                     "the change is stored here, but readers may not see it yet, and no node runs to try again; repeat this command later, or run mesh up");
+        }
+        if (zone.knownState() == ZoneJson.State.WAITING) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the change is stored here, and waits for a mirror; keep this node running and online");
         }
         if (zone.knownState() == ZoneJson.State.WITHDRAWN && !zone.warnings().isEmpty()) {
             throw new CtlFailure(

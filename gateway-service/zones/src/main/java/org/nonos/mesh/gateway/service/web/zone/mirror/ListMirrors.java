@@ -16,6 +16,6 @@ record ListMirrors(NodeRoles roles) {
     Mono<Page<MirrorJson>> listMirrors(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         return ZoneCalls.page(
-                () -> roles.tickets().all().stream().map(MirrorMapper::of), MirrorJson::node, limit, cursor);
+                () -> roles.tickets().refreshed().stream().map(MirrorMapper::of), MirrorJson::node, limit, cursor);
     }
 }

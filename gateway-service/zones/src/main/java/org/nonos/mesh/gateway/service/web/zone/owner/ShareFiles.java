@@ -8,9 +8,11 @@ import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
@@ -40,13 +42,15 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "shares a tar archive made by GNU `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything; base: the version that the archive keeps files of; direct: true uploads to invited mirrors without relays, so they see this node; false overrides what is remembered. The header Mesh-Title, form-encoded, names the files in this node's list")
-record ShareFiles(NodeRoles roles, SecretGuard secrets) {
+                "shares a tar archive made by GNU `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything; overwrite: even if the newest version was written elsewhere; base: the version that the archive keeps files of; direct: true uploads to invited mirrors without relays, so they see this node; false overrides what is remembered. The header Mesh-Title, form-encoded, names the files in this node's list")
+record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
 
     /** An update of a large zone holds about 40 MiB. */
     private static final Semaphore WRITERS = new Semaphore(2, true);
 
     private static final int MAX_WAITING = 64;
+    private static final Set<ZoneFailure.Reason> EARLY_REFUSALS =
+            Set.of(ZoneFailure.Reason.STALE_BASE, ZoneFailure.Reason.CONFLICT, ZoneFailure.Reason.WITHDRAWN);
 
     @PostMapping(path = "/zones", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     @ResponseStatus(HttpStatus.CREATED)
@@ -58,6 +62,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
             @RequestParam(defaultValue = "false") boolean fresh,
             @RequestParam(defaultValue = "false") boolean background,
             @RequestParam(defaultValue = "false") boolean force,
+            @RequestParam(defaultValue = "false") boolean overwrite,
             @RequestParam(required = false) @Nullable String base,
             @RequestParam(required = false) @Nullable Boolean direct,
             ServerHttpRequest request) {
@@ -65,6 +70,11 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
             throw CallFailure.busy(MAX_WAITING + " shares are waiting on this node; try again later.");
         }
         SlowUploads.allow(request);
+        ShareAttempt attempt = Optional.ofNullable(request.getHeaders().getFirst(ZoneApi.SHARE_HEADER))
+                .map(attempts::of)
+                .orElseGet(ShareAttempt::new)
+                .overwriting(overwrite);
+        AtomicBoolean answered = new AtomicBoolean();
         return ZoneCalls.call(() -> new ShareRequest(
                         Optional.ofNullable(name).map(roles::ownName),
                         Optional.ofNullable(seconds).map(TimeUnit.SECONDS::toMillis),
@@ -73,9 +83,15 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
                         fresh,
                         force,
                         DirectChoice.of(direct)))
-                .flatMap(options -> Mono.fromFuture(
-                        CompletableFuture.supplyAsync(() -> write(options, base, request), ZoneCalls.OWN_THREAD)))
-                .flatMap(written -> ZoneCalls.call(() -> answer(written, background)));
+                .flatMap(options -> Mono.fromFuture(CompletableFuture.supplyAsync(
+                        () -> write(options, attempt, base, request), ZoneCalls.OWN_THREAD)))
+                .flatMap(written -> ZoneCalls.call(() -> answer(written, background)))
+                .doOnNext(_ -> answered.set(true))
+                .doOnCancel(() -> {
+                    if (!answered.get()) {
+                        ZoneCalls.OWN_THREAD.execute(attempt::cancel);
+                    }
+                });
     }
 
     private record Written(Bytes32 zone, @Nullable ChangesJson changes) {}
@@ -87,10 +103,12 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
         return ZoneMapper.of(roles, written.zone(), UnaryOperator.identity(), written.changes());
     }
 
-    private Written write(ShareRequest options, @Nullable String base, ServerHttpRequest request) {
+    private Written write(
+            ShareRequest options, ShareAttempt attempt, @Nullable String base, ServerHttpRequest request) {
         WRITERS.acquireUninterruptibly();
         try (InputStream body = RequestBodies.open(request)) {
-            return share(options, title(request), new Upload(new TarSource(body, secrets::scanner), base), body);
+            return share(
+                    options, attempt, title(request), new Upload(new TarSource(body, secrets::scanner), base), body);
         } catch (ZoneFailure e) {
             throw ZoneCalls.failure(e);
         } catch (ZoneException e) {
@@ -105,11 +123,12 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets) {
         }
     }
 
-    private Written share(ShareRequest options, String title, Upload upload, InputStream body) throws IOException {
+    private Written share(ShareRequest options, ShareAttempt attempt, String title, Upload upload, InputStream body)
+            throws IOException {
         try {
-            return new Written(roles.owner().share(options, title, upload, ShareAttempt.plain()), upload.changes());
+            return new Written(roles.owner().share(options, title, upload, attempt), upload.changes());
         } catch (ZoneFailure e) {
-            if (e.reason() == ZoneFailure.Reason.STALE_BASE) {
+            if (EARLY_REFUSALS.contains(e.reason())) {
                 // The client must see this answer, and may read none before it has sent everything.
                 body.transferTo(OutputStream.nullOutputStream());
             }

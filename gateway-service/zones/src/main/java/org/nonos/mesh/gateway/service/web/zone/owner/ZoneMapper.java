@@ -2,17 +2,20 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.zone.ChangesJson;
+import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.WrittenVersion;
 import org.nonos.mesh.gateway.zone.owner.ZoneNotes;
+import org.nonos.mesh.gateway.zone.owner.ZoneSource;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Reach;
@@ -94,5 +97,12 @@ final class ZoneMapper {
                 notes.title(),
                 notes.checkedAtMillis(),
                 changes);
+    }
+
+    static ZoneSource source(SourceJson body) {
+        return new ZoneSource(
+                Objects.requireNonNullElse(body.paths(), List.of()),
+                Objects.requireNonNullElse(body.excludes(), List.of()),
+                body.noTimes());
     }
 }

@@ -1,0 +1,23 @@
+package org.nonos.mesh.gateway.service.web.zone.owner;
+
+import org.nonos.mesh.admin.zone.SourceJson;
+import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import reactor.core.publisher.Mono;
+
+@ApiEndpoint(summary = "before a share whose header Mesh-Share has this id: what its zone remembers if it succeeds")
+@Import(AttemptTable.class)
+record DescribeShare(AttemptTable attempts) {
+
+    @PutMapping("/shares/{id}")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    Mono<Void> describeShare(@PathVariable String id, @RequestBody SourceJson body) {
+        return ZoneCalls.run(() -> attempts.of(id).from(ZoneMapper.source(body)));
+    }
+}

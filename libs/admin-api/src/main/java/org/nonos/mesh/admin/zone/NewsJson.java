@@ -1,0 +1,9 @@
+package org.nonos.mesh.admin.zone;
+
+/**
+ * The end of a wait for a zone's next version.
+ *
+ * @param newer a node says that there is one; only a new read shows whether that is true
+ * @param waited false if no node would wait, so that the caller has to poll
+ */
+public record NewsJson(boolean newer, boolean waited) {}

@@ -1,0 +1,100 @@
+package org.nonos.mesh.ctl.job;
+
+import java.util.concurrent.locks.LockSupport;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.NoContent;
+import org.nonos.mesh.admin.zone.JobApi;
+import org.nonos.mesh.admin.zone.JobJson;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.run.OwnNode;
+
+/** Tells the node how a job stands, for {@code mesh status} and the page. The job goes on whether or not a node listens. */
+public final class JobReport implements AutoCloseable {
+    private static final int MAX_PROBLEM_CHARS = 1_000;
+
+    private final OwnNode node;
+    private final Job job;
+    private final Thread heartbeat = Thread.ofVirtual().unstarted(this::repeat);
+    private final Thread hook = new Thread(this::end);
+    private JobJson status;
+    private boolean ended;
+
+    private JobReport(OwnNode node, Job job, boolean kept) {
+        this.node = node;
+        this.job = job;
+        this.status = kept
+                ? new JobFolder(node.data()).status(job, "")
+                : new JobJson(job.id(), job.kind(), job.subject(), false, "", 0, "");
+    }
+
+    public static JobReport open(OwnNode node, Job job, boolean kept) {
+        JobReport report = new JobReport(node, job, kept);
+        Runtime.getRuntime().addShutdownHook(report.hook);
+        report.heartbeat.start();
+        return report;
+    }
+
+    public synchronized void succeeded(String version) {
+        if (status.kept()) {
+            new JobFolder(node.data()).succeeded(job, version);
+        }
+        set(version, System.currentTimeMillis(), "");
+    }
+
+    /** Returns whether the problem is new. */
+    public synchronized boolean failed(String problem) {
+        String before = status.problem();
+        set(
+                status.version(),
+                status.succeededAtMillis(),
+                problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_CHARS)));
+        return !before.equals(status.problem());
+    }
+
+    private void set(String version, long succeededAtMillis, String problem) {
+        status = new JobJson(job.id(), job.kind(), job.subject(), status.kept(), version, succeededAtMillis, problem);
+        report();
+    }
+
+    private synchronized void report() {
+        if (!ended) {
+            send(node, JobApi.report(status));
+        }
+    }
+
+    private void repeat() {
+        while (!Thread.currentThread().isInterrupted()) {
+            report();
+            LockSupport.parkNanos(JobApi.REPORT_INTERVAL.toNanos());
+        }
+    }
+
+    public static void send(OwnNode node, Call<NoContent> call) {
+        try (NodeClient client = node.connector().get()) {
+            client.send(call);
+        } catch (CtlFailure e) {
+            // The node is stopped, or too old.
+        }
+    }
+
+    /** A kept job stays listed with its problem. */
+    private synchronized void end() {
+        if (!ended
+                && (!status.kept() || new JobFolder(node.data()).read(job.id()).isEmpty())) {
+            send(node, JobApi.remove(job.id()));
+        }
+        ended = true;
+    }
+
+    @Override
+    public void close() {
+        end();
+        heartbeat.interrupt();
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException exiting) {
+            // It finds nothing left to do.
+        }
+    }
+}
