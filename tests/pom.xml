@@ -26,6 +26,18 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-zones</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-simulation</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-zone</artifactId>
       <scope>test</scope>
     </dependency>

@@ -156,7 +156,7 @@ public final class RequestCodec {
         return Math.min(epoch, revision) < 1
                 ? Decoded.refused("bad-version", "epoch and revision begin at 1")
                 : Decoded.ok(new ZoneRequest.AwaitHead(zone, new ZoneVersion(epoch, revision)));
-}
+    }
 
     private static Decoded<ZoneRequest> setWeb(ZoneId zone, ByteReader in) {
         int given = in.u8();

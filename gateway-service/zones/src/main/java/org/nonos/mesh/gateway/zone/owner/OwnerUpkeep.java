@@ -31,6 +31,7 @@ public final class OwnerUpkeep {
 
     /** More than an upload sends ahead of its confirmations. */
     private static final long IN_FLIGHT_BYTES = 16 << 20;
+
     private static final int MAX_EARLY_UPLOADS = 16;
 
     final ZoneContext context;

@@ -264,7 +264,8 @@ public final class ShareCommand implements Callable<Integer> {
                 Preview.printOmitted(files.preview("").omitted(), System.err);
                 files.warnOfOutsideResources(System.err);
                 running.awaitPeers();
-                outcome.requireMirrorOrTerminal(options); form.requireWebMirror(client, options);
+                outcome.requireMirrorOrTerminal(options);
+                form.requireWebMirror(client, options);
                 return new ShareUpload(node, client).run(files, source, options, overwrite, outcome::stored);
             } catch (FileChanged e) {
                 if (!watch || fresh || source.isSingleFile() || !busy.add(e.path())) {

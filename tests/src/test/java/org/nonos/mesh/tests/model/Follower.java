@@ -1,0 +1,59 @@
+package org.nonos.mesh.tests.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.get.FollowedFolder;
+
+/** A reader's folder, and which of its files are the reader's own. */
+final class Follower {
+    private final Path folder;
+    private final InstantSource clock;
+    private final Map<String, String> own = new HashMap<>();
+    private String followed = "";
+
+    Follower(Path folder, InstantSource clock) {
+        this.folder = folder;
+        this.clock = clock;
+    }
+
+    void get(Map<String, String> files) throws IOException {
+        if (!Files.exists(folder)) {
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                edit(file.getKey(), file.getValue());
+            }
+        }
+    }
+
+    void edit(String path, String text) throws IOException {
+        Folders.write(folder.resolve(path), text);
+        own.put(path, text);
+    }
+
+    void follow(String link, OpenVersion version) throws IOException, InterruptedException {
+        Map<String, String> files = version.files();
+        Map<String, String> expected = Folders.read(folder);
+        boolean occupied = !link.equals(followed) && !own.equals(expected);
+        try (FollowedFolder target = new FollowedFolder(folder, clock, _ -> {})) {
+            target.recover();
+            target.update(version.json(), version);
+            assertThat(occupied).as("another link's files were replaced").isFalse();
+            if (!link.equals(followed)) {
+                own.entrySet().removeAll(files.entrySet());
+            }
+            followed = link;
+            expected = new TreeMap<>(files);
+            expected.putAll(own);
+        } catch (CtlFailure e) {
+            assertThat(occupied).as("follow was refused: %s", e.getMessage()).isTrue();
+        }
+        assertThat(Folders.read(folder)).as("the followed folder").isEqualTo(expected);
+    }
+}

@@ -1,0 +1,98 @@
+package org.nonos.mesh.tests.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.nonos.mesh.admin.zone.EntryJson;
+import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.get.Part;
+import org.nonos.mesh.ctl.get.Staging;
+import org.nonos.mesh.ctl.get.VersionSource;
+import org.nonos.mesh.gateway.zone.EntrySink;
+import org.nonos.mesh.gateway.zone.node.VirtualNode;
+import org.nonos.mesh.gateway.zone.reader.ReadTable;
+import org.nonos.mesh.gateway.zone.reader.Selection;
+import org.nonos.mesh.zone.ZoneEntry;
+import org.nonos.mesh.zone.ZoneHead;
+
+/** A read of a virtual node, in the forms in which REST would pass it to the command. */
+record OpenVersion(VirtualNode node, ReadTable.Read read) implements VersionSource {
+    ReadJson json() {
+        ZoneHead head = read.zone().head();
+        return new ReadJson(
+                read.id(),
+                "folder",
+                null,
+                "",
+                head.zone().hash().hex(),
+                head.version().toString(),
+                0,
+                true,
+                read.contentId().hex(),
+                selection().entries(),
+                selection().bytes(),
+                0,
+                Map.of(),
+                null);
+    }
+
+    private Selection selection() {
+        return read.selection().orElseThrow();
+    }
+
+    Map<String, String> files() {
+        Map<String, String> files = new TreeMap<>();
+        copy(Optional.empty(), (entry, _, content) -> {
+            if (entry.kind() != ZoneEntry.Kind.FOLDER) {
+                files.put(entry.path(), new String(content.readNBytes((int) entry.bytes()), UTF_8));
+            }
+        });
+        return files;
+    }
+
+    @Override
+    public Optional<List<EntryJson>> entries() {
+        List<EntryJson> all = new ArrayList<>();
+        node.roles
+                .reads()
+                .download(
+                        read,
+                        reader -> selection()
+                                .list(
+                                        reader,
+                                        (entry, attributes, tag) -> all.add(new EntryJson(
+                                                entry.path(),
+                                                entry.kind() == ZoneEntry.Kind.FOLDER,
+                                                entry.bytes(),
+                                                attributes.mode(entry.kind()),
+                                                attributes.modifiedSeconds(),
+                                                tag == 0 ? "" : HexFormat.of().toHexDigits(tag)))));
+        return Optional.of(all);
+    }
+
+    @Override
+    public void download(Part part, Staging staging) throws IOException {
+        Files.createDirectories(staging.content());
+        copy(part.only(), (entry, _, content) -> {
+            Path path = staging.content().resolve(entry.path());
+            if (entry.kind() == ZoneEntry.Kind.FOLDER) {
+                Files.createDirectories(path);
+            } else {
+                Files.write(path, content.readNBytes((int) entry.bytes()));
+            }
+        });
+    }
+
+    private void copy(Optional<BitSet> only, EntrySink sink) {
+        node.roles.reads().download(read, reader -> selection().copy(reader, only, 0, 0, sink));
+    }
+}
