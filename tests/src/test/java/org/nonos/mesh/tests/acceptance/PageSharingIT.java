@@ -30,6 +30,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.admin.zone.JobApi;
+import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
@@ -400,5 +402,43 @@ class PageSharingIT {
         } finally {
             site.stop(0);
         }
+    }
+
+    @Test
+    @Order(99)
+    void anUpdateKeepsItsExclusionsAndIsUndoneFromTheHistory() throws IOException {
+        String diary = owner.mesh(
+                        "share",
+                        write("diary", Map.of("day", "first", "pay.csv", "1")),
+                        "--as",
+                        "diary",
+                        "--exclude",
+                        "pay.csv")
+                .done();
+        owner.client()
+                .send(JobApi.report(
+                        new JobJson("1", "watch", "<em>diary", true, "1.1", 1, "The disk is not mounted.")));
+        visit(owner);
+        user.sees("#jobs", "<em>diary", "not mounted", "version 1.1");
+        browser.drop(write("diary", Map.of("day", "")));
+        user.fill("#share-panel [name=name]", "diary");
+        user.sees("#share-panel", "leaves out: pay.csv");
+        user.press("#share-panel", "Replace files");
+        user.sees("#share-panel", "would remove all");
+        user.activate(PageUser.element("#share-panel form summary"));
+        browser.evaluate(PageUser.element("[name=force]") + ".click()");
+        user.review("replacement");
+        user.press("#share-panel", "Replace files");
+        user.link();
+        assertThat(friend.mesh("get", diary + "/pay.csv", "-o", "-").refused()).contains("no such file");
+
+        user.press("#my-shares", "History of diary");
+        user.sees("dialog", "Version 1.2", "30 days");
+        user.review("history");
+        user.press("dialog", "Restore version 1.1");
+        user.press("#question", "Restore");
+        user.sees("#details", "Version 1.3");
+        user.sees("#details .state:is(.good, .warn)", " ");
+        assertThat(friend.mesh("get", diary + "/day", "-o", "-").done()).isEqualTo("first");
     }
 }

@@ -133,6 +133,7 @@ class ShareIT {
         owner.mesh("restore", work.resolve("keys")).done();
         Files.copy(work.resolve("lost/gateway/admin-token"), owner.folder().resolve("gateway/admin-token"));
         restart(owner);
+        owner.mesh("zone", "recover", "photos").done();
         Files.writeString(folder.resolve("new"), MARKER);
         assertThat(owner.mesh("share", folder, "--as", "photos").done()).isEqualTo(link);
         assertThat(owner.client().send(ZoneApi.show("photos")).addedBytes()).isLessThan(photo.length / 2);

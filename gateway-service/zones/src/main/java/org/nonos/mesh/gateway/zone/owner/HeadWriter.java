@@ -63,7 +63,7 @@ final class HeadWriter {
                         ZoneFailure.Reason.CONFLICT,
                         "The mesh has version " + it.head().version()
                                 + " of this zone, which was not written here, so nothing was changed."
-                                + " After a restored backup, mesh zone recover takes it over, or --overwrite replaces it. Otherwise the key is stolen: run mesh zone rotate.");
+                                + " After a restored backup, mesh zone recover takes it over, or mesh share --overwrite replaces it. Otherwise the key is stolen: run mesh zone rotate.");
             }
         });
     }
