@@ -2,6 +2,7 @@ package org.nonos.mesh.tests.acceptance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.nonos.mesh.tests.acceptance.PageIT.shows;
@@ -11,10 +12,13 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -126,7 +130,46 @@ class SitesIT {
     }
 
     private Browser browserWithPac() throws IOException {
-        return SiteVisitor.browser("--proxy-pac-url=http://" + reader.socks() + "/proxy.pac");
+        return SiteVisitor.browser("--proxy-pac-url=" + pacUrl(reader.socks()));
+    }
+
+    /** As the node shows it to a browser that reaches it at this address, which may be forwarded. */
+    private String pacUrl(String address) throws IOException {
+        try (Socket socket =
+                new Socket("127.0.0.1", URI.create("http://" + reader.socks()).getPort())) {
+            socket.getOutputStream()
+                    .write(("GET / HTTP/1.1\r\nHost: " + address + "\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("data:"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    @Test
+    void aBrowserThatStartsWhileTheNodeIsDownResolvesNoName() throws IOException {
+        try (Browser browser = SiteVisitor.browser("--proxy-pac-url=" + pacUrl("127.0.0.1:" + FreePorts.tcp()))) {
+            assertThatThrownBy(() -> browser.open("http://alice.mesh/"))
+                    .hasMessageContaining("ERR_PROXY_CONNECTION_FAILED");
+        }
+    }
+
+    @Test
+    void theScriptIsStillServedAtItsOwnPath() throws IOException {
+        assertThat(URI.create("http://" + reader.socks() + "/proxy.pac").toURL().openStream())
+                .hasBinaryContent(
+                        Base64.getDecoder().decode(pacUrl(reader.socks()).split(",", 2)[1]));
+    }
+
+    @Test
+    void aJumpHostLeadsToTheStanzaOfTheManual() throws IOException {
+        String told = reader.node()
+                .process()
+                .launcher("ssh", "-G", "-J", "alice.mesh", "localhost")
+                .refused();
+        assertThat(told).contains("Host *.mesh", "CanonicalizeHostname no", "VerifyHostKeyDNS no");
+        assertThat(Path.of("../docs/sites.md")).content().contains(told.substring(told.indexOf("Host *.mesh")));
     }
 
     @Test

@@ -1,7 +1,10 @@
 package org.nonos.mesh.gateway.service.browser;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -25,6 +28,8 @@ public final class LocalWebServer implements LocalNames, AutoCloseable {
     private static final Pattern NAME = Pattern.compile("(.*\\.)?([^.]{1,34}|[^.]{63})\\.mesh");
 
     private static final Set<String> THIS_MACHINE = Set.of("127.0.0.1", "localhost", "[::1]");
+
+    private static final String PAC_TYPE = "application/x-ns-proxy-autoconfig";
 
     private record Started(SiteRouter router, DisposableServer listener) {}
 
@@ -84,17 +89,23 @@ public final class LocalWebServer implements LocalNames, AutoCloseable {
 
     /** With the port that the client used, which may be forwarded. */
     private static void describePort(Exchange exchange) throws IOException {
+        String script = """
+                function FindProxyForURL(url, host) {
+                    return /\\.mesh\\.?$/i.test(host) ? "SOCKS5 127.0.0.1:%s" : "DIRECT";
+                }
+                """.formatted(exchange.port());
         if (exchange.target().split("\\?", 2)[0].equals("/proxy.pac")) {
-            exchange.sendText(HttpStatus.OK, "application/x-ns-proxy-autoconfig", """
-                    function FindProxyForURL(url, host) {
-                      return /\\.mesh\\.?$/i.test(host) ? "SOCKS5 127.0.0.1:%s" : "DIRECT";
-                    }
-                    """.formatted(exchange.port()));
+            exchange.sendText(HttpStatus.OK, PAC_TYPE, script);
         } else {
+            // A browser that cannot fetch its script connects directly, and so asks DNS for secret names.
             exchange.sendText(HttpStatus.NOT_IMPLEMENTED, "text/plain", """
                     Sites open at http://NAME.localhost:%1$s/, or with: mesh open NAME
                     This is a SOCKS5 proxy; use socks5h://127.0.0.1:%1$s
-                    """.formatted(exchange.port()));
+
+                    For http://NAME.mesh/, give your browser this automatic proxy configuration URL:
+                    data:%2$s;base64,%3$s
+                    """.formatted(
+                            exchange.port(), PAC_TYPE, Base64.getEncoder().encodeToString(script.getBytes(UTF_8))));
         }
     }
 

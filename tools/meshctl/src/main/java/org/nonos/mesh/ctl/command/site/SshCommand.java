@@ -18,6 +18,15 @@ import picocli.CommandLine.Parameters;
 @Command(name = "ssh", description = "Runs ssh to a name or address in the mesh.")
 public final class SshCommand implements Callable<Integer> {
 
+    private static final int SSH_FAILED = 255;
+    private static final String JUMP_HINT = """
+            mesh ssh takes no jump host; for -J, use plain ssh with this at the top of ~/.ssh/config:
+            Host *.mesh
+                ProxyCommand mesh connect %h %p
+                CanonicalizeHostname no
+                VerifyHostKeyDNS no
+            """;
+
     @Mixin
     NodeOptions node = new NodeOptions();
 
@@ -48,7 +57,11 @@ public final class SshCommand implements Callable<Integer> {
                 "ssh", "-oProxyCommand=" + proxyCommand(), "-oCanonicalizeHostname=no", "-oVerifyHostKeyDNS=no"));
         ssh.addAll(arguments);
         try {
-            return new ProcessBuilder(ssh).inheritIO().start().waitFor();
+            int status = new ProcessBuilder(ssh).inheritIO().start().waitFor();
+            if (status == SSH_FAILED && arguments.stream().anyMatch(word -> word.matches("-[a-zA-Z46]*J.*"))) {
+                System.err.print(JUMP_HINT);
+            }
+            return status;
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.NOT_FOUND, "ssh cannot be started; install the OpenSSH client");
         }
