@@ -107,4 +107,9 @@ class RepositoryTest {
                 .contains("PrivateDevices=yes", "CapabilityBoundingSet=")
                 .noneMatch(line -> line.matches("(ProtectClock|DeviceAllow|DevicePolicy)=.*"));
     }
+
+    @Test
+    void theUnitOutlivesARunnerThatTheKernelKills() throws IOException {
+        assertThat(lines("packaging/sovereign-mesh.service")).contains("OOMPolicy=continue");
+    }
 }

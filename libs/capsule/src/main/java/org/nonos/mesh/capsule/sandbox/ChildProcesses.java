@@ -64,12 +64,22 @@ public final class ChildProcesses implements RunnerPipe.Origin {
             "tools.jackson.core.JsonParser");
 
     private final Path scratch;
+    private final MemoryBudget budget;
     private final List<Path> jars = new ArrayList<>();
     private boolean unpackedV8;
 
-    /** @param scratch a folder for libraries that are no plain jars here */
+    /**
+     * Together the runners get half of the system's memory.
+     *
+     * @param scratch a folder for libraries that are no plain jars here
+     */
     public ChildProcesses(Path scratch) {
+        this(scratch, new MemoryBudget(() -> MemoryBudget.systemBytes() / 2));
+    }
+
+    ChildProcesses(Path scratch, MemoryBudget budget) {
         this.scratch = scratch;
+        this.budget = budget;
     }
 
     /** Records the cache of the program whose unpacked jar is the class path; takes no arguments. */
@@ -77,7 +87,7 @@ public final class ChildProcesses implements RunnerPipe.Origin {
         new ChildProcesses(Path.of(System.getProperty("java.io.tmpdir"), "mesh-runner")).recordCache();
     }
 
-    /** Leaves an ahead-of-time cache (JEP 514) and V8 beside the runner's jar. The JVM passes over a cache that does not fit its jars. */
+    /** Leaves an ahead-of-time cache (JEP 514) and V8 beside the runner's jar. From 25.0.4 the JVM passes over a cache that does not fit its jars. */
     void recordCache() throws IOException, InterruptedException {
         if (V8Library.isSupported()) {
             V8Library.unpack(installation());
@@ -99,6 +109,7 @@ public final class ChildProcesses implements RunnerPipe.Origin {
         Process process = java(Files.isReadable(cache()) ? List.of("-XX:AOTCache=" + cache()) : List.of(), Runner.class)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
+        budget.add(process.toHandle());
         return new RunnerPipe(process.getInputStream(), process.getOutputStream(), process.toHandle()::destroyForcibly);
     }
 

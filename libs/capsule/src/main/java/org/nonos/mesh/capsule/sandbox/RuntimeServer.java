@@ -14,13 +14,19 @@ import java.nio.file.Path;
 
 /** The program of a container without keys and network: each connection to its Unix socket gets a runner, which ends with it. */
 public final class RuntimeServer {
+    /** For this process, and for what runners take between two checks. */
+    private static final long RESERVED_BYTES = 192 << 20;
+
     private RuntimeServer() {}
 
     /** @param args the socket's path */
     public static void main(String[] args) throws IOException {
         Path socket = Path.of(args[0]);
         Files.deleteIfExists(socket);
-        ChildProcesses children = new ChildProcesses(Path.of(System.getProperty("java.io.tmpdir"), "mesh-runner"));
+        MemoryBudget budget = new MemoryBudget(
+                () -> Math.max(MemoryBudget.systemBytes() / 2, MemoryBudget.systemBytes() - RESERVED_BYTES));
+        ChildProcesses children =
+                new ChildProcesses(Path.of(System.getProperty("java.io.tmpdir"), "mesh-runner"), budget);
         try (ServerSocketChannel server =
                 ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket))) {
             while (true) {

@@ -73,6 +73,29 @@ class SandboxTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+    void beyondTheCommonBudgetOnlyTheLargestRunnerEnds(@TempDir Path scratch) throws Exception {
+        ChildProcesses children = new ChildProcesses(scratch, new MemoryBudget(() -> 300 << 20));
+        byte[] module = TestModules.assembled("(memory 1024)"
+                + TestModules.start("(memory.fill (i32.const 0) (i32.const 1) (i32.const 0x4000000)) (loop (br 0))"));
+        SandboxMessage.Run run = new SandboxMessage.Run(Invocation.of(List.of()), new byte[0], Engine.QUICKEST);
+        List<ProcessHandle> others = ProcessHandle.current().children().toList();
+        try (Sandbox modest = new Sandbox(children.start());
+                Sandbox greedy = new Sandbox(children.start())) {
+            assertThat(ProcessHandle.current().children().filter(it -> !others.contains(it)))
+                    .hasSize(2)
+                    .allSatisfy(runner -> assertThat(Path.of("/proc/" + runner.pid() + "/oom_score_adj"))
+                            .hasContent("1000"));
+            assertThat(greedy.open(module.length, runner -> runner.write(module), PATIENCE)
+                            .join())
+                    .isInstanceOf(SandboxMessage.Opened.class);
+            assertThat(Stream.generate(() -> greedy.ask(run, PATIENCE)).limit(4).toList())
+                    .allSatisfy(answer -> assertThat(answer.join()).asString().contains("want of memory"));
+            greets(modest);
+        }
+    }
+
+    @Test
     void aConfinedRunnerOpensAZip(@TempDir Path scratch) throws Exception {
         byte[] zip = TestModules.zip(Map.of("index.html", new byte[200_000]));
         try (Sandbox sandbox = new Sandbox(new ChildProcesses(scratch).start())) {

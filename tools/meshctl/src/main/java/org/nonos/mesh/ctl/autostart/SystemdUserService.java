@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.ctl.autostart.UserService.Installed;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 
@@ -89,6 +90,8 @@ final class SystemdUserService implements UserService {
                 SyslogIdentifier=mesh
                 Restart=on-failure
                 RestartSec=5
+                # The node outlives a capsule's process that the kernel kills for memory.
+                OOMPolicy=continue
                 # A restart repairs neither a missing launcher (2, 127) or JDK (69) nor a wrong setting (64, 78).
                 RestartPreventExitStatus=2 64 69 78 127
                 # Java's status after SIGTERM.
