@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.ctl.MeshCtl;
 import picocli.CommandLine.Command;
@@ -152,5 +153,28 @@ class LauncherTest {
                         Map.of("JAVA_HOME", "", "HOMEBREW_PREFIX", prefix.toString(), "PATH", bin + ":/usr/bin:/bin"),
                         "status"))
                 .endsWith("status");
+    }
+
+    @Test
+    void anotherBuildOfTheJdkPreparesAgain() throws Exception {
+        Files.createFile(
+                Files.createDirectory(root.resolve("tools/meshctl/target/app")).resolve("meshctl-1.2.3.jar"));
+        Files.copy(
+                root.resolve("jdk/release"),
+                Files.createDirectory(root.resolve("node/target/app")).resolve("prepared"));
+        assertThat(run(Map.of(), "prepare")).isEmpty();
+        Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"25.0.2\"\n");
+        assertThat(run(Map.of(), "prepare")).anyMatch(line -> line.startsWith("preparing"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"25,69", "25.0.3,69", "25.0.3.1,69", "25.0.4,0", "25.0.10,0"})
+    void aReleaseNeedsAJdkThatComparesJarsWithItsCache(String version, int status) throws Exception {
+        Files.writeString(root.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+        assertThat(new ProcessBuilder(
+                                SCRIPT.resolveSibling("packaging/check-jdk").toString(), root.toString())
+                        .start()
+                        .waitFor())
+                .isEqualTo(status);
     }
 }
