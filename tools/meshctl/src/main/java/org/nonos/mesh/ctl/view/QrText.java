@@ -5,6 +5,7 @@ import com.google.zxing.EncodeHintType;
 import com.google.zxing.WriterException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.QRCodeWriter;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,6 +13,26 @@ import java.util.Optional;
 public final class QrText {
 
     private QrText() {}
+
+    /** The link's code for standard error, with a warning if it cannot be scanned there. */
+    public static String forTerminal(String link) {
+        return within(TerminalSize.ofStandardError(), link, Terminal.isInteractive());
+    }
+
+    /** Wrapped lines destroy a code, whereas one that is too tall comes into view when the window grows. */
+    static String within(TerminalSize size, String link, boolean colours) {
+        List<String> lines = of(link, false).orElse("").lines().toList();
+        if (lines.isEmpty()) {
+            return "warning: the link is too long for a QR code\n";
+        }
+        int columns = lines.getFirst().length();
+        String warning =
+                "warning: the QR code needs %s columns and %s rows, and this terminal has %s and %s; use a larger window or a smaller font, or see the code with mesh page\n"
+                        .formatted(columns, lines.size(), size.columns(), size.rows());
+        return columns > size.columns()
+                ? warning
+                : of(link, colours).orElseThrow() + (lines.size() > size.rows() ? warning : "");
+    }
     /**
      * Draws the light modules, which suits a dark background.
      *

@@ -73,8 +73,7 @@ final class ShareOutcome {
         LinkText.warnIfConfined(zone, !form.bare, System.err);
         node.show(System.out, answer, it -> System.out.println(it.link()));
         if (qr) {
-            System.err.print(QrText.of(zone.link(), Terminal.isInteractive())
-                    .orElse("warning: the link is too long for a QR code\n"));
+            System.err.print(QrText.forTerminal(zone.link()));
         }
         if (zone.knownState() == ZoneJson.State.WAITING) {
             ZoneText.printWarnings(zone, System.err);
