@@ -90,7 +90,7 @@
     <picocli.version>4.7.7</picocli.version>
     <jserialcomm.version>2.11.4</jserialcomm.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
-    <springdoc.version>3.0.3</springdoc.version>
+    <springdoc.version>3.2.1</springdoc.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <zxing.version>3.5.4</zxing.version>
     <axe-core.version>4.11.1</axe-core.version>

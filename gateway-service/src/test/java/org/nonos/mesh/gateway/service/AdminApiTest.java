@@ -371,5 +371,6 @@ class AdminApiTest {
         assertThat(paths.has("/api/v1/capsules/{id}/content")).isTrue();
         assertThat(paths.has("/api/v1/receipts/{id}/verification")).isTrue();
         assertThat(paths.has("/login")).isFalse();
+        assertThat(paths.findValues("parameters").toString()).doesNotContain("\"null\"");
     }
 }

@@ -15,6 +15,8 @@ import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -33,6 +35,10 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
         }
         String name = method.getBeanType().getSimpleName();
         operation.setOperationId(StringUtils.uncapitalize(name));
+        // An optional parameter is left out; a query has no null.
+        Stream.ofNullable(operation.getParameters())
+                .flatMap(List::stream)
+                .forEach(parameter -> refuseNull(parameter.getSchema()));
         List<Class<?>> taken = List.of(method.getMethod().getParameterTypes());
         if (taken.contains(ServerHttpRequest.class)) {
             operation.requestBody(new RequestBody().required(true).content(bytes()));
@@ -55,6 +61,14 @@ public final class ApiDescription implements GlobalOperationCustomizer, GlobalOp
                                 .content(content("application/problem+json", new Schema<>().$ref("Problem"))));
         String topic = method.getBeanType().getPackageName();
         return operation.summary(endpoint.summary()).tags(List.of(topic.substring(topic.lastIndexOf('.') + 1)));
+    }
+
+    private static void refuseNull(Schema<?> schema) {
+        if (schema.getTypes() != null) {
+            schema.setTypes(schema.getTypes().stream()
+                    .filter(type -> !type.equals("null"))
+                    .collect(Collectors.toSet()));
+        }
     }
 
     private static Content bytes() {
