@@ -42,6 +42,8 @@ public final class EndMarkerFilter implements WebFilter {
                             HEADER
                                     + " takes the lengths of the content and of the whole body, and the 32 hexadecimal digits in which that ends."));
         }
+        // After a body that fell short, Firefox would send its next request in place of the missing bytes.
+        exchange.getResponse().getHeaders().setConnection("close");
         return chain.filter(exchange.mutate()
                 .request(new MarkedRequest(exchange.getRequest(), fields))
                 .build());

@@ -26,6 +26,8 @@ class EndMarkerFilterTest {
                 .filter(MockServerWebExchange.from(request), exchange -> {
                     assertThat(exchange.getRequest().getHeaders().getContentLength())
                             .isEqualTo(4);
+                    assertThat(exchange.getResponse().getHeaders().getConnection())
+                            .containsExactly("close");
                     return exchange.getRequest()
                             .getBody()
                             .doOnNext(buffer -> content.append(buffer.toString(UTF_8)))
