@@ -23,20 +23,25 @@ public final class Campaign {
     private static final String SANITIZERS = "com.code_intelligence.jazzer.sanitizers.";
 
     private final Path folder;
-    private final long inputs;
 
-    private Campaign(Path folder, long inputs) {
+    /** The option of libFuzzer that ends a run. */
+    private final String limit;
+
+    private Campaign(Path folder, String amount) {
         this.folder = folder;
-        this.inputs = inputs;
+        this.limit = amount.endsWith("s")
+                ? "-max_total_time=" + Long.parseLong(amount.substring(0, amount.length() - 1))
+                : "-runs=" + Long.parseLong(amount);
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         if (arguments.length < 2) {
-            System.err.println("fuzz.jar <folder> <inputs per target> [together | target ...]; targets:");
+            System.err.println(
+                    "fuzz.jar <folder> <inputs per target, or seconds as 120s> [together | target ...]; targets:");
             Targets.all().forEach(target -> System.err.println("  " + target.name()));
             System.exit(2);
         }
-        Campaign campaign = new Campaign(Path.of(arguments[0]), Long.parseLong(arguments[1]));
+        Campaign campaign = new Campaign(Path.of(arguments[0]), arguments[1]);
         List<String> named = Arrays.asList(arguments).subList(2, arguments.length);
         System.out.printf("%-22s %10s %8s %8s  %s%n", "target", "inputs", "seconds", "edges", "result");
         int findings = 0;
@@ -94,7 +99,7 @@ public final class Campaign {
                         + "RegexRoadblocks",
                 "--reproducer_path=" + own,
                 "-artifact_prefix=" + own + "/",
-                "-runs=" + inputs,
+                limit,
                 "-max_len=" + target.maxBytes(),
                 "-timeout=10",
                 "-print_final_stats=1"));

@@ -49,7 +49,7 @@ final class SiteArchiveTarget {
         }
     }
 
-    private static byte[] sample(Zip64Mode mode) {
+    static byte[] sample(Zip64Mode mode) {
         SeekableInMemoryByteChannel bytes = new SeekableInMemoryByteChannel();
         try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(bytes)) {
             zip.setUseZip64(mode);
