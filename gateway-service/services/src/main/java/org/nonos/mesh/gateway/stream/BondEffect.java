@@ -20,6 +20,9 @@ public sealed interface BondEffect {
     /** Likewise, through the usual guard but on another path for each {@code trial}, from 1. */
     record TryPath(int trial) implements BondEffect {}
 
+    /** The leg has carried more than the one that it was compared with. */
+    record PreferPath(int leg) implements BondEffect {}
+
     /** Send what it was given, and then end this end's direction. */
     record CloseLeg(int leg) implements BondEffect {}
 

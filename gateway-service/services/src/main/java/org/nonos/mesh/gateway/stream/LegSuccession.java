@@ -46,7 +46,7 @@ final class LegSuccession {
         this.limits = limits;
         this.tally = tally;
         this.legs = legs;
-        this.trials = new PathTrials(legs);
+        this.trials = new PathTrials(legs, effects);
         this.sending = sending;
         this.receiving = receiving;
         this.effects = effects;

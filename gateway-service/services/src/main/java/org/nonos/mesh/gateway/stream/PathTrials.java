@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.stream;
 
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +23,13 @@ final class PathTrials {
     private static final long MIN_QUEUE_MICROS = 200_000;
 
     private final LegTable legs;
+    private final List<BondEffect> effects;
     private List<StreamLeg> watched = List.of();
     private long sinceMicros;
     private int trials;
 
-    PathTrials(LegTable legs) {
+    PathTrials(LegTable legs, List<BondEffect> effects) {
+        this.effects = effects;
         this.legs = legs;
     }
 
@@ -46,7 +47,11 @@ final class PathTrials {
         }
         boolean begins = same && fresh.size() == 1 && trials < MAX_TRIALS && isSlow(fresh.getFirst(), micros);
         if (same && fresh.size() > 1) {
-            legs.retire(Collections.min(fresh, Comparator.comparingLong(leg -> leg.carriedBytes)));
+            List<StreamLeg> slowestFirst = fresh.stream()
+                    .sorted(Comparator.comparingLong(leg -> leg.carriedBytes))
+                    .toList();
+            legs.retire(slowestFirst.getFirst());
+            effects.add(new BondEffect.PreferPath(slowestFirst.getLast().number));
         }
         fresh.forEach(leg -> leg.carriedBytes = 0);
         watched = fresh;

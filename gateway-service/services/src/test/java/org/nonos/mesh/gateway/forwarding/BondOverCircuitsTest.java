@@ -80,6 +80,7 @@ class BondOverCircuitsTest {
                     }
                     case BondEffect.DeliverEnd() -> heardEnd = true;
                     case BondEffect.OpenLeg(), BondEffect.TryPath _ -> wantsLeg = true;
+                    case BondEffect.PreferPath _ -> {}
                     case BondEffect.CloseLeg(int leg) -> closing.add(leg);
                     case BondEffect.DropLeg(int leg) -> throw new AssertionError("leg " + leg + " was dropped");
                     case BondEffect.Over end -> over = end;

@@ -24,6 +24,7 @@ class PathTrialsTest {
         bond.pass(90_000_000);
 
         assertThat(bond.legsOpened).isEqualTo(opened);
+        assertThat(bond.preferredLeg).isEqualTo(kept);
         assertThat(bond.standing())
                 .filteredOn(wire -> !wire.pipes[TestBond.OPENER].closing)
                 .extracting(wire -> wire.number)

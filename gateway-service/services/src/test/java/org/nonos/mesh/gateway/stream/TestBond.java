@@ -33,6 +33,7 @@ final class TestBond {
     boolean serverKnowsDrain;
     boolean refuses;
     int legsOpened;
+    int preferredLeg = 1;
     private int lastLeg;
     private final VirtualTime time = new VirtualTime();
 
@@ -185,6 +186,7 @@ final class TestBond {
                 }
             }
             case BondEffect.DeliverEnd() -> end.heardEnd = true;
+            case BondEffect.PreferPath(int leg) -> preferredLeg = leg;
             case BondEffect.OpenLeg(), BondEffect.TryPath _ -> {
                 int delay = legDelayMicros;
                 later(Math.max(1_000, 4L * delay), () -> {

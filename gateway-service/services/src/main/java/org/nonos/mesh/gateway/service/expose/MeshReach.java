@@ -33,6 +33,7 @@ public final class MeshReach implements SocksServer.Reach {
     private final SharedCircuits circuits;
     private final OnionServices hidden;
     private final BondedStreams streams;
+    private final PreferredPaths preferred = new PreferredPaths();
     private final Map<Target, Long> connectedAtNanos = Collections.synchronizedMap(new BoundedMap<>(MAX_TARGETS));
 
     private record Target(Bytes32 service, int port, String isolation) {}
@@ -54,26 +55,26 @@ public final class MeshReach implements SocksServer.Reach {
         throw new StreamFailure(EndReason.FAILED, "the name is no onion address of this mesh");
     }
 
-    /** Legs of different indexes never share a circuit. */
-    private static String isolation(String isolation, int legIndex) {
-        return legIndex == 0 ? isolation : isolation + "/leg/" + legIndex;
-    }
-
     /** Legs are circuits whose last hop is the node. */
     private final class ToNode implements LegSource {
         private final NodeId node;
         private final int port;
-        private final String isolation;
+        private final PreferredPaths.Order paths;
 
         ToNode(NodeId node, int port, String isolation) {
             this.node = node;
             this.port = port;
-            this.isolation = isolation;
+            this.paths = preferred.of(node.key(), isolation);
+        }
+
+        @Override
+        public void prefer(int legIndex) {
+            paths.prefer(legIndex);
         }
 
         @Override
         public ByteStream first(long deadlineNanos) throws StreamFailure {
-            return circuits.open(node, ServiceGreeting.nodeService(port), isolation, deadlineNanos);
+            return circuits.open(node, ServiceGreeting.nodeService(port), paths.isolation(0), deadlineNanos);
         }
 
         @Override
@@ -82,7 +83,7 @@ public final class MeshReach implements SocksServer.Reach {
                     node,
                     CircuitPurpose.GENERAL,
                     ServiceGreeting.nodeServiceLeg(port),
-                    isolation(isolation, legIndex),
+                    paths.isolation(legIndex),
                     avoid,
                     deadlineNanos);
         }
@@ -93,23 +94,30 @@ public final class MeshReach implements SocksServer.Reach {
         private final ServiceAddress address;
         private final int port;
         private final String isolation;
+        private final PreferredPaths.Order paths;
 
         ToHidden(ServiceAddress address, int port, String isolation) {
             this.address = address;
             this.port = port;
             this.isolation = isolation;
+            this.paths = preferred.of(address.key(), isolation);
+        }
+
+        @Override
+        public void prefer(int legIndex) {
+            paths.prefer(legIndex);
         }
 
         @Override
         public ByteStream first(long deadlineNanos) throws StreamFailure {
-            return hidden.connect(address, port, isolation, Set.of(), deadlineNanos);
+            return hidden.connect(address, port, paths.isolation(0), Set.of(), deadlineNanos);
         }
 
         @Override
         public Optional<ByteStream> optimisticFirst() {
             return Optional.ofNullable(connectedAtNanos.get(target()))
                     .filter(atNanos -> System.nanoTime() - atNanos < OPTIMISTIC_NANOS)
-                    .flatMap(_ -> hidden.connectOptimistically(address, port, isolation));
+                    .flatMap(_ -> hidden.connectOptimistically(address, port, paths.isolation(0)));
         }
 
         @Override
@@ -126,8 +134,7 @@ public final class MeshReach implements SocksServer.Reach {
 
         @Override
         public ByteStream further(int legIndex, Set<NodeId> avoid, long deadlineNanos) throws StreamFailure {
-            return hidden.connect(
-                    address, ServiceGreeting.JOIN_PORT, isolation(isolation, legIndex), avoid, deadlineNanos);
+            return hidden.connect(address, ServiceGreeting.JOIN_PORT, paths.isolation(legIndex), avoid, deadlineNanos);
         }
     }
 }

@@ -2,7 +2,6 @@ package org.nonos.mesh.gateway.service.stream;
 
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -24,6 +23,7 @@ final class BondRunner {
     private final ReentrantLock lock;
     private final LocalDelivery delivery;
     private final Consumer<LegPumps.Vacancy> opener;
+    private final Consumer<Integer> preferred;
     private final LegPumps pumps = new LegPumps();
     private final long startedAtNanos = System.nanoTime();
     /** What the core is to be told once it has said all it had to say. */
@@ -33,7 +33,13 @@ final class BondRunner {
     private long overAtMicros = Long.MAX_VALUE;
 
     /** @param core whose time begins now */
-    BondRunner(BondedStream core, ReentrantLock lock, LocalDelivery delivery, Consumer<LegPumps.Vacancy> opener) {
+    BondRunner(
+            BondedStream core,
+            ReentrantLock lock,
+            LocalDelivery delivery,
+            Consumer<LegPumps.Vacancy> opener,
+            Consumer<Integer> preferred) {
+        this.preferred = preferred;
         this.core = core;
         this.lock = lock;
         this.delivery = delivery;
@@ -154,7 +160,8 @@ final class BondRunner {
             case BondEffect.DeliverEnd() -> delivery.heardEnd();
             case BondEffect.OpenLeg() -> opener.accept(pumps.vacancy());
             case BondEffect.TryPath(int trial) ->
-                opener.accept(new LegPumps.Vacancy(StreamLimits.MAX_LEGS + trial, Set.of()));
+                opener.accept(new LegPumps.Vacancy(StreamLimits.MAX_LEGS + trial, pumps.middles()));
+            case BondEffect.PreferPath(int leg) -> pumps.indexOf(leg).ifPresent(preferred);
             case BondEffect.CloseLeg(int leg) -> pumps.close(leg);
             case BondEffect.DropLeg(int leg) -> pumps.drop(leg, EndReason.TIMEOUT);
             case BondEffect.Over _ -> {

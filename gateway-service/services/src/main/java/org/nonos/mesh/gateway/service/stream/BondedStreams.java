@@ -132,9 +132,20 @@ public final class BondedStreams implements AutoCloseable {
     /** @param secret may block; empty if the stream has failed */
     private StreamEnd addOpener(LegSource source, Supplier<Optional<byte[]>> secret) {
         return add(
-                (stream, legIndex, avoid) -> Thread.ofVirtual()
-                        .name("mesh-gateway-leg")
-                        .start(() -> secret.get().ifPresent(known -> bring(stream, source, legIndex, avoid, known))),
+                new StreamEnd.Opener() {
+                    @Override
+                    public void open(StreamEnd stream, int legIndex, Set<NodeId> avoid) {
+                        Thread.ofVirtual()
+                                .name("mesh-gateway-leg")
+                                .start(() ->
+                                        secret.get().ifPresent(known -> bring(stream, source, legIndex, avoid, known)));
+                    }
+
+                    @Override
+                    public void prefer(int legIndex) {
+                        source.prefer(legIndex);
+                    }
+                },
                 () -> {});
     }
 

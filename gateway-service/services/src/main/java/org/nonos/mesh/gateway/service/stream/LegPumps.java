@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -57,6 +59,17 @@ final class LegPumps {
         if (pump.oneEnded()) {
             pumps.remove(pump.number);
         }
+    }
+
+    /** The relays behind the guards. */
+    Set<NodeId> middles() {
+        return pumps.values().stream()
+                .flatMap(pump -> pump.leg.carrier().relays().stream().skip(1))
+                .collect(Collectors.toSet());
+    }
+
+    Optional<Integer> indexOf(int leg) {
+        return Optional.ofNullable(pumps.get(leg)).map(pump -> pump.legIndex);
     }
 
     /** The lowest index that no leg has which is to stay. */

@@ -23,6 +23,9 @@ public interface LegSource {
     /** Whether a first leg has reached the far program. */
     default void greeted(boolean connected) {}
 
+    /** The path of this index has proved faster, so later streams should begin on it. Does not block. */
+    default void prefer(int legIndex) {}
+
     /**
      * A leg on which this node says to which stream it belongs.
      *

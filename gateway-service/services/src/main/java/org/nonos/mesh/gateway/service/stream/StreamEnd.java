@@ -39,6 +39,9 @@ public final class StreamEnd {
     /** Brings a leg, on a thread of its own; the serving end has none. */
     interface Opener {
         void open(StreamEnd end, int legIndex, Set<NodeId> avoid);
+
+        /** See {@link LegSource#prefer}. */
+        default void prefer(int legIndex) {}
     }
 
     /** @param whenOver runs once, under the lock; it must not block */
@@ -50,7 +53,8 @@ public final class StreamEnd {
                 core,
                 lock,
                 delivery,
-                vacancy -> Objects.requireNonNull(opener).open(this, vacancy.legIndex(), vacancy.avoid()));
+                vacancy -> Objects.requireNonNull(opener).open(this, vacancy.legIndex(), vacancy.avoid()),
+                legIndex -> Objects.requireNonNull(opener).prefer(legIndex));
     }
 
     // The local program
