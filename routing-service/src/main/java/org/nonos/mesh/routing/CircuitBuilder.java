@@ -255,8 +255,10 @@ final class CircuitBuilder {
         return byHandle.size();
     }
 
-    long stems() {
-        return byHandle.values().stream().filter(circuit -> circuit.isStem).count();
+    long stems(int hops) {
+        return byHandle.values().stream()
+                .filter(circuit -> circuit.isStem && circuit.path.hops().size() == hops)
+                .count();
     }
 
     /** Without stems. */

@@ -143,11 +143,12 @@ final class CircuitRequests {
 
     private Optional<BuildOutcome> start(
             CircuitRequest request, Path drawn, CircuitFare fare, Clocks clocks, Effects<RoutingEffect> out) {
-        if (CircuitStems.serve(request) && drawn.hops().size() == Path.FULL_HOPS + 1) {
+        if (CircuitStems.serve(request, drawn)) {
             Optional<CircuitBuild> stem = stems.take(paths.replacingRelaysOf(drawn, request.path.avoid(), clocks));
-            stems.restock(builder.stems(), clocks.steadyMillis());
+            int hops = drawn.relays().size();
+            stems.restock(hops, builder.stems(hops), clocks.steadyMillis());
             if (stem.isPresent()) {
-                Path whole = stem.get().path.followedBy(List.of(drawn.destination()));
+                Path whole = drawn.over(stem.get().path);
                 return builder.proceed(stem.get().extendedTo(whole, fare, request, clocks.steadyMillis()), clocks, out);
             }
         }
@@ -326,8 +327,12 @@ final class CircuitRequests {
 
     private void keepStems(Clocks clocks, Effects<RoutingEffect> out) {
         stems.expire(clocks.steadyMillis(), out);
-        while (stems.takeDue(clocks.steadyMillis()) && hasRoomAhead()) {
+        for (int hops : stems.takeDue(clocks.steadyMillis())) {
+            if (!hasRoomAhead()) {
+                return;
+            }
             paths.chooseStem(
+                            hops,
                             market.fareFor(FareOrder.USUAL, clocks.wallMillis())
                                     .order()
                                     .fare(),

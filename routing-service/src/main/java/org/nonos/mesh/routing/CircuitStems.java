@@ -1,53 +1,67 @@
 package org.nonos.mesh.routing;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.routing.path.Path;
 
 /**
- * The first three hops of a visitor's next circuits to directories and introduction points, built ahead. Each serves once.
+ * All but the last hop of a visitor's next circuits to nodes, directories and introduction points, built ahead. Each serves once.
  * A host uses none: its visitors could tell by the delay which nodes a stem has.
  */
 final class CircuitStems {
 
     /** A zone's lookup takes as many, and a visit half of them. */
     private static final int STOCK = 6;
+
+    /** Of those with two hops, for nodes: a visit takes one, and not each fits. */
+    private static final int SHORT_STOCK = 3;
     /** Each is built at a random time within this, so that its relays cannot match it with the request before. */
     private static final long MAX_DELAY_MILLIS = 8_000;
 
     private final long idleMillis;
     private final RandomGenerator random;
     private final List<CircuitBuild> ready = new ArrayList<>();
-    private final PriorityQueue<Long> plannedMillis = new PriorityQueue<>();
+    private final PriorityQueue<Planned> planned = new PriorityQueue<>(Comparator.comparingLong(Planned::dueMillis));
+
+    private record Planned(long dueMillis, int hops) {}
 
     CircuitStems(long idleMillis, RandomGenerator random) {
         this.idleMillis = idleMillis;
         this.random = random;
     }
 
-    static boolean serve(CircuitRequest request) {
-        return (request.purpose == CircuitPurpose.DIRECTORY || request.purpose == CircuitPurpose.CLIENT_INTRODUCTION)
-                && request.path.hostedService().isEmpty()
-                && request.fare.isOrdinary()
-                && request.attempts == 1;
+    static boolean serve(CircuitRequest request, Path drawn) {
+        boolean usual = switch (request.purpose) {
+            case DIRECTORY, CLIENT_INTRODUCTION -> drawn.hops().size() == Path.FULL_HOPS + 1;
+            case GENERAL -> request.path.isVisit() && drawn.hops().size() == Path.FULL_HOPS;
+            default -> false;
+        };
+        return usual && request.path.hostedService().isEmpty() && request.fare.isOrdinary() && request.attempts == 1;
     }
 
     /** Only a request does this, so an idle node builds none. */
-    void restock(long building, long steadyMillis) {
-        while (ready.size() + building + plannedMillis.size() < STOCK) {
-            plannedMillis.add(steadyMillis + random.nextLong(MAX_DELAY_MILLIS));
+    void restock(int hops, long building, long steadyMillis) {
+        long present = building
+                + ready.stream().filter(it -> it.path.hops().size() == hops).count()
+                + planned.stream().filter(it -> it.hops() == hops).count();
+        for (; present < (hops == Path.FULL_HOPS ? STOCK : SHORT_STOCK); present++) {
+            planned.add(new Planned(steadyMillis + random.nextLong(MAX_DELAY_MILLIS), hops));
         }
     }
 
-    /** True once for each that is to be built. */
-    boolean takeDue(long steadyMillis) {
-        return !plannedMillis.isEmpty() && plannedMillis.element() <= steadyMillis && plannedMillis.poll() != null;
+    /** The number of hops of each that is to be built now. */
+    List<Integer> takeDue(long steadyMillis) {
+        List<Integer> due = new ArrayList<>();
+        while (!planned.isEmpty() && planned.element().dueMillis() <= steadyMillis) {
+            due.add(planned.remove().hops());
+        }
+        return due;
     }
 
     void add(CircuitBuild stem) {
@@ -76,7 +90,9 @@ final class CircuitStems {
     }
 
     long dueAtMillis() {
-        return Math.min(firstExpiryMillis(), plannedMillis.isEmpty() ? Long.MAX_VALUE : plannedMillis.element());
+        return Math.min(
+                firstExpiryMillis(),
+                planned.isEmpty() ? Long.MAX_VALUE : planned.element().dueMillis());
     }
 
     int size() {

@@ -5,6 +5,7 @@ import static org.nonos.mesh.routing.MiniMesh.id;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -231,6 +232,28 @@ class ServiceCircuitsTest {
         mesh.pass(2 * MiniMesh.LIMITS.idleMillis());
         assertThat(mesh.destroyed()).as("unused stems").isNotEmpty();
         assertThat(mesh.effects(0, RoutingEffect.CreateOrigin.class)).isEmpty();
+    }
+
+    @Test
+    void afterOneVisitACircuitToAnotherNodeLacksOnlyItsLastHop() {
+        mesh = new MiniMesh(12, SEED);
+        LentCircuit first = use(1, CircuitPurpose.GENERAL);
+        NodeId guard = first.path().hops().getFirst();
+        assertThat(wasBegunAhead(first)).isFalse();
+
+        Set<NodeId> middles = new HashSet<>();
+        IntStream.range(2, 12).filter(node -> !id(node).equals(guard)).forEach(node -> {
+            mesh.pass(10_000);
+            LentCircuit circuit = use(node, CircuitPurpose.GENERAL);
+            assertThat(wasBegunAhead(circuit)).isTrue();
+            assertThat(circuit.path().hops())
+                    .hasSize(3)
+                    .doesNotHaveDuplicates()
+                    .startsWith(guard)
+                    .endsWith(id(node));
+            middles.add(circuit.path().hops().get(1));
+        });
+        assertThat(middles).hasSizeGreaterThan(3);
     }
 
     private boolean wasBegunAhead(LentCircuit circuit) {

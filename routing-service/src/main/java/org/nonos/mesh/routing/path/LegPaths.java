@@ -56,6 +56,11 @@ public final class LegPaths {
             return avoid;
         }
 
+        @Override
+        public boolean isVisit() {
+            return most == 1;
+        }
+
         /** The guards are left to be first hops of other legs while there are other middle hops. */
         @Override
         public Optional<Path> choose(List<NodeId> guards, Function<PathConstraints, Optional<Path>> find) {

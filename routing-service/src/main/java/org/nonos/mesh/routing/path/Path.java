@@ -53,6 +53,11 @@ public record Path(List<NodeId> hops, boolean reduced, String anonymity) {
         return new Path(all, reduced, reduced ? anonymity : all.size() + " hops");
     }
 
+    /** With the hops of a stem, which hides at least as much, as its relays. */
+    public Path over(Path stem) {
+        return new Path(stem.followedBy(List.of(destination())).hops(), reduced, anonymity);
+    }
+
     public NodeId destination() {
         return hops.getLast();
     }

@@ -16,6 +16,11 @@ public interface PathRequest {
         return "";
     }
 
+    /** Whether it is for a connection that a user waits for, and no other path depends on it. */
+    default boolean isVisit() {
+        return false;
+    }
+
     /** Nodes that a circuit which stands already must not have as relays. */
     Set<NodeId> avoid();
 

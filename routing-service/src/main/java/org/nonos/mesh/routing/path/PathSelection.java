@@ -94,11 +94,12 @@ public final class PathSelection {
         return request.choose(kept, wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted)));
     }
 
-    /** The first three hops of a circuit to a directory or an introduction point. */
-    public Optional<Path> chooseStem(int fare, Clocks clocks) {
+    /** The first two hops of a circuit to a node, or the first three of one to a directory or an introduction point. */
+    public Optional<Path> chooseStem(int hops, int fare, Clocks clocks) {
         return stems(clocks)
                 .chooseStem(PathConstraints.avoiding(suspects.at(clocks.steadyMillis()))
-                        .paying(fare));
+                        .paying(fare))
+                .map(full -> new Path(full.hops().subList(0, hops), full.reduced(), full.anonymity()));
     }
 
     /** Which stems serve as well as the relays of a path that was just drawn. */

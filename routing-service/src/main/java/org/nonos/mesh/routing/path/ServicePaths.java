@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing.path;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -89,8 +90,23 @@ final class ServicePaths {
                 .orElse(List.of());
         return stem -> stem.hops().getFirst().equals(drawn.hops().getFirst())
                 && (!stem.reduced() || stem.anonymity().equals(drawn.anonymity()))
+                && stem.hops().size() == drawn.relays().size()
+                && (stem.hops().size() == Path.FULL_HOPS || isAsFarApart(stem.destination(), drawn))
                 && reaching.contains(stem.destination())
                 && stem.hops().stream().noneMatch(hasFailed.or(drawn.destination()::equals));
+    }
+
+    /** Whether a middle hop lies as far from the path's destination as its own does. */
+    private boolean isAsFarApart(NodeId middle, Path drawn) {
+        return Arrays.stream(PathChooser.Apart.values())
+                .allMatch(apart -> areApart(middle, drawn.destination(), apart)
+                        || !areApart(drawn.relays().getLast(), drawn.destination(), apart));
+    }
+
+    private boolean areApart(NodeId one, NodeId other, PathChooser.Apart apart) {
+        return nodes.hop(one)
+                .flatMap(a -> nodes.hop(other).map(b -> chooser.areApart(a, b, apart)))
+                .orElse(false);
     }
 
     /** This node may be one. */
