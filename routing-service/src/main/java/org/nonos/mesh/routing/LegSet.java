@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.LegPaths;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
+import org.nonos.mesh.routing.path.TransferPaths;
 
 /** Circuits for one transfer, under construction. */
 final class LegSet {
@@ -32,19 +33,23 @@ final class LegSet {
         this.paths = new LegPaths(request.avoid(), request.legs());
     }
 
-    Leg add() {
+    Leg add(TransferPaths transfers) {
+        Leg leg = new Leg(nextPath(transfers));
+        legs.add(leg);
+        return leg;
+    }
+
+    private PathRequest nextPath(TransferPaths transfers) {
         List<NodeId> destinations = request.destinations();
         NodeId destination = destinations.get(legs.size() % destinations.size());
+        if (request.place().transfer() != 0) {
+            return transfers.leg(request.place(), destination);
+        }
         // Legs keep the guards out of their middle hops, which a hidden service's many circuits would show.
         boolean single = request.purpose() != CircuitPurpose.GENERAL
                 && request.legs() == 1
                 && request.avoid().isEmpty();
-        Leg leg = new Leg(
-                single
-                        ? new PathRequest.Single(destination, Set.of(), request.hostedService())
-                        : paths.add(destination));
-        legs.add(leg);
-        return leg;
+        return single ? new PathRequest.Single(destination, Set.of(), request.hostedService()) : paths.add(destination);
     }
 
     /** One circuit of the set: wanted, then lent or refused. */

@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.routing.path.TransferPaths;
 
 /**
  * Requests for several circuits at once. Each leg asks for a circuit as anybody does; the set is answered when it is
@@ -17,10 +18,12 @@ final class LegSets {
 
     private final CircuitRequests circuits;
     private final CircuitPool pool;
+    private final TransferPaths transfers;
     private final int limit;
     private final Map<Ask<?>, LegSet> byAsk = new LinkedHashMap<>();
 
-    LegSets(CircuitRequests circuits, CircuitPool pool, int limit) {
+    LegSets(CircuitRequests circuits, CircuitPool pool, TransferPaths transfers, int limit) {
+        this.transfers = transfers;
         this.circuits = circuits;
         this.pool = pool;
         this.limit = limit;
@@ -35,7 +38,7 @@ final class LegSets {
         LegSet set = new LegSet(request);
         byAsk.put(request.ask(), set);
         for (int i = 0; i < request.legs(); i++) {
-            LegSet.Leg leg = set.add();
+            LegSet.Leg leg = set.add(transfers);
             circuits.acquire(leg.path, request.purpose(), request.fare(), leg, clocks, out);
         }
     }

@@ -31,6 +31,7 @@ import org.nonos.mesh.routing.path.PathRequest;
 import org.nonos.mesh.routing.path.PathSelection;
 import org.nonos.mesh.routing.path.RollUse;
 import org.nonos.mesh.routing.path.Suspects;
+import org.nonos.mesh.routing.path.TransferPaths;
 import org.nonos.mesh.routing.path.Vanguards;
 import org.nonos.mesh.routing.path.Weights;
 import org.nonos.mesh.routing.topology.DoorTable;
@@ -141,7 +142,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                 builder,
                 spares,
                 new CircuitStems(limits.idleMillis(), random));
-        this.sets = new LegSets(circuits, pool, limits.maxWaiting());
+        this.sets = new LegSets(circuits, pool, new TransferPaths(chooser), limits.maxWaiting());
         this.report = new RoutingReport(nodes, topology, guards, pool, builder, circuits);
     }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.core.FromAfar;
@@ -198,8 +199,22 @@ public sealed interface RoutingInput {
             FareOrder fare,
             CircuitPurpose purpose,
             String hostedService,
-            Optional<Ask<Decoded<LentCircuit>>> early)
+            Optional<Ask<Decoded<LentCircuit>>> early,
+            TransferLeg place)
             implements RoutingInput {
+
+        /** With no legs in other requests. */
+        public AcquireSet(
+                Ask<Decoded<LentSet>> ask,
+                List<NodeId> destinations,
+                int legs,
+                Set<NodeId> avoid,
+                FareOrder fare,
+                CircuitPurpose purpose,
+                String hostedService,
+                Optional<Ask<Decoded<LentCircuit>>> early) {
+            this(ask, destinations, legs, avoid, fare, purpose, hostedService, early, TransferLeg.NONE);
+        }
 
         /** Answered all at once. Otherwise {@code early} gets the legs that are ready before the rest, and {@code ask} the others. */
         public AcquireSet(

@@ -2,7 +2,9 @@ package org.nonos.mesh.routing.path;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -261,6 +263,15 @@ public final class PathChooser {
         }
         order.addAll(last);
         return order;
+    }
+
+    /** Of all that can relay, in bytes a second. */
+    Map<NodeId, Double> capacities() {
+        Map<NodeId, Double> capacities = new LinkedHashMap<>();
+        nodes.all().stream()
+                .filter(node -> node.isHop() && canRelay(node))
+                .forEach(node -> capacities.put(node.id(), weights.capacity(node)));
+        return capacities;
     }
 
     boolean isSlow(NodeId node) {

@@ -17,13 +17,14 @@ import org.nonos.mesh.routing.topology.TopologyTable;
 final class SlowRelays {
 
     /** No relay with this rate is slow: probes cannot tell much more. */
-    private static final double FAST_BYTES_PER_SECOND = 2_000_000;
+    static final double FAST_BYTES_PER_SECOND = 2_000_000;
 
     private static final double MIN_FACTOR = 1.0 / 16;
 
     private SlowRelays() {}
 
-    static Map<NodeId, Double> of(Nodes nodes, TopologyTable topology, PathPolicy policy, long nowMillis) {
+    /** In bytes a second, of those that are measured. */
+    static Map<Relay, Double> rates(Nodes nodes, TopologyTable topology, PathPolicy policy, long nowMillis) {
         boolean byRoll = RollUse.of(nodes, policy) == RollUse.FIRST;
         Map<Relay, Double> rates = new LinkedHashMap<>();
         Stream.concat(nodes.all().stream(), Stream.of(nodes.own()))
@@ -35,6 +36,10 @@ final class SlowRelays {
                         rates.put(node, rate);
                     }
                 });
+        return rates;
+    }
+
+    static Map<NodeId, Double> of(Map<Relay, Double> rates, PathPolicy policy) {
         double enough = Math.min(FAST_BYTES_PER_SECOND, median(rates));
         Map<NodeId, Double> factors = new HashMap<>();
         rates.forEach((node, rate) -> {

@@ -35,6 +35,7 @@ public final class Weights {
     private final Map<NodeId, Long> observed = new HashMap<>();
 
     private Map<NodeId, Double> slow = Map.of();
+    private Map<Relay, Double> probed = Map.of();
     private int observedHops;
     private double cap = Double.MAX_VALUE;
     private Branches branches;
@@ -63,7 +64,8 @@ public final class Weights {
     }
 
     private void observe(long nowMillis) {
-        slow = SlowRelays.of(nodes, topology, policy, nowMillis);
+        probed = SlowRelays.rates(nodes, topology, policy, nowMillis);
+        slow = SlowRelays.of(probed, policy);
         observed.clear();
         observedHops = nodes.hops();
         for (Relay node : topology.size() == 0 ? nodes.linked() : nodes.all()) {
@@ -114,6 +116,11 @@ public final class Weights {
     long measuredBytesPerSecond(Relay node) {
         long rate = observed.getOrDefault(node.id(), 0L);
         return rate > policy.floorBytesPerSecond() ? rate : 0;
+    }
+
+    /** What its peers have measured, as far as probes can tell; one that is unmeasured counts as fast. */
+    double capacity(Relay node) {
+        return Math.min(SlowRelays.FAST_BYTES_PER_SECOND, probed.getOrDefault(node, Double.MAX_VALUE));
     }
 
     /** 1, or less for one of the {@link SlowRelays}. */

@@ -32,6 +32,7 @@ import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.LayerStatus;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -108,6 +109,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                         FeeViews.order(request.getFare()),
                         purpose.get(),
                         request.getHostedService(),
+                        new TransferLeg(request.getTransfer(), request.getTransferLeg()),
                         streaming ? Optional.of(reply::early) : Optional.empty(),
                         reply.caller)
                 .thenAccept(reply::last);

@@ -32,6 +32,7 @@ import org.nonos.mesh.local.gossip.GossipItem;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.trust.TrustScore;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.HopRenewal;
 import org.nonos.mesh.onion.relay.RelayCryptography;
@@ -143,12 +144,13 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
             FareOrder fare,
             CircuitPurpose purpose,
             String hostedService,
+            TransferLeg place,
             Optional<Ask<Decoded<LentCircuit>>> early,
             Caller caller) {
         return lend(
                 caller,
                 ask -> new RoutingInput.AcquireSet(
-                        ask, destinations, legs, avoid, fare, purpose, hostedService, early));
+                        ask, destinations, legs, avoid, fare, purpose, hostedService, early, place));
     }
 
     /** What comes for a caller that has gone is not delivered, and so free again. */

@@ -22,6 +22,7 @@ import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.onion.cell.EndReason;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 
@@ -48,7 +49,13 @@ public final class SharedCircuits {
      *
      * @param hostedService the id of this node's hidden service whose vanguards the circuit uses, or empty
      */
-    public record Key(NodeId destination, CircuitPurpose purpose, String isolation, String hostedService) {}
+    public record Key(
+            NodeId destination, CircuitPurpose purpose, String isolation, String hostedService, TransferLeg leg) {
+
+        public Key(NodeId destination, CircuitPurpose purpose, String isolation, String hostedService) {
+            this(destination, purpose, isolation, hostedService, TransferLeg.NONE);
+        }
+    }
 
     private static final class Share {
         final Key key;
@@ -248,6 +255,8 @@ public final class SharedCircuits {
                             .addDestinations(to)
                             .setLegs(1)
                             .setHostedService(key.hostedService())
+                            .setTransfer(key.leg().transfer())
+                            .setTransferLeg(key.leg().number())
                             .setPurpose(key.purpose().code())
                             .addAllAvoid(avoid.stream()
                                     .limit(MAX_AVOIDED)

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.service.zone;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +32,13 @@ import org.nonos.mesh.gateway.zone.remote.ZoneConnection;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.remote.ZoneRing;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Carries the stream service {@code zone} over circuits, in both directions. */
 final class CircuitNetwork implements ZoneNetwork, StreamServices {
@@ -135,10 +139,17 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
                 // Circuits also reach a mirror that cannot be dialled.
             }
         }
-        ByteStream stream =
-                circuits.open(mirror, CircuitPurpose.MIRROR, SERVICE, token, relaysBefore(isolation), deadlineNanos);
+        ByteStream stream = circuits.open(
+                new SharedCircuits.Key(mirror, CircuitPurpose.MIRROR, token, "", placeOf(isolation)),
+                SERVICE,
+                Set.of(),
+                deadlineNanos);
         Route relayed = direct ? Route.FALLBACK : Route.RELAYED;
         return remember(isolation, stream.carrier().relays().isEmpty() ? Route.DIRECT : relayed, stream);
+    }
+
+    private static TransferLeg placeOf(Isolation isolation) {
+        return new TransferLeg(Hashes.sha256(isolation.scope().getBytes(UTF_8)).start(), isolation.leg());
     }
 
     @Override

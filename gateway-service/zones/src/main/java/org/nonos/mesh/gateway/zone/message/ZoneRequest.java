@@ -27,7 +27,10 @@ public sealed interface ZoneRequest {
     record Keep(ZoneHead head, Mode mode, byte[] ticket, List<Manifest> manifests) implements ZoneRequest {}
 
     /** Uploads the next chunk of a pack that the mirror has agreed to store. */
-    record PutChunk(ZoneId zone, ChunkId id, PackChunk chunk) implements ZoneRequest {}
+    record PutChunk(ZoneId zone, ChunkId id, PackChunk chunk) implements ZoneRequest {
+        /** Over several streams, a chunk may overtake fewer than so many. */
+        public static final int MAX_AHEAD = 96;
+    }
 
     /** Uploads the next whole chunk of a pack that is still being written; index 0 begins a new draft. */
     record PutDraft(DraftId draft, int index, byte[] content) implements ZoneRequest {}

@@ -29,6 +29,7 @@ public final class MirrorResponder {
     private final MirrorStore store;
     private final MirrorUpkeep upkeep;
     private final WebMirror web;
+    private final EarlyChunks early;
     private final ChunkVerifier verifier = new ChunkVerifier();
 
     public MirrorResponder(
@@ -38,6 +39,7 @@ public final class MirrorResponder {
         this.store = store;
         this.upkeep = upkeep;
         this.web = web;
+        this.early = new EarlyChunks(context, store);
     }
 
     public ZoneReply answer(ZoneRequest request) {
@@ -143,7 +145,7 @@ public final class MirrorResponder {
         if (!store.zones().contains(zone)) {
             return ZoneReply.Refusal.NO_CONSENT;
         }
-        if (!verifier.verifies(request.id(), request.chunk()) || !store.append(zone, request.id(), request.chunk())) {
+        if (!verifier.verifies(request.id(), request.chunk()) || !early.put(zone, request.id(), request.chunk())) {
             return ZoneReply.Refusal.INVALID;
         }
         if (store.packs().has(zone, request.id().pack())) {

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.remote;
 
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +18,8 @@ import org.nonos.mesh.protocol.core.Effects;
 final class FetchCore {
     private static final int LEGS = 3;
     private static final int MAX_LEGS = 6;
-    private static final int WINDOW = 16;
-    private static final int BATCH = WINDOW / 2;
+    private static final int CHUNKS_PER_LEG = 16;
+    private static final int BATCH = 8;
 
     /** How long requests that nobody waits for are held back to fill a batch, since each write takes a whole cell. */
     private static final long BATCH_MILLIS = 200;
@@ -45,6 +46,8 @@ final class FetchCore {
     }
 
     private final HolderRanking holders;
+    private final LegWindows windows = new LegWindows();
+    private final BitSet circuits = new BitSet();
     private final WantedChunks wanted = new WantedChunks();
     private final Map<Long, Leg> legs = new HashMap<>();
 
@@ -116,14 +119,14 @@ final class FetchCore {
             out.add(new FetchEffect.Complete(request, Optional.of(chunk)));
         }
         leg.holder.delivered();
+        windows.delivered(leg.id);
         receivedAtMillis = now;
         refill(leg, now, out);
     }
 
-    /** Refills a leg's window once half of it is free. */
     private void refill(Leg leg, long now, Effects<FetchEffect> out) {
-        int free = WINDOW - leg.inFlight.size();
-        List<WantedChunks.Wanted> batch = free < BATCH ? List.of() : wanted.assign(free, leg.inFlight.isEmpty(), now);
+        int free = windows.room(leg.id, leg.inFlight.size(), legs.size(), BATCH);
+        List<WantedChunks.Wanted> batch = free == 0 ? List.of() : wanted.assign(free, leg.inFlight.isEmpty(), now);
         leg.inFlight.addAll(batch);
         if (leg.inFlight.isEmpty()) {
             leg.closeAtMillis = Math.min(leg.closeAtMillis, now + IDLE_MILLIS);
@@ -146,6 +149,7 @@ final class FetchCore {
 
     private void remove(Leg leg) {
         leg.holder.legs.clear(leg.circuit);
+        circuits.clear(leg.circuit);
         legs.remove(leg.id);
         idle.remove(leg);
     }
@@ -168,13 +172,14 @@ final class FetchCore {
             fail(out);
             return;
         }
-        long count = Math.min(LEGS, Math.ceilDiv(wanted.size(), WINDOW)) + stalledMillis(now) / STALL_MILLIS;
+        long count = Math.min(LEGS, Math.ceilDiv(wanted.size(), CHUNKS_PER_LEG)) + stalledMillis(now) / STALL_MILLIS;
         while (legs.size() < Math.min(MAX_LEGS, count)) {
             Optional<HolderRanking.Candidate> holder = holders.choose(now);
             if (holder.isEmpty()) {
                 return;
             }
-            Leg leg = new Leg(nextLeg++, holder.get(), holder.get().legs.nextClearBit(0));
+            Leg leg = new Leg(nextLeg++, holder.get(), circuits.nextClearBit(0));
+            circuits.set(leg.circuit);
             leg.holder.legs.set(leg.circuit);
             legs.put(leg.id, leg);
             out.add(new FetchEffect.Open(leg.id, leg.holder.destination, leg.circuit));

@@ -3,12 +3,10 @@ package org.nonos.mesh.gateway.zone.remote;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -29,16 +27,15 @@ import org.nonos.mesh.zone.ZoneHead;
 /** Brings a version whose packs are in a local store to mirrors, and checks that they can serve it. */
 public record MirrorClient(
         ZoneContext context, ZoneNetwork network, Isolation isolation, PackStore packs, ZoneHead head) {
-    private static final int WINDOW = 48;
+    private static final int LEGS = 3;
 
-    /** Chunks in one write: they leave no cell half empty, and the mirror confirms them together. */
-    private static final int BATCH = 4;
+    /** A shorter upload ends before further circuits would help, and is shown to one guard only. */
+    private static final int MIN_CHUNKS_FOR_LEGS = 32;
+
+    private static final int MIN_PROGRESS_CHUNKS = 48;
 
     /** Circuits end after ten minutes, so an upload reconnects for as long as it gets further. */
     private static final int MAX_ROUNDS_WITHOUT_PROGRESS = 3;
-
-    /** 16 kB/s: a mirror cannot hold an upload up for longer by answering slowly. */
-    private static final long MAX_MILLIS_PER_CHUNK = 4 * Intervals.SECOND;
 
     private static final long PROBE_MILLIS = 9 * Intervals.SECOND;
 
@@ -73,24 +70,43 @@ public record MirrorClient(
                 manifests.stream().map(it -> it.description().layout().chunks()).toList();
         long leastMissing = Long.MAX_VALUE;
         long total = 0;
+        boolean inOrder = false;
         for (int rounds = 1; rounds > 0; rounds--) {
             try (ZoneConnection connection = network.open(new Destination.Mirror(mirror), isolation)) {
                 ZoneReply reply = connection.ask(new ZoneRequest.Keep(head, mode, ticket, manifests));
                 if (!(reply instanceof ZoneReply.Stored(List<Integer> stored)) || stored.size() != sizes.size()) {
                     return resultOf(reply);
                 }
-                long missing = IntStream.range(0, sizes.size())
-                        .mapToLong(i -> Math.max(0, sizes.get(i) - stored.get(i)))
-                        .sum();
+                List<ChunkId> rest = IntStream.range(0, sizes.size())
+                        .boxed()
+                        .flatMap(i -> IntStream.range(stored.get(i), sizes.get(i))
+                                .mapToObj(index -> new ChunkId(head.packs().get(i), index)))
+                        .toList();
+                int missing = rest.size();
                 if (missing == 0 || mode == ZoneRequest.Mode.FETCH) {
                     return missing == 0 ? Result.COMPLETE : Result.FETCHING;
                 }
-                if (missing < leastMissing - WINDOW) {
+                if (missing < leastMissing - MIN_PROGRESS_CHUNKS) {
                     leastMissing = missing;
                     rounds = MAX_ROUNDS_WITHOUT_PROGRESS + 1;
                 }
                 total = Math.max(total, missing);
-                return upload(connection, new Remainder(stored, sizes, total - missing, total), progress);
+                int legs = !inOrder
+                                && missing >= MIN_CHUNKS_FOR_LEGS
+                                && network.route(isolation).hasRelays()
+                        ? LEGS
+                        : 1;
+                ZoneReply last = upload(rest, total, legs, progress)
+                        .run(leg -> leg == 0
+                                ? connection
+                                : network.open(new Destination.Mirror(mirror), isolation.withLeg(leg)));
+                boolean done = last instanceof ZoneReply.Done;
+                if (legs == 1 || !(done || last == ZoneReply.Refusal.INVALID)) {
+                    return done ? Result.COMPLETE : resultOf(last);
+                }
+                // Early chunks are confirmed from memory, and earlier releases refuse them, so ask what is stored.
+                inOrder = true;
+                rounds++;
             } catch (IOException e) {
                 // The next round asks how far it got.
             }
@@ -112,36 +128,14 @@ public record MirrorClient(
         return silent;
     }
 
-    private record Remainder(List<Integer> from, List<Integer> to, long doneChunks, long totalChunks) {}
-
-    private Result upload(ZoneConnection connection, Remainder rest, Progress progress) throws IOException {
-        Iterator<List<ChunkId>> batches = IntStream.range(0, rest.to().size())
-                .boxed()
-                .flatMap(i -> IntStream.range(rest.from().get(i), rest.to().get(i))
-                        .mapToObj(index -> new ChunkId(head.packs().get(i), index)))
-                .gather(Gatherers.windowFixed(BATCH))
-                .iterator();
-        long sent = rest.doneChunks();
-        long deadlineMillis = context.steadyMillis() + Intervals.MINUTE;
-        for (long done = sent; done < rest.totalChunks(); done++) {
-            for (; sent + BATCH <= done + WINDOW && batches.hasNext(); sent += BATCH) {
-                List<ChunkId> batch = batches.next();
-                connection.send(batch.stream()
-                        .map(id -> new ZoneRequest.PutChunk(head.zone(), id, read(id)))
-                        .toList());
-                batch.forEach(_ -> context.count(ZoneEvent.CHUNK_UPLOADED));
-            }
-            ZoneReply reply = connection.receive();
-            if (!(reply instanceof ZoneReply.Done)) {
-                return resultOf(reply);
-            }
-            if (context.steadyMillis() > deadlineMillis) {
-                return Result.UNREACHABLE;
-            }
-            deadlineMillis += MAX_MILLIS_PER_CHUNK;
-            progress.sent((done + 1) * PackChunk.BYTES, rest.totalChunks() * PackChunk.BYTES);
-        }
-        return Result.COMPLETE;
+    private ChunkUpload upload(List<ChunkId> rest, long totalChunks, int legs, Progress progress) {
+        return new ChunkUpload(
+                context,
+                rest,
+                id -> new ZoneRequest.PutChunk(head.zone(), id, read(id)),
+                done -> progress.sent(
+                        (totalChunks - rest.size() + done) * PackChunk.BYTES, totalChunks * PackChunk.BYTES),
+                legs);
     }
 
     private static Result resultOf(ZoneReply unwanted) {
@@ -201,9 +195,11 @@ public record MirrorClient(
                         ? Verdict.PASSED
                         : Verdict.SILENT;
             }
+            connection.send(chunks.stream()
+                    .map(id -> new ZoneRequest.GetChunk(head.zone(), id))
+                    .toList());
             for (ChunkId id : chunks) {
-                if (!(connection.ask(new ZoneRequest.GetChunk(head.zone(), id))
-                        instanceof ZoneReply.Chunk(PackChunk chunk))) {
+                if (!(connection.receive() instanceof ZoneReply.Chunk(PackChunk chunk))) {
                     return Verdict.SILENT;
                 }
                 // Reading the local chunk also finds damage to this copy.

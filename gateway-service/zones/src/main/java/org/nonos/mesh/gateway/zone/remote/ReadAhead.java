@@ -8,9 +8,9 @@ import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
-/** The chunks that one thread will need next, at most 4 MiB of them. */
+/** The chunks that one thread will need next, at most 6 MiB of them. */
 public final class ReadAhead implements AutoCloseable {
-    private static final int MAX_CHUNKS = 64;
+    private static final int MAX_CHUNKS = 96;
 
     /** A reader takes no more than this share of what is left of a budget, so those that stall cannot use it up. */
     private static final int BUDGET_DIVISOR = 4;

@@ -20,6 +20,11 @@ public enum Route {
         this.explanation = explanation;
     }
 
+    /** Whether further circuits can add to the speed. */
+    boolean hasRelays() {
+        return this != NONE && this != DIRECT;
+    }
+
     /** For the user. */
     public String explanation() {
         return explanation;

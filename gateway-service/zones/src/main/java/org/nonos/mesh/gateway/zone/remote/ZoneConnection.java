@@ -18,6 +18,7 @@ public interface ZoneConnection extends AutoCloseable {
         return receive();
     }
 
+    /** May be called again, and while another thread waits on a stream. */
     @Override
     void close();
 }

@@ -23,6 +23,7 @@ class FetchCoreTest {
 
     private enum Conduct {
         SERVES,
+        SLOW,
         SILENT,
         REFUSES,
         LIES
@@ -73,6 +74,7 @@ class FetchCoreTest {
     private void reply(long leg) {
         switch (conduct[holderOfLeg.get(leg)]) {
             case SERVES -> tellAfter(REPLY_MILLIS, new FetchInput.Received(leg, CHUNK));
+            case SLOW -> tellAfter(10 * REPLY_MILLIS, new FetchInput.Received(leg, CHUNK));
             case REFUSES -> tellAfter(0, new FetchInput.Lost(leg, false));
             case LIES -> tellAfter(0, new FetchInput.Lost(leg, true));
             case SILENT -> {}
@@ -126,9 +128,26 @@ class FetchCoreTest {
         assertThat(log).as("nobody waits yet").isEmpty();
         await(0, 1_000);
         assertThat(holderOfLeg.values()).containsExactlyInAnyOrder(0, 1, 2);
-        assertThat(batches()).map(List::size).containsExactly(16, 16, 16, 8, 8, 8);
+        assertThat(batches()).map(List::size).startsWith(8, 8, 8, 4, 4, 4);
+        assertThat(batches().stream().flatMap(List::stream)).doesNotHaveDuplicates();
         assertThat(batches().getFirst()).as("the awaited chunk is first").startsWith(0, 1);
-        assertThat(deliveries()).hasSize(72).endsWith(72 / 3 * REPLY_MILLIS);
+        assertThat(deliveries()).hasSize(72).endsWith((72 / 3 + 2) * REPLY_MILLIS);
+    }
+
+    @Test
+    void aSlowLegTakesOnlyItsShareAndEachLegHasACircuitNumberOfItsOwn() {
+        fetchFrom(Conduct.SERVES, Conduct.SLOW, Conduct.SERVES);
+        IntStream.range(1, 420).forEach(this::request);
+
+        await(0, 10_000);
+
+        // Together they carry 210 chunks a second.
+        assertThat(deliveries()).hasSize(420).allMatch(millis -> millis <= 2_200);
+        assertThat(log.stream()
+                        .map(Timed::effect)
+                        .filter(FetchEffect.Open.class::isInstance)
+                        .map(it -> ((FetchEffect.Open) it).circuit()))
+                .containsExactly(0, 1, 2);
     }
 
     @Test
@@ -137,7 +156,7 @@ class FetchCoreTest {
         IntStream.range(1, 17).forEach(this::request);
         await(0, 3_000);
         assertThat(times(FetchEffect.Resume.class)).containsExactly(2_000L);
-        assertThat(deliveries()).hasSize(17).startsWith(REPLY_MILLIS, 2_000 + REPLY_MILLIS);
+        assertThat(deliveries()).hasSize(17).containsSequence(5 * REPLY_MILLIS, 2_000 + REPLY_MILLIS);
     }
 
     @Test

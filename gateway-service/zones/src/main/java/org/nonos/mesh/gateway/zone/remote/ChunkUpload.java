@@ -1,0 +1,129 @@
+package org.nonos.mesh.gateway.zone.remote;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.Mailbox;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+
+/** Sends chunks to a mirror over one or several legs, each on a thread of its own. {@link UploadSchedule} decides. */
+final class ChunkUpload {
+    /** 16 kB/s: a mirror cannot hold an upload up for longer by answering slowly. */
+    private static final long MAX_MILLIS_PER_CHUNK = 4 * Intervals.SECOND;
+
+    /** Opens the leg of that number. */
+    @FunctionalInterface
+    interface Legs {
+        ZoneConnection open(int number) throws IOException;
+    }
+
+    private final ZoneContext context;
+    private final List<ChunkId> chunks;
+    private final Function<ChunkId, ZoneRequest> requests;
+    private final IntConsumer progress;
+    private final int legs;
+    private final UploadSchedule schedule;
+    private final Mailbox<Supplier<Optional<ZoneReply>>> outcome;
+    private long deadlineMillis;
+    private int confirmed;
+    private int lostLegs;
+    private volatile boolean over;
+
+    /** @param progress is told how many are confirmed, and may throw to end the upload */
+    ChunkUpload(
+            ZoneContext context,
+            List<ChunkId> chunks,
+            Function<ChunkId, ZoneRequest> requests,
+            IntConsumer progress,
+            int legs) {
+        this.context = context;
+        this.chunks = chunks;
+        this.requests = requests;
+        this.progress = progress;
+        this.legs = legs;
+        this.schedule = new UploadSchedule(chunks.size(), legs);
+        this.outcome = context.executor().newMailbox();
+        this.deadlineMillis = context.steadyMillis() + Intervals.MINUTE;
+    }
+
+    /**
+     * Returns DONE once all are confirmed, or the first other reply; BUSY if the mirror is too slow.
+     *
+     * @throws IOException if all legs have broken
+     */
+    ZoneReply run(Legs source) throws IOException {
+        try {
+            IntStream.range(0, legs).forEach(leg -> context.executor().execute(() -> runLeg(leg, source)));
+            return outcome.take().get().orElseThrow(() -> new IOException("all legs have broken"));
+        } finally {
+            over = true;
+        }
+    }
+
+    private void runLeg(int leg, Legs source) {
+        Queue<Integer> inFlight = new ArrayDeque<>();
+        try (ZoneConnection connection = source.open(leg)) {
+            while (!over) {
+                List<Integer> batch = schedule.take(leg, inFlight.size());
+                inFlight.addAll(batch);
+                if (inFlight.isEmpty()) {
+                    return;
+                }
+                if (batch.isEmpty()) {
+                    ZoneReply reply = connection.receive();
+                    replied(leg, inFlight.remove(), reply);
+                } else {
+                    connection.send(
+                            batch.stream().map(chunks::get).map(requests).toList());
+                }
+            }
+        } catch (IOException e) {
+            lose(inFlight);
+        } catch (RuntimeException e) {
+            end(() -> {
+                throw e;
+            });
+        }
+    }
+
+    private synchronized void replied(int leg, int chunk, ZoneReply reply) {
+        if (!(reply instanceof ZoneReply.Done)) {
+            end(() -> Optional.of(reply));
+        } else if (context.steadyMillis() > deadlineMillis) {
+            end(() -> Optional.of(ZoneReply.Refusal.BUSY));
+        } else if (!over && schedule.confirmed(leg, chunk)) {
+            deadlineMillis += MAX_MILLIS_PER_CHUNK;
+            context.count(ZoneEvent.CHUNK_UPLOADED);
+            progress.accept(++confirmed);
+            if (confirmed == chunks.size()) {
+                end(() -> Optional.of(reply));
+            }
+        }
+    }
+
+    private synchronized void lose(Collection<Integer> inFlight) {
+        schedule.legLost(inFlight);
+        if (++lostLegs == legs) {
+            end(Optional::empty);
+        }
+    }
+
+    private synchronized void end(Supplier<Optional<ZoneReply>> result) {
+        if (!over) {
+            over = true;
+            outcome.put(result);
+        }
+    }
+}
