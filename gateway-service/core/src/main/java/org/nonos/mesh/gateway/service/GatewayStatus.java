@@ -99,7 +99,7 @@ final class GatewayStatus {
                 Finding.info(
                         "GATEWAY-NO-BBR",
                         "The kernel does not let this node use BBR, so its links slow down sharply when packets are lost.",
-                        "As root, run modprobe tcp_bbr and add bbr to the sysctl net.ipv4.tcp_allowed_congestion_control;"
+                        "As root on the host, run modprobe tcp_bbr and echo tcp_bbr >/etc/modules-load.d/bbr.conf;"
                                 + " then restart the node."));
         findings.when(
                 links.all().isEmpty(),
