@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.message;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Holder;
@@ -42,7 +43,12 @@ public final class ReplyCodec {
                 Fields.writeRecords(out.u8(it.holds() ? 1 : 0), it.holders(), Holder::encode);
             }
             case ZoneReply.Stored it -> Fields.writeList(out.u8(STORED), it.chunks(), count -> out.u32(count));
-            case ZoneReply.Chunk it -> out.u8(CHUNK).bytes(it.chunk().bytes());
+            case ZoneReply.Chunk it -> {
+                return ByteBuffer.allocate(1 + PackChunk.BYTES)
+                        .put((byte) CHUNK)
+                        .put(it.chunk().bytes())
+                        .array();
+            }
             case ZoneReply.Quota it -> out.u8(QUOTA).u63(it.quotaBytes()).u63(it.usedBytes());
             case ZoneReply.Key it -> out.u8(KEY).bytes(it.head().encode()).var(it.sealed());
             case ZoneReply.Web it -> out.u8(WEB).text(it.address().url());
