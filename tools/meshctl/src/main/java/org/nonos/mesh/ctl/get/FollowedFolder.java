@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,7 @@ public final class FollowedFolder implements AutoCloseable {
     private final Staging staging;
     private final ReplacedFiles replaced;
     private final Consumer<String> kept;
+    private final Map<String, LocalTree.Checked> checked = new HashMap<>();
     private FileListing current = FileListing.EMPTY;
 
     /** @param kept is told each path that differs from the version because it is the user's */
@@ -94,7 +96,7 @@ public final class FollowedFolder implements AutoCloseable {
     }
 
     private LocalTree tree() {
-        return new LocalTree(root, staging, current);
+        return new LocalTree(root, staging, current, checked);
     }
 
     /** Its files would count as obsolete, and its link may have ended. */
@@ -114,6 +116,7 @@ public final class FollowedFolder implements AutoCloseable {
         FollowOutcome done = new FolderSwitch(tree(), replaced, kept).run(next);
         Files.move(staging.resolve(NEXT), staging.resolve(CURRENT), ATOMIC_MOVE);
         current = next;
+        checked.clear();
         staging.discard();
         return done;
     }

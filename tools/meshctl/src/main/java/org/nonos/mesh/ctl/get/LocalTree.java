@@ -12,8 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A followed folder on disk, compared with the listing of what was written into it. */
-record LocalTree(Path root, Staging staging, FileListing listing) {
+/**
+ * A followed folder on disk, compared with the listing of what was written into it.
+ *
+ * @param checked the files that were read because the listing has another stamp, so that idle rounds do not read them again
+ */
+record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Checked> checked) {
+
+    record Checked(String stamp, String fingerprint) {}
 
     /** What has become of a listed path. */
     enum State {
@@ -66,7 +72,16 @@ record LocalTree(Path root, Staging staging, FileListing listing) {
         }
         boolean stamped =
                 found.isRegularFile() && stamp(found).equals(listing.stamps().get(name));
-        return stamped || written.equals(FileListing.fingerprint(path)) ? State.INTACT : State.KEPT;
+        return stamped || written.equals(fingerprint(name, found)) ? State.INTACT : State.KEPT;
+    }
+
+    private String fingerprint(String name, BasicFileAttributes found) throws IOException {
+        Checked known = checked.get(name);
+        if (known == null || !found.isRegularFile() || !known.stamp().equals(stamp(found))) {
+            known = new Checked(stamp(found), FileListing.fingerprint(root.resolve(name)));
+            checked.put(name, known);
+        }
+        return known.fingerprint();
     }
 
     boolean has(String name) {
