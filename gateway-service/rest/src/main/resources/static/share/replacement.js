@@ -15,7 +15,7 @@ export function Replacement({ name, replaces }) {
     ${replaces && html`
       <details>
         <summary>Replace it even if…</summary>
-        <p><label><input type="checkbox" name="force" /> all or nearly all of its files are removed</label></p>
-        <p><label><input type="checkbox" name="overwrite" /> its newest version was written on another machine</label></p>
+        <label class="choice"><input type="checkbox" name="force" /> all or nearly all of its files are removed</label>
+        <label class="choice"><input type="checkbox" name="overwrite" /> its newest version was written on another machine</label>
       </details>`}`;
 }
