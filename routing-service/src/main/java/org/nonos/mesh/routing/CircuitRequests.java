@@ -144,9 +144,10 @@ final class CircuitRequests {
     private Optional<BuildOutcome> start(
             CircuitRequest request, Path drawn, CircuitFare fare, Clocks clocks, Effects<RoutingEffect> out) {
         if (CircuitStems.serve(request, drawn)) {
-            Optional<CircuitBuild> stem = stems.take(paths.replacingRelaysOf(drawn, request.path.avoid(), clocks));
+            Predicate<Path> fits = paths.replacingRelaysOf(drawn, request.path.avoid(), clocks);
+            Optional<CircuitBuild> stem = stems.take(fits);
             int hops = drawn.relays().size();
-            stems.restock(hops, builder.stems(hops), clocks.steadyMillis());
+            stems.restock(hops, fits, builder.stems(hops), clocks.steadyMillis());
             if (stem.isPresent()) {
                 Path whole = drawn.over(stem.get().path);
                 return builder.proceed(stem.get().extendedTo(whole, fare, request, clocks.steadyMillis()), clocks, out);

@@ -19,8 +19,10 @@ final class CircuitStems {
     /** A zone's lookup takes as many, and a visit half of them. */
     private static final int STOCK = 6;
 
-    /** Of those with two hops, for nodes: a visit takes one, and not each fits. */
-    private static final int SHORT_STOCK = 3;
+    /** Of those with two hops, for nodes. Only those count that fitted the last visit, or the others would fill the stock. */
+    private static final int SHORT_STOCK = 2;
+
+    private static final int MAX_SHORT = 8;
     /** Each is built at a random time within this, so that its relays cannot match it with the request before. */
     private static final long MAX_DELAY_MILLIS = 8_000;
 
@@ -46,11 +48,20 @@ final class CircuitStems {
     }
 
     /** Only a request does this, so an idle node builds none. */
-    void restock(int hops, long building, long steadyMillis) {
-        long present = building
-                + ready.stream().filter(it -> it.path.hops().size() == hops).count()
+    void restock(int hops, Predicate<Path> fits, long building, long steadyMillis) {
+        List<Path> standing = ready.stream()
+                .map(it -> it.path)
+                .filter(it -> it.hops().size() == hops)
+                .toList();
+        long stock = hops == Path.FULL_HOPS
+                ? STOCK
+                : Math.min(
+                        MAX_SHORT,
+                        SHORT_STOCK + standing.stream().filter(fits.negate()).count());
+        long present = standing.size()
+                + building
                 + planned.stream().filter(it -> it.hops() == hops).count();
-        for (; present < (hops == Path.FULL_HOPS ? STOCK : SHORT_STOCK); present++) {
+        for (; present < stock; present++) {
             planned.add(new Planned(steadyMillis + random.nextLong(MAX_DELAY_MILLIS), hops));
         }
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -99,9 +100,10 @@ class ServiceCircuitsTest {
                         assertThat(Collections.frequency(seen, id(node))).isBetween(15, 45));
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {500_000, 1_100_000})
     @Tag("slow")
-    void relaysThatPeersMeasureAsSlowAreRareInEveryPositionWhateverTheySayThemselves() {
+    void relaysThatPeersMeasureAsSlowAreRareInEveryPositionWhateverTheySayThemselves(int rate) {
         mesh = new MiniMesh(9, SEED);
         List<NodeId> guards = new ArrayList<>();
         while (guards.size() < 3) {
@@ -119,15 +121,14 @@ class ServiceCircuitsTest {
             for (int peer = 0; peer < 9; peer++) {
                 mesh.give(
                         node,
-                        new RoutingInput.LinkProbed(
-                                id(peer), slow.contains(id(peer)) ? 500_000 : 4_000_000, 4_000_000));
+                        new RoutingInput.LinkProbed(id(peer), slow.contains(id(peer)) ? rate : 4_000_000, 4_000_000));
             }
         }
         mesh.pass(15_000);
 
         List<List<NodeId>> paths = Stream.generate(() -> join(0)).limit(100).toList();
 
-        // (3/16) / (5 + 3/16) makes 4 in 100, and an even draw 37.
+        // (3/16) / (5 + 3/16) makes 4 in 100, the higher rate 7, and an even draw 37.
         assertThat(IntStream.range(0, 3))
                 .allSatisfy(position -> assertThat(paths)
                         .filteredOn(hops -> slow.contains(hops.get(position)))

@@ -17,7 +17,7 @@ import org.nonos.mesh.routing.topology.TopologyTable;
 final class SlowRelays {
 
     /** No relay with this rate is slow: probes cannot tell much more. */
-    static final double FAST_BYTES_PER_SECOND = 2_000_000;
+    static final double FAST_BYTES_PER_SECOND = 3_000_000;
 
     private static final double MIN_FACTOR = 1.0 / 16;
 
