@@ -1,7 +1,9 @@
 package org.nonos.mesh.gateway.zone.remote;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -20,6 +22,7 @@ final class UploadSchedule {
     private final NavigableSet<Integer> open = new TreeSet<>();
 
     private final NavigableSet<Integer> lost = new TreeSet<>();
+    private final BitSet repeated = new BitSet();
     private int next;
 
     UploadSchedule(int chunks, int legs) {
@@ -41,7 +44,13 @@ final class UploadSchedule {
         }
         // An idle leg repeats what the others are late with, so none that stalls can stop the upload.
         if (batch.isEmpty() && inFlight == 0) {
-            open.stream().limit(Math.min(room, BATCH / 2)).forEach(batch::add);
+            // At the end it works towards the slow leg, which is about to deliver its oldest.
+            (next == chunks ? open.reversed() : open)
+                    .stream()
+                            .sorted(Comparator.comparing(repeated::get))
+                            .limit(Math.min(room, BATCH / 2))
+                            .forEach(batch::add);
+            batch.forEach(repeated::set);
         }
         return batch;
     }
