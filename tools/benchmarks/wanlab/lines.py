@@ -3,6 +3,7 @@
 import contextlib
 import ctypes
 import os
+import random
 import signal
 import socket
 import subprocess
@@ -26,6 +27,25 @@ PROFILES = {
     # No program can choose BBR.
     "lossy-cubic": LOSSY,
 }
+# A server and five homes.
+FAMILY = ["200:200:5:0"] + [
+    f"{rates}:10:0" for rates in ("40:100", "10:100", "10:50", "5:25", "2:16")
+]
+
+
+def drawn_profiles(seed: int, count: int) -> dict[str, list[str]]:
+    """Two slow relays among five fast ones. They are the same two for one seed, since nodes measure each other once a day."""
+    draw = random.Random(seed)
+    slow = draw.sample(range(1, CLIENT), 2)
+
+    def line(host: int) -> str:
+        rate = draw.randint(3, 10) if host in slow else draw.randint(40, 100)
+        return f"{rate}:{max(rate, 20)}:{draw.randint(5, 25)}:0"
+
+    return {
+        f"seed {seed}.{number}": [line(host) for host in HOSTS]
+        for number in range(1, count + 1)
+    }
 
 
 def address(host: int) -> str:
@@ -51,10 +71,11 @@ def stop(process: subprocess.Popen) -> None:
 class Lines(contextlib.ExitStack):
     """Removes its namespaces, processes and files on exit."""
 
-    def build(self, profile: str, congestion_control: str) -> None:
+    def build(self, profile: list[str], congestion_control: str) -> None:
         folder = tempfile.TemporaryDirectory(prefix="wanlab")
         self.folder = Path(self.enter_context(folder))
-        self.names = {host: f"{self.folder.name}-{host}" for host in HOSTS}
+        self.hosts = range(1, len(profile) + 1)
+        self.names = {host: f"{self.folder.name}-{host}" for host in self.hosts}
         wire = self.folder / "wire"
         source = Path(__file__).with_name("wire.c")
         subprocess.run(["cc", "-O2", source, "-o", wire], check=True)
@@ -72,7 +93,7 @@ class Lines(contextlib.ExitStack):
             *self.names.values(),
         )
         until("the emulator", lambda: "ready" in self.log("wire"), 30)
-        for host in HOSTS:
+        for host in self.hosts:
             for words in (
                 "link set lo up",
                 f"addr add {address(host)}/32 dev wan",
@@ -84,14 +105,14 @@ class Lines(contextlib.ExitStack):
     def route(self, congestion_control: str) -> None:
         """For connections that are opened from now on."""
         words = f"ip route replace 10.0.0.0/8 dev wan congctl {congestion_control}"
-        for host in HOSTS:
+        for host in self.hosts:
             self.run(host, *words.split())
 
-    def write(self, profile: str) -> Path:
-        (self.folder / "lines").write_text("\n".join(PROFILES[profile]))
+    def write(self, profile: list[str]) -> Path:
+        (self.folder / "lines").write_text("\n".join(profile))
         return self.folder / "lines"
 
-    def change(self, profile: str) -> None:
+    def change(self, profile: list[str]) -> None:
         self.write(profile)
         self.wire.send_signal(signal.SIGHUP)
 

@@ -1,6 +1,5 @@
-"""A node on each host, and the mesh's workloads."""
+"""The mesh's workloads."""
 
-import json
 import os
 import re
 import time
@@ -9,55 +8,31 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import web
-from lines import CLIENT, HOSTS, SERVER, Lines, address, until
+from lines import CLIENT, SERVER, Lines, until
+from nodes import Nodes
 
-ADMIN_PORT, LINK_PORT, SOCKS_PORT = 8640, 40511, 40513
-# For the nodes to link, measure each other and publish that.
-SETTLE_SECONDS = 100
+SOCKS_PORT = 40513
+OWNER, GET_BYTES = 1, 10_000_000
 RELINK_SECONDS = 30
 
 
 WARM_UP_PATHS = 3
 
 
-class MeshNetwork:
+class MeshNetwork(Nodes):
     def __init__(self, lines: Lines, launcher: Path) -> None:
-        self.lines, self.launcher = lines, launcher
-        for host in HOSTS:
-            self.up(host)
-        for host in HOSTS:
-            until(f"node {host}", partial(self.api, host, "capsules"))
-        invitation = re.search(
-            r"(?m)^[a-z-]*:1:\S+",
-            until("an invitation", partial(self.cli, 1, "invite")),
-        )[0]
-        for host in HOSTS[1:]:
-            until("a link", partial(self.cli, host, "join", invitation))
+        super().__init__(lines, launcher)
         self.site = lines.folder / "site"
         self.site.mkdir()
         for name, content in web.FILES.items():
             (self.site / name).write_bytes(content)
         (self.site / "index.html").write_text("<title>Lab</title>")
-        time.sleep(SETTLE_SECONDS)
         self.public = self.service("expose", web.PORT, "--public")
         self.hidden = self.service("expose", web.PORT)
         self.hosted = self.service("capsule", "start", self.publish(self.site))
         # The JIT compilers of nine nodes would otherwise take the first paths' CPU.
         for _ in range(WARM_UP_PATHS):
             list(self.hidden().browse_and_download())
-
-    def up(self, host: int) -> None:
-        settings = [
-            f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"
-        ]
-        if host == CLIENT:
-            # Like Tor's client, it relays for nobody.
-            offers = "store,gossip,verify-chaum-pedersen"
-            settings.append(f"--set=mesh.discovery.capabilities={offers}")
-            # Otherwise a fetch would reuse the circuits of the one before.
-            settings.append("--set=mesh.routing.limits.idle-per-destination=0")
-        words = ["up", "--data", self.home(host), "--realm=wanlab", *settings]
-        self.lines.start(host, f"node{host}", self.launcher, *words)
 
     def linked(self, host: int) -> list[str]:
         peers = self.api(host, "peers").get("items", [])
@@ -72,26 +47,12 @@ class MeshNetwork:
         time.sleep(RELINK_SECONDS)
         until("new links", lambda: len(self.linked(CLIENT)) > len(peers) / 2)
 
-    def home(self, host: int) -> Path:
-        return self.lines.folder / f"node{host}"
-
-    def cli(self, host: int, *words: object) -> str:
-        return self.lines.run(host, self.launcher, *words, "--data", self.home(host))
-
-    def api(self, host: int, path: str, method: str = "GET") -> dict:
-        token = (self.home(host) / "gateway/admin-token").read_text().strip()
-        admin = web.Visitor("127.0.0.1", partial(self.lines.connect, host, ADMIN_PORT))
-        with admin.connect() as connection:
-            headers = {"Authorization": f"Bearer {token}"}
-            connection.request(method, f"/api/v1/{path}", headers=headers)
-            answer = connection.getresponse()
-            return json.load(answer) if answer.status == 200 else {}
-
     def workloads(self, profile: str) -> dict:
         chosen = {"three hops": lambda: self.public().browse_and_download()}
         if profile == "lossy-cubic":
             self.deny_bbr()
-            return chosen
+            self.use_mirror(OWNER, SERVER)
+            return chosen | {"get of 10 MB": self.get}
         chosen["hidden service"] = lambda: self.hidden().browse_and_download()
         if profile == "even":
             chosen["zone"] = self.zone
@@ -121,6 +82,10 @@ class MeshNetwork:
         yield "first visit, s", time.monotonic() - began
         yield "page, s", web.seconds(visitor.page)
         yield "page again, s", web.seconds(visitor.page)
+
+    def get(self) -> web.Figures:
+        _, seconds = self.share_and_get(OWNER, CLIENT, GET_BYTES)
+        yield "whole command, MB/s", GET_BYTES / seconds / 1e6
 
     def fetch(self, size: int) -> web.Figures:
         file = self.lines.folder / "capsule"

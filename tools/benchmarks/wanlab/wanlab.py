@@ -20,7 +20,8 @@ from http.client import HTTPException
 from pathlib import Path
 
 import web
-from lines import CLIENT, PROFILES, SERVER, Lines, address
+from family import Family
+from lines import CLIENT, FAMILY, PROFILES, SERVER, Lines, address, drawn_profiles
 from mesh_network import MeshNetwork
 from tor_network import TorNetwork
 
@@ -31,6 +32,8 @@ PAUSE_SECONDS = 1
 
 def start(network: str, lines: Lines, launcher: Path) -> Callable[[str], dict]:
     """Returns what gives the workloads of a profile."""
+    if len(lines.hosts) == len(FAMILY):
+        return Family(lines, launcher).workloads
     web.serve(lines)
     if network.startswith("mesh"):
         return MeshNetwork(lines, launcher).workloads
@@ -49,17 +52,27 @@ def sample(workload: Callable[[], web.Figures]) -> web.Figures:
         yield "failed", 1
 
 
-def measure(options: argparse.Namespace, network: str) -> dict:
+def profiles_of(options: argparse.Namespace, network: str) -> dict[str, list[str]]:
+    if "family" in options.profiles:
+        return {"family": FAMILY}
+    drawn = {} if options.seed is None else drawn_profiles(options.seed, options.draws)
+    named = options.profiles or ([] if drawn else PROFILES)
     # In this order, because nodes measure each other only once a day.
-    profiles = [profile for profile in PROFILES if profile in options.profiles]
+    profiles = [profile for profile in PROFILES if profile in named]
     if network != "mesh":
         profiles = list(dict.fromkeys(it.removesuffix("-cubic") for it in profiles))
+    return drawn | {profile: PROFILES[profile] for profile in profiles}
+
+
+def measure(options: argparse.Namespace, network: str) -> dict:
+    profiles = profiles_of(options, network)
+    first = next(iter(profiles.values()))
     samples = defaultdict(list)
     with Lines() as lines:
-        lines.build(profiles[0], "bbr" if network.endswith("bbr") else "cubic")
+        lines.build(first, "bbr" if network.endswith("bbr") else "cubic")
         workloads = start(network, lines, options.mesh.resolve())
-        for profile in profiles:
-            lines.change(profile)
+        for profile, shape in profiles.items():
+            lines.change(shape)
             for name, workload in workloads(profile).items():
                 for _ in range(options.paths if re.search(options.only, name) else 0):
                     for figure, value in sample(workload):
@@ -74,19 +87,30 @@ def cell(figure: str, values: list[float]) -> str:
         return str(len(values))
     if not values:
         return "–"
-    worst = min(values) if figure.endswith("MB/s") else max(values)
+    worst = min(values) if figure.endswith(("MB/s", "rate")) else max(values)
     return f"{statistics.median(values):.2f} ({worst:.2f})"
 
 
 def main() -> None:
     launcher = Path(__file__).resolve().parents[3] / "mesh"
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--profiles", nargs="+", choices=PROFILES, default=PROFILES)
+    parser.add_argument(
+        "--profiles", nargs="+", choices=[*PROFILES, "family"], default=[]
+    )
+    parser.add_argument("--seed", type=int, help="draws profiles with two slow relays")
+    parser.add_argument("--draws", type=int, default=5, help="profiles from the seed")
     parser.add_argument("networks", nargs="+", choices=NETWORKS)
     parser.add_argument("--mesh", type=Path, default=launcher, help="a built launcher")
     parser.add_argument("--paths", type=int, default=10, help="for each workload")
     parser.add_argument("--only", default="", help="workloads, as a regular expression")
     options = parser.parse_args()
+    alone = (options.networks, options.profiles, options.seed) == (
+        ["mesh"],
+        ["family"],
+        None,
+    )
+    if "family" in options.profiles and not alone:
+        parser.error("family has its own hosts; run it as: mesh --profiles family")
     # An exit unwinds, so the lines are removed.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     ignore_interrupt = partial(signal.signal, signal.SIGINT, signal.SIG_IGN)
