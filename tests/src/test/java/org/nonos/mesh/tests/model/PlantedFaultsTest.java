@@ -81,6 +81,8 @@ class PlantedFaultsTest {
         Process model = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:+UseSerialGC",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "@../docker/compiler-options",
                         "-Dmodel.minutes=5",
                         "-cp",
                         path,

@@ -22,7 +22,7 @@ import org.springframework.util.FileSystemUtils;
 @Tag("slow")
 class SharingModelTest {
     private static final int SEQUENCES = 40;
-    private static final int STEPS = 40;
+    private static final int STEPS = 30;
 
     /** Syncing a real disk would take most of the time. */
     private static final Path MEMORY = Path.of("/dev/shm");

@@ -13,7 +13,7 @@ record Step(Kind kind, int a, int b) {
         SHARE(4),
         EDIT(2),
         DELETE(2),
-        EMPTY_SOURCE(2),
+        EMPTY_SOURCE(3),
         EXCLUDE(3),
         INTERRUPTED_GET(1),
         FORCE(1),
@@ -21,7 +21,7 @@ record Step(Kind kind, int a, int b) {
         CANCEL(2),
         LABEL(1),
         UNDO(2),
-        WITHDRAW(2),
+        WITHDRAW(3),
         GET(3),
         FOLLOW(9),
         EDIT_COPY(2),
@@ -35,7 +35,7 @@ record Step(Kind kind, int a, int b) {
         CLOCK_JUMP(3),
         KILL(3),
         RESTART(2),
-        REPAIR(7),
+        REPAIR(9),
         WAIT(6);
 
         private final int weight;
@@ -52,8 +52,14 @@ record Step(Kind kind, int a, int b) {
                 .filter(it -> it == Kind.UPDATE || it == Kind.REPAIR || random.nextInt(3) > 0)
                 .flatMap(it -> Collections.nCopies(it.weight, it).stream())
                 .toList();
-        return Stream.generate(
-                        () -> new Step(kinds.get(random.nextInt(kinds.size())), random.nextInt(12), random.nextInt(12)))
+        Stream<Step> opening = Stream.of(
+                new Step(Kind.SHARE, 0, 0),
+                new Step(Kind.BACK_UP, 0, 0),
+                new Step(Kind.UPDATE, 6 + random.nextInt(6), 1));
+        return Stream.concat(
+                        opening,
+                        Stream.generate(() -> new Step(
+                                kinds.get(random.nextInt(kinds.size())), random.nextInt(12), random.nextInt(12))))
                 .limit(count)
                 .toList();
     }
