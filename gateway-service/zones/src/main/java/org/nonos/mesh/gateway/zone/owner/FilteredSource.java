@@ -3,7 +3,6 @@ package org.nonos.mesh.gateway.zone.owner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
-import org.nonos.mesh.discovery.ExchangeMessage.Summary;
 import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.FileAttributes;

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.ChangesJson;
-import org.nonos.mesh.discovery.ExchangeMessage.Summary;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.owner.FileSource;
