@@ -156,8 +156,7 @@ class KeepingIT {
             write("second");
             awaitContent(copy.resolve("note"), "second");
 
-            await().atMost(TestMesh.LIMIT)
-                    .until(() -> owner.mesh("withdraw", "live").status() == 0);
+            owner.mesh("withdraw", "live").done();
             write("third");
             assertThat(watch.get().refused()).contains("the watch has ended");
             assertThat(follow.get().refused()).contains("Following has ended");

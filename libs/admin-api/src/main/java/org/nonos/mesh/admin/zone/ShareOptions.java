@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param background answer as soon as the version is on this node's disk, in the state {@code placing}
  * @param force even if the update removes all or nearly all of the zone
  * @param direct true: to invited mirrors without relays, so they see the node; false: over circuits; null: as remembered
+ * @param overwrite even if the newest version was written elsewhere
  */
 public record ShareOptions(
         @Nullable String name,
@@ -22,7 +23,8 @@ public record ShareOptions(
         boolean fresh,
         boolean background,
         boolean force,
-        @Nullable Boolean direct) {
+        @Nullable Boolean direct,
+        boolean overwrite) {
     public static final ShareOptions DEFAULT = new ShareOptions(null, null, null, false, false, false);
 
     /** Direct only where that is remembered. */
@@ -34,7 +36,7 @@ public record ShareOptions(
             boolean fresh,
             boolean background,
             boolean force) {
-        this(name, seconds, copies, single, fresh, background, force, null);
+        this(name, seconds, copies, single, fresh, background, force, null, false);
     }
 
     /** Without force. */

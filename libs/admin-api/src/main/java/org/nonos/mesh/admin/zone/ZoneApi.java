@@ -35,6 +35,7 @@ public final class ZoneApi {
                 .query("fresh", options.fresh(), false)
                 .query("background", options.background(), false)
                 .query("force", options.force(), false)
+                .query("overwrite", options.overwrite(), false)
                 .query("direct", options.direct())
                 .bytes(tar)
                 .timeout(UPLOAD_TIMEOUT);
@@ -149,15 +150,6 @@ public final class ZoneApi {
     /** Like {@link #rotate}, and replaces a version that was written elsewhere by what this node wrote last. */
     public static Call<ZoneJson> rotateAndOverwrite(String zone, @Nullable String rootKey) {
         return rotate(zone, rootKey, false).query("overwrite", true);
-    }
-
-    /**
-     * Gives a share its {@link #SHARE_HEADER id}.
-     *
-     * @param overwrite even if the newest version was written elsewhere
-     */
-    public static Call<ZoneJson> identified(Call<ZoneJson> share, String id, boolean overwrite) {
-        return share.header(SHARE_HEADER, id).query("overwrite", overwrite, false);
     }
 
     /** Before a share: what its zone remembers if it succeeds. */

@@ -100,6 +100,10 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
 
     @Override
     public ZoneConnection open(Destination destination, Isolation isolation) throws IOException {
+        if ((destination instanceof Destination.Mirror mirror && dialer.isCutOffFrom(mirror.node()))
+                || (destination instanceof Destination.Directory directory && dialer.isCutOffFrom(directory.node()))) {
+            throw new IOException("the node does not answer");
+        }
         String token = "zone/" + isolation.scope() + "/" + isolation.leg();
         Set<NodeId> avoid = relaysBefore(isolation);
         long deadline = TimedPipe.deadlineNanos();

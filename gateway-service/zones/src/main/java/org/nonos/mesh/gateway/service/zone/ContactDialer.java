@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.nonos.mesh.gateway.identity.PinTable;
@@ -65,6 +66,15 @@ public final class ContactDialer {
                 all.stream().anyMatch(it -> it.isDone() && it.join().failure().isEmpty());
         await(DIAL_TIMEOUT, () -> linked.getAsBoolean() || all.stream().allMatch(CompletableFuture::isDone));
         return linked.getAsBoolean();
+    }
+
+    /** Whether this node has no link, and has just failed to dial that one. Waiting for a circuit to it would then be in vain. */
+    synchronized boolean isCutOffFrom(NodeId node) {
+        return links.all().isEmpty()
+                && attempts.entrySet().stream()
+                        .anyMatch(it -> it.getKey().node().equals(node)
+                                && it.getValue().state() == Future.State.SUCCESS
+                                && holds(it.getValue().resultNow(), it.getKey()));
     }
 
     boolean isHidden() {

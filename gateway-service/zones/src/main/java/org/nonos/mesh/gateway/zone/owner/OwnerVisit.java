@@ -225,7 +225,12 @@ final class OwnerVisit {
         if (directories == 0) {
             warn("No directory has taken this change yet; this node tries again while it runs.");
         }
-        if (owned.head().isWithdrawn() && !stored.containsAll(mirrors)) {
+        // A mirror may still have a version from before the zone did without mirrors.
+        boolean unheard = owned.mirrors().isEmpty()
+                && !owned.name().isEmpty()
+                && !owner.tickets.all().isEmpty()
+                && directories <= (all.contains(context.self()) ? 1 : 0);
+        if (owned.head().isWithdrawn() && (unheard || !stored.containsAll(mirrors))) {
             warn("Not every mirror has confirmed, so the link may still work; this node tries again while it runs.");
         }
         finished &= directories > Math.max(1, all.size() / 2);

@@ -230,8 +230,12 @@ public final class ZoneOwner {
         });
     }
 
+    /** It takes no lock: a share that is running must not hold it up, and can sign nothing after it. */
     public Bytes32 withdraw(OwnedZone zone) {
-        return heads.change(zone.hash(), zone.name(), _ -> heads.withdraw(zone.hash()));
+        heads.lookUp(zone.hash());
+        heads.withdraw(zone.hash());
+        upkeep.changed(zone.hash());
+        return zone.hash();
     }
 
     public Bytes32 renew(OwnedZone zone, Optional<Long> lifetimeMillis) {

@@ -358,4 +358,13 @@ class MistakesTest extends WithMesh {
         mesh.advance(32, Intervals.DAY);
         assertThat(pack).hasBinaryContent(whole);
     }
+
+    @Test
+    void aWithdrawalDoesNotWaitForARunningShare() {
+        ShareRequest request =
+                new ShareRequest(Optional.of(new Petname("x")), Optional.empty(), Optional.empty(), false, true, true);
+        assertThatThrownBy(() -> owner.roles.owner().share(request, _ -> withdraw()))
+                .hasMessageContaining("was withdrawn");
+        assertFails(ZoneFailure.Reason.WITHDRAWN, () -> reader.get(link));
+    }
 }

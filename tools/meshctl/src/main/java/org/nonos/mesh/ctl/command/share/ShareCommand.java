@@ -177,7 +177,8 @@ public final class ShareCommand implements Callable<Integer> {
                 first && fresh,
                 true,
                 first && force,
-                direct.chosen);
+                direct.chosen,
+                first && overwrite);
     }
 
     private ShareSource typed() {
@@ -266,7 +267,7 @@ public final class ShareCommand implements Callable<Integer> {
                 running.awaitPeers();
                 outcome.requireMirrorOrTerminal(options);
                 form.requireWebMirror(client, options);
-                return new ShareUpload(node, client).run(files, source, options, overwrite, outcome::stored);
+                return new ShareUpload(node, client).run(files, source, options, outcome::stored);
             } catch (FileChanged e) {
                 if (!watch || fresh || source.isSingleFile() || !busy.add(e.path())) {
                     throw e;

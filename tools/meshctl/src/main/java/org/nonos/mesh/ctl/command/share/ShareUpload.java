@@ -23,8 +23,7 @@ record ShareUpload(NodeOptions node, NodeClient client) {
     }
 
     /** @param stored is given the node's first answer, which says what has changed */
-    Answer<ZoneJson> run(
-            SharedFiles files, ShareSource source, ShareOptions options, boolean overwrite, Consumer<ZoneJson> stored) {
+    Answer<ZoneJson> run(SharedFiles files, ShareSource source, ShareOptions options, Consumer<ZoneJson> stored) {
         try (Cancellation cancellation = new Cancellation(node)) {
             if (options.name() != null) {
                 client.sendIfFound(ZoneApi.describe(cancellation.id, source.toJson()));
@@ -32,8 +31,7 @@ record ShareUpload(NodeOptions node, NodeClient client) {
             Answer<ZoneJson> answer;
             try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "encrypting")) {
                 bar.expect(files.preview("").length());
-                answer =
-                        files.share(client, options, call -> ZoneApi.identified(call, cancellation.id, overwrite), bar);
+                answer = files.share(client, options, call -> call.header(ZoneApi.SHARE_HEADER, cancellation.id), bar);
             }
             stored.accept(answer.value());
             return awaitPlacement(answer);

@@ -129,8 +129,12 @@ final class ShareWatch {
                         .forEach(it -> ignored.add(root.resolve(it)));
             }
             events.ignore(ignored);
+            // The scan may have taken minutes.
+            if (!source(client).equals(source)) {
+                throw new CtlFailure(ExitCode.TRY_LATER, "its source or exclusions were changed meanwhile");
+            }
             ZoneJson zone = new ShareUpload(node, client)
-                    .run(files, source, options.apply(source), false, stored -> print(stored, busy.size()))
+                    .run(files, source, options.apply(source), stored -> print(stored, busy.size()))
                     .value();
             if (zone.knownState() == ZoneJson.State.WAITING || zone.knownState() == ZoneJson.State.UNAVAILABLE) {
                 throw new CtlFailure(ExitCode.TRY_LATER, PeerText.plain(String.join(" ", zone.warnings())));
