@@ -9,8 +9,8 @@ import org.nonos.mesh.protocol.wire.Decoded;
 
 /** What the server for sites reads of requests and pages. */
 final class BrowserTargets {
-    /** Regular expressions, and the exceptions with which Spring refuses. */
-    private static final Bound BOUND = new Bound(60 * 1_024, 256);
+    /** Spring refuses with exceptions, and Jazzer's hooks allocate for each comparison of a path's segment. */
+    private static final Bound BOUND = new Bound(60 * 1_024, 2_048);
 
     private BrowserTargets() {}
 

@@ -97,6 +97,8 @@ public final class Campaign {
                 // The second allocates megabytes inside a regular expression, which would count against the decoder.
                 "--disabled_hooks=" + SANITIZERS + "UnsafeSanitizer" + File.pathSeparator + SANITIZERS
                         + "RegexRoadblocks",
+                // JGit makes regular expressions of the user's own patterns, which is no injection.
+                "--custom_hook_excludes=org.eclipse.jgit.**",
                 "--reproducer_path=" + own,
                 "-artifact_prefix=" + own + "/",
                 limit,
