@@ -13,7 +13,8 @@ final class QuantityTarget {
 
     static List<Target<?>> all() {
         return List.of(Target.of("typed-quantity", 64, QuantityTarget::parse, "ByteSizes.parse", "Durations.parse")
-                .within(new Bound(32 * 1_024, 1_024))
+                // Jazzer's hooks allocate tens of kilobytes for each look-up of a unit.
+                .within(new Bound(32 * 1_024, 48 * 1_024))
                 .seededWith(Samples.text("1.5 GiB"), Samples.text("1d 12h")));
     }
 
