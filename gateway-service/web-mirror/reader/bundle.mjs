@@ -17,12 +17,12 @@ const hashSource = text => `'sha256-${createHash('sha256').update(text).digest('
 /** @param {string} file */
 const read = file => readFileSync(file, 'utf8');
 
-const script = bundle('main.tsx');
+const scripts = ['first.ts', 'main.tsx', 'last.ts'].map(bundle);
 const style = bundle('view/style.css');
 const worker = bundle('worker.ts');
-const page = read('index.html').replace('<style>', tag => tag + style).replace('<script>', tag => tag + script);
+const page = read('index.html').replace('<style>', tag => tag + style).replace('<script>', tag => tag + scripts.join('</script><script>'));
 const policy = [
-  "default-src 'none'", `script-src ${hashSource(script)}`, `style-src ${hashSource(style)}`, "connect-src 'self'", "worker-src 'self'",
+  "default-src 'none'", `script-src ${scripts.map(hashSource).join(' ')}`, `style-src ${hashSource(style)}`, "connect-src 'self'", "worker-src 'self'",
   "frame-src 'self'", 'img-src blob: data:', "media-src 'self' blob:", "base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'",
 ].join('; ');
 const licenses = Object.entries(JSON.parse(read('package-lock.json')).packages)

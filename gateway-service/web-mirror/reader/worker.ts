@@ -43,7 +43,7 @@ function bodyFrom(page: Client, port: MessagePort) {
         stop();
         body.error(new TypeError('the content is incomplete'));
       }
-      watch = setInterval(async () => await self.clients.get(page.id) ?? fail(), WATCH_MILLIS);
+      watch = setInterval(async () => await self.clients.get(page.id) ? port.postMessage('alive') : fail(), WATCH_MILLIS);
       port.onmessage = ({ data }) => {
         if (data instanceof Uint8Array) return body.enqueue(data);
         if (data !== 'end') return fail();

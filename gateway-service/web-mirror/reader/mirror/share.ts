@@ -1,3 +1,4 @@
+import { headUrl, stages } from '../stages';
 import { type Bytes, times } from '../zone/bytes';
 import { Files } from '../zone/files';
 import { acceptHead, decodeHead, expiryMillis, HEAD_BYTES, unseal } from '../zone/head';
@@ -19,13 +20,14 @@ type OnWaiting = (waiting: boolean) => void;
 
 /** Opens the link at the web mirror that served this page. */
 export async function openShare(link: Link, signal: AbortSignal, onWaiting: OnWaiting): Promise<Share> {
-  const url = () => `v1/zones/${link.zone}/head`;
-  const head = decodeHead(await next(fetchRecords({ url, count: 1, bytes: HEAD_BYTES, maxAttempts: HEAD_ATTEMPTS }, signal, onWaiting)));
+  const head = decodeHead(await fetchHead(headUrl(link.zone), signal, onWaiting));
   const source = chunkSource(link.zone, onWaiting);
 
   // The signatures are verified while the index root is on its way; no chunk is used before they are.
   let requested = () => {};
-  const accepted = new Promise<void>(resolve => { requested = resolve; }).then(() => acceptHead(head, link, Date.now()));
+  const accepted = new Promise<void>(resolve => { requested = resolve; })
+    .then(loadVerifier)
+    .then(verifier => acceptHead(head, link, Date.now(), verifier));
   const afterAcceptance: ChunkSource = (...request) => {
     requested();
     return source(...request).map(chunk => accepted.then(() => chunk));
@@ -33,6 +35,20 @@ export async function openShare(link: Link, signal: AbortSignal, onWaiting: OnWa
   const files = early(unseal(head, link).then(snapshot => Files.open(snapshot, afterAcceptance, signal)).finally(requested));
   await accepted;
   return { files: await files, expiresAtMillis: expiryMillis(head) };
+}
+
+async function fetchHead(url: string, signal: AbortSignal, onWaiting: OnWaiting) {
+  const requested = stages.head?.url === url ? await stages.head.bytes : undefined;
+  delete stages.head;
+  return requested?.byteLength === HEAD_BYTES
+    ? new Uint8Array(requested)
+    : next(fetchRecords({ url: () => url, count: 1, bytes: HEAD_BYTES, maxAttempts: HEAD_ATTEMPTS }, signal, onWaiting));
+}
+
+async function loadVerifier() {
+  if (document.readyState === 'loading') await new Promise(resolve => document.addEventListener('readystatechange', resolve));
+  check(stages.verifier, 'unreachable');
+  return stages.verifier;
 }
 
 function chunkSource(zone: string, onWaiting: OnWaiting): ChunkSource {

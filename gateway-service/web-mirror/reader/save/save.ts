@@ -3,10 +3,11 @@ import type { Bytes } from '../zone/bytes';
 import { escapePath } from '../zone/paths';
 import { check, Refusal } from '../zone/refusal';
 import { collect, MAX_MEMORY_BYTES, urlOf } from './blobs';
+import { clearStaging, stage } from './staging';
 import { offer, startWorker } from './streams';
 
-const BLOCK_BYTES = 256 << 10;
-/** Up to this size, the browser gets a download only when it is complete. */
+const BLOCK_BYTES = 1 << 20;
+/** Up to this size, every browser saves from memory. */
 const SMALL_BYTES = 16 << 20;
 const START_MILLIS = 20_000;
 /** For the browser to finish with what it was handed. */
@@ -16,9 +17,14 @@ const TYPE = 'application/octet-stream';
 
 export interface Content { size: number; parts: AsyncIterator<Bytes> }
 
+/** Only Chromium fails a download whose stream fails. WebKit keeps the part under the file's name, and Firefox waits for ever. */
+const canStream = async () => 'userAgentData' in navigator && await startWorker();
+
 /** The most that this browser can save, if the size is above it. */
 export async function exceededLimit(size: number) {
-  return size <= MAX_MEMORY_BYTES || await startWorker() ? undefined : MAX_MEMORY_BYTES;
+  if (size <= MAX_MEMORY_BYTES || await canStream()) return undefined;
+  const room = await clearStaging();
+  return size <= room ? undefined : Math.max(room, MAX_MEMORY_BYTES);
 }
 
 /** Resolves when the browser has every byte. */
@@ -31,8 +37,11 @@ export async function save(name: string, { size, parts }: Content, signal: Abort
     }
   }
   check(await exceededLimit(size) === undefined, 'too-large');
-  if (size > SMALL_BYTES && await startWorker()) return stream(name, size, blocks(), signal);
-  handOver(name, await collect(blocks(), TYPE));
+  if (size > SMALL_BYTES && await canStream()) return stream(name, size, blocks(), signal);
+  const blob = size > SMALL_BYTES && size <= await clearStaging() ? await stage(blocks()) : await collect(blocks(), TYPE);
+  signal.throwIfAborted();
+  if (blob.size !== size) throw new Error('the browser has not stored every byte');
+  handOver(name, blob.slice(0, size, TYPE));
 }
 
 function handOver(name: string, blob: Blob) {

@@ -1,9 +1,12 @@
 // Gives decrypted content a URL, by way of worker.ts. The URL is random, so it tells the server nothing if it ever gets there.
 import type { Bytes } from '../zone/bytes';
 import { sleep } from '../zone/promises';
+import { Refusal } from '../zone/refusal';
 
 const START_MILLIS = 10_000;
 const KEEP_ALIVE_MILLIS = 5_000;
+/** Counted in ticks, since a suspended device is silent too. */
+const MAX_SILENT_TICKS = 6;
 
 export interface Stream {
   status: number;
@@ -44,15 +47,20 @@ export function offer(open: (range: string | null) => Stream, signal: AbortSigna
 
 function send({ status, headers, blocks, ended }: Stream, port: MessagePort, signal: AbortSignal) {
   const cancel = () => end(new DOMException('cancelled', 'AbortError'));
+  let silentTicks = 0;
+  const watch = setInterval(() => ++silentTicks > MAX_SILENT_TICKS && end(new Refusal('interrupted')), KEEP_ALIVE_MILLIS);
   function end(error?: unknown) {
+    clearInterval(watch);
     signal.removeEventListener('abort', cancel);
     port.onmessage = null;
     port.postMessage(error ? 'error' : 'end');
     ended(error);
   }
   signal.addEventListener('abort', cancel);
-  port.onmessage = ({ data }) => data === 'pull'
-    ? blocks.next().then(({ done, value }) => done ? end() : port.postMessage(value, [value.buffer]), end)
-    : cancel();
+  port.onmessage = ({ data }) => {
+    silentTicks = 0;
+    if (data === 'pull') blocks.next().then(({ done, value }) => done ? end() : port.postMessage(value, [value.buffer]), end);
+    if (data === 'stop') cancel();
+  };
   port.postMessage({ status, headers: { ...headers, 'X-Content-Type-Options': 'nosniff', 'Content-Security-Policy': "default-src 'none'" } });
 }

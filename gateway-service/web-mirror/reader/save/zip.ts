@@ -111,9 +111,12 @@ const dosTime = (at: Date) => (Math.max(0, at.getFullYear() - 1980) << 25 | at.g
 
 /** Little-endian. A value that does not fit becomes all ones, which refers readers to the ZIP64 record. */
 function encode(...fields: Field[]) {
-  const bytes = [];
+  const bytes = new Uint8Array(fields.reduce((sum, field) => sum + field[0], 0));
+  let start = 0;
   for (const [width, value] of fields) {
-    for (let i = 0, rest = Math.min(value, 256 ** width - 1); i < width; i++, rest = Math.floor(rest / 256)) bytes.push(rest % 256);
+    let rest = Math.min(value, width === 2 ? MAX_16 : width === 4 ? MAX_32 : Infinity);
+    for (let at = start; rest > 0; rest = Math.floor(rest / 256)) bytes[at++] = rest & 0xff;
+    start += width;
   }
-  return new Uint8Array(bytes);
+  return bytes;
 }

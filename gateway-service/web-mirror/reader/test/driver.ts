@@ -14,6 +14,7 @@ import type { ChunkSource } from '../zone/packs';
 import type { Entry } from '../zone/pages';
 import { verifyChunk } from '../zone/proof';
 import { check, Refusal } from '../zone/refusal';
+import { verifies } from '../zone/signatures';
 
 const { signal } = new AbortController();
 const bytes = (digits: string) => Uint8Array.from(Buffer.from(digits, 'hex'));
@@ -56,7 +57,7 @@ const COMMANDS: Record<string, (...words: string[]) => Promise<unknown>> = {
   },
   async head(fragment, encoded, nowMillis, folder) {
     const [link, head] = [parseLink(text(fragment)), decodeHead(bytes(encoded))];
-    await acceptHead(head, link, Number(nowMillis));
+    await acceptHead(head, link, Number(nowMillis), verifies);
     files = await Files.open(await unseal(head, link), packsIn(folder), signal);
   },
   async open(content, folder) {

@@ -30,7 +30,7 @@ const MESSAGES: Record<string, Message | undefined> = {
   'insecure': ['This page needs https', 'Browsers decrypt only on a secure connection. Open the link with https at its start.'],
   'too-large': ['This is too large for this browser', `Try another, outside private mode. ${USE_MESH}`],
   'too-many-files': ['This folder has too many files for a ZIP', `Save its subfolders one by one. ${USE_MESH}`],
-  'interrupted': ['The browser has stopped the download', 'Allow downloads for this page, and save again.'],
+  'interrupted': ['The browser has stopped the transfer', 'Keep this page in front, allow its downloads, and try again.'],
 };
 
 export const explain = (error: unknown) => error instanceof Refusal ? MESSAGES[error.code] ?? ALTERED : BROWSER_FAILED;

@@ -1,5 +1,5 @@
 import { ByteReader, type Bytes, equal } from './bytes';
-import { decrypt, derive, hash, importKey, verifies } from './crypto';
+import { decrypt, derive, hash, importKey, inDomain } from './crypto';
 import { type Extent, readIndexExtent } from './extent';
 import { isBelow, type Link } from './link';
 import { check } from './refusal';
@@ -14,6 +14,9 @@ const SUITE = 1;
 
 /** Where one version's files are. The key is that of the last pack, which holds the index root. */
 export interface Snapshot { packs: string[]; key: Bytes; root: Extent }
+
+/** Whether both Ed25519 and ML-DSA-65 verify. */
+export type Verifier = (key: Bytes, message: Bytes, signature: Bytes) => Promise<boolean>;
 
 export type Head = ReturnType<typeof decodeHead>;
 
@@ -49,10 +52,10 @@ export function decodeHead(bytes: Bytes) {
 export const expiryMillis = (head: Head) => head.signedAtMillis + head.lifetimeMillis;
 
 /** Verifies the signatures, and applies the reader's rule. */
-export async function acceptHead(head: Head, link: Link, nowMillis: number) {
+export async function acceptHead(head: Head, link: Link, nowMillis: number, verifies: Verifier) {
   check(equal(hash('zone', Uint8Array.of(SUITE), head.rootKey).subarray(0, link.id.length), link.id), 'other-zone');
-  check(await verifies(head.rootKey, 'zone-certificate', head.certificate.over, head.certificate.value), 'bad-signature');
-  check(await verifies(head.workingKey, 'zone-head', head.signature.over, head.signature.value), 'bad-signature');
+  check(await verifies(head.rootKey, inDomain('zone-certificate', [head.certificate.over]), head.certificate.value), 'bad-signature');
+  check(await verifies(head.workingKey, inDomain('zone-head', [head.signature.over]), head.signature.value), 'bad-signature');
   check(head.signedAtMillis - DAY_MILLIS <= nowMillis, 'future-head');
   check(!isBelow(head, link.min), 'outdated');
   check(!head.withdrawn, 'withdrawn');

@@ -1,0 +1,4 @@
+import { stages } from './stages';
+import { verifies } from './zone/signatures';
+
+stages.verifier = verifies;
