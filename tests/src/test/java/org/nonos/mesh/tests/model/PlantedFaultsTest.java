@@ -8,14 +8,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Shows that the model can fail: compiles one class without its guard, and expects a counterexample. */
-@EnabledIfSystemProperty(named = "model.planted", matches = "true")
+/** Shows that the model can fail: compiles one class without its guard, and expects a counterexample. The property selects faults by a pattern. */
+@EnabledIfSystemProperty(named = "model.planted", matches = ".+")
 class PlantedFaultsTest {
     private static final String ZONES = "gateway-service/zones/src/main/java/org/nonos/mesh/gateway/zone/";
     private static final String COMMAND = "tools/meshctl/src/main/java/org/nonos/mesh/ctl/";
@@ -68,6 +70,9 @@ class PlantedFaultsTest {
     @ParameterizedTest
     @MethodSource("faults")
     void theModelFinds(Fault fault, @TempDir Path classes) throws IOException {
+        Assumptions.assumeTrue(Pattern.compile(System.getProperty("model.planted"))
+                .matcher(fault.effect())
+                .find());
         Path original = Path.of("..", fault.file() + ".java");
         assertThat(original).content().containsOnlyOnce(fault.guard());
         Path changed = Files.writeString(

@@ -2,6 +2,7 @@ package org.nonos.mesh.tests.model;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -45,6 +46,17 @@ record Step(Kind kind, int a, int b) {
         }
     }
 
+    /** What people often do next, and chance alone seldom does. */
+    private static final Map<Kind, Kind> REACTIONS = Map.of(
+            Kind.RESTORE,
+            Kind.ROTATE,
+            Kind.OFFLINE,
+            Kind.WITHDRAW,
+            Kind.CLOCK_JUMP,
+            Kind.REPAIR,
+            Kind.WITHDRAW,
+            Kind.RESTORE);
+
     /** Each sequence leaves a third of the kinds out, which lets the others meet more often (swarm testing). */
     static List<Step> draw(long seed, int count) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -60,6 +72,9 @@ record Step(Kind kind, int a, int b) {
                         opening,
                         Stream.generate(() -> new Step(
                                 kinds.get(random.nextInt(kinds.size())), random.nextInt(12), random.nextInt(12))))
+                .flatMap(it -> REACTIONS.containsKey(it.kind) && random.nextInt(3) == 0
+                        ? Stream.of(it, new Step(REACTIONS.get(it.kind), it.a, random.nextInt(12)))
+                        : Stream.of(it))
                 .limit(count)
                 .toList();
     }
