@@ -19,11 +19,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.mirror.WebContent;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.message.StreamMessage.Refusal;
 
 class WebListenerTest {
     private static final String ZONE = "/v1/zones/" + "a".repeat(64);

@@ -2,7 +2,6 @@ package org.nonos.mesh.gateway.zone.mirror;
 
 import java.util.Optional;
 import java.util.function.Function;
-import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
@@ -14,7 +13,6 @@ import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.state.message.StreamMessage.Refusal;
 import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.ZoneHead;
