@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { Files } from '../zone/files';
 import type { Link } from '../zone/link';
 import type { Entry } from '../zone/pages';
@@ -58,15 +58,14 @@ const Row = ({ entry, link }: { entry: Entry; link: Link }) => (
 );
 
 function Jump({ to }: { to(name: string): void }) {
-  const [name, setName] = useState('');
+  const input = useRef<HTMLInputElement>(null);
   function submit(event: Event) {
     event.preventDefault();
-    to(name.split('/')[0]);
+    to(input.current?.value.split('/')[0] ?? '');
   }
   return (
     <form onSubmit={submit}>
-      <input aria-label="Jump to a name" placeholder="Jump to a name" autocapitalize="off" autocomplete="off" spellcheck={false}
-        onInput={event => setName(event.currentTarget.value)} />
+      <input aria-label="Jump to a name" placeholder="Jump to a name" autocapitalize="off" autocomplete="off" spellcheck={false} ref={input} />
       <button>Go</button>
     </form>
   );
