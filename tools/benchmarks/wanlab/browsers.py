@@ -16,8 +16,7 @@ from web_mirror import REPOSITORY, URL, WebMirror, write_noise
 from webdriver import KINDS, Browser
 
 # On the second, computing hardly counts, so the time shows the round trips.
-ROUND_TRIP_MILLIS = {"even": 60, "far": 600}
-PROFILES["far"] = ["50:50:150:0"] * 9
+LINES_BY_ROUND_TRIP_MILLIS = {60: PROFILES["even"], 600: ["50:50:150:0"] * 9}
 NOISE_MIB = 64
 MAX_GROWTH_MIB = 400
 FETCHED_BYTES = "performance.getEntriesByType('resource').reduce((sum, it) => sum + it.encodedBodySize, 0)"
@@ -189,12 +188,12 @@ def report(what: str, values: list[float]) -> None:
 
 
 def listings(mirror: WebMirror, urls: dict[str, str]) -> None:
-    for profile, millis in ROUND_TRIP_MILLIS.items():
+    for millis, profile in LINES_BY_ROUND_TRIP_MILLIS.items():
         mirror.lines.change(profile)
         for name, url in urls.items():
             times = [cold_listing(mirror, url) / millis for _ in range(3)]
             report(f"{name}, a listing in round trips of {millis} ms", times)
-    mirror.lines.change("even")
+    mirror.lines.change(PROFILES["even"])
 
 
 def speed(mirror: WebMirror, kind: str) -> None:
@@ -220,7 +219,7 @@ if __name__ == "__main__":
     parser.add_argument("browsers", nargs="+", choices=KINDS)
     arguments = parser.parse_args()
     with Lines() as lines:
-        lines.build("even", "cubic")
+        lines.build(PROFILES["even"], "cubic")
         server = WebMirror(lines)
         for each in arguments.browsers:
             jobs[arguments.job](server, each)
