@@ -307,6 +307,7 @@ class PageSharingIT {
         user.fill("[name=name]", "project");
         user.press("#share-panel", "Replace files");
         assertThat(user.link()).isEqualTo(named);
+        user.sees("#share-panel", " added, 0 changed, ");
         assertThat(getFolder(named)).containsOnlyKeys(".ENV", "any");
     }
 
