@@ -5,6 +5,6 @@ import org.nonos.mesh.admin.node.CheckJson;
 
 /** A feature's part of {@code mesh doctor}. */
 public interface DoctorCheck {
-    /** May block for a few seconds. Empty if there is nothing to check. */
+    /** May block for up to 15 seconds. Empty if there is nothing to check. */
     Optional<CheckJson> run();
 }

@@ -17,7 +17,9 @@ import org.nonos.mesh.admin.node.CheckJson;
 
 /** Fetches the reader from the public address as a visitor would, and compares it with this node's own. */
 record AddressCheck(String url, int listenerPort, ReaderFiles files) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** Enough for the first TLS handshake of a busy machine, and less than a client waits. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
     private static final int MAX_BODY_BYTES = 1 << 20;
 
     CheckJson run() {
