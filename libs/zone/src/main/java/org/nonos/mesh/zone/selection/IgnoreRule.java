@@ -25,7 +25,7 @@ final class IgnoreRule {
         this.exclusion = exclusion;
         this.place = place;
         this.line = line;
-        this.pattern = new FastIgnoreRule(composed(line));
+        this.pattern = parse(composed(line));
         if (!line.isBlank()
                 && !line.startsWith("#")
                 && (pattern.isEmpty() || line.startsWith("./") || line.startsWith(".\\"))) {
@@ -45,8 +45,17 @@ final class IgnoreRule {
                 .flatMap(text -> Stream.of(text, text.replaceAll("(?<!\\\\)[\\[\\]]", "\\\\$0")))
                 .filter(text -> !text.equals(line))
                 .distinct()
-                .map(text -> new Correction(text, new FastIgnoreRule(text)))
+                .map(text -> new Correction(text, parse(text)))
                 .toList();
+    }
+
+    /** JGit throws for some malformed patterns, and returns an empty rule for the others. */
+    private static FastIgnoreRule parse(String text) {
+        try {
+            return new FastIgnoreRule(text);
+        } catch (IndexOutOfBoundsException e) {
+            return new FastIgnoreRule("");
+        }
     }
 
     boolean matches(String path, boolean folder) {
