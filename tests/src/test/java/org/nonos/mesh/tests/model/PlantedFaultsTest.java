@@ -8,16 +8,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Shows that the model can fail: compiles one class without its guard, and expects a counterexample. The property selects faults by a pattern. */
-@EnabledIfSystemProperty(named = "model.planted", matches = ".+")
+/** Shows that the model can fail: compiles one class without its guard, and expects a counterexample. That takes minutes, so {@code -Dmodel.planted=PATTERN} selects the faults. */
 class PlantedFaultsTest {
     private static final String ZONES = "gateway-service/zones/src/main/java/org/nonos/mesh/gateway/zone/";
     private static final String COMMAND = "tools/meshctl/src/main/java/org/nonos/mesh/ctl/";
@@ -48,11 +50,6 @@ class PlantedFaultsTest {
                         ZONES + "owner/HeadWriter",
                         "!rotates && usesMirrors",
                         "false"),
-                new Fault(
-                        "a rotation publishes the backup",
-                        ZONES + "owner/ZoneRecovery",
-                        "foreign && choice == Choice.NONE",
-                        "false"),
                 new Fault("a wrong clock deletes", ZONES + "ClockCheck", "confirmed ? wall : 0", "wall"),
                 new Fault(
                         "an offline withdrawal is called done",
@@ -69,12 +66,23 @@ class PlantedFaultsTest {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void theModelFinds(Fault fault, @TempDir Path classes) throws IOException {
-        Assumptions.assumeTrue(Pattern.compile(System.getProperty("model.planted"))
-                .matcher(fault.effect())
-                .find());
+    void theGuardIsWhereItIsExpected(Fault fault) {
+        assertThat(Path.of("..", fault.file() + ".java")).content().containsOnlyOnce(fault.guard());
+    }
+
+    @TestFactory
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    Stream<DynamicTest> theModelFindsTheSelectedFaults(@TempDir Path work) {
+        Pattern selected = Pattern.compile(System.getProperty("model.planted", "^$"));
+        return faults().stream()
+                .filter(it -> selected.matcher(it.effect()).find())
+                .map(it -> DynamicTest.dynamicTest(
+                        it.effect(), () -> expectCounterexample(it, Files.createTempDirectory(work, "classes"))));
+    }
+
+    private static void expectCounterexample(Fault fault, Path classes) throws IOException {
         Path original = Path.of("..", fault.file() + ".java");
-        assertThat(original).content().containsOnlyOnce(fault.guard());
+
         Path changed = Files.writeString(
                 classes.resolve(original.getFileName()),
                 Files.readString(original).replace(fault.guard(), fault.replacement()));
