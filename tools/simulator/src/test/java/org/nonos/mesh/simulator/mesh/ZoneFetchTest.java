@@ -41,7 +41,7 @@ class ZoneFetchTest {
 
     @Test
     void readersMayDieWhileTheyFetch() {
-        RunResult result = run("2m share 1 2500", "4m read 4 0s", "244s leave 1");
+        RunResult result = run("2m share 1 2500", "4m read 4 0s", "242s leave 1");
         assertThat(result.reads().count(Attempts.Outcome.ABANDONED))
                 .as("seed %d", SEED)
                 .isPositive();
