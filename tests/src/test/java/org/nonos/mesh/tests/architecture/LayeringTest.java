@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
@@ -17,8 +18,18 @@ import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.List;
 
 /** The rules of docs/architecture.md, on the compiled classes. */
-@AnalyzeClasses(packages = "org.nonos.mesh", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = "org.nonos.mesh",
+        importOptions = {ImportOption.DoNotIncludeTests.class, LayeringTest.WithoutTestJars.class})
 class LayeringTest {
+
+    /** Once other modules are packaged, their tests come as jars, which ArchUnit takes for production code. */
+    static final class WithoutTestJars implements ImportOption {
+        @Override
+        public boolean includes(Location location) {
+            return !location.contains("-tests.jar");
+        }
+    }
 
     private static final List<String> LAYERS = List.of("discovery", "trust", "routing", "gossip", "state", "gateway");
 
