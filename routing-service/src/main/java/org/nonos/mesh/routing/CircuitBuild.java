@@ -47,6 +47,11 @@ final class CircuitBuild {
         return longer;
     }
 
+    /** A hop had no anchor when it was asked, as just after its start. As a stem, this would pass that on to a later circuit. */
+    boolean isPartlyProven() {
+        return hopsProven > 0 && hopsProven < hopsDone;
+    }
+
     NodeId nextHop() {
         return path.hops().get(hopsDone);
     }

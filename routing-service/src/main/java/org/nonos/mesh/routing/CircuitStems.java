@@ -80,8 +80,9 @@ final class CircuitStems {
     }
 
     Optional<CircuitBuild> take(Predicate<Path> fits) {
-        Optional<CircuitBuild> oldest =
-                ready.stream().filter(stem -> fits.test(stem.path)).findFirst();
+        Optional<CircuitBuild> oldest = ready.stream()
+                .filter(stem -> !stem.isPartlyProven() && fits.test(stem.path))
+                .findFirst();
         oldest.ifPresent(ready::remove);
         return oldest;
     }
