@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.web.zone.owner;
 
+import java.util.List;
 import java.util.Optional;
 import org.nonos.mesh.admin.zone.HistoryJson;
 import org.nonos.mesh.admin.zone.KeptVersionJson;
@@ -24,11 +25,15 @@ record ShowHistory(NodeRoles roles) {
             OwnedZone owned = roles.typed().requireOwned(zone);
             Optional<Snapshot> files = owned.content().files();
             ZoneHistory history = roles.owned().history();
+            List<ZoneHistory.Version> versions = history.of(owned.hash());
+            Optional<ZoneHistory.Version> current = versions.stream()
+                    .filter(it -> files.equals(Optional.of(it.files())))
+                    .findFirst();
             return new HistoryJson(
-                    history.of(owned.hash()).stream()
+                    versions.stream()
                             .map(it -> new KeptVersionJson(
                                     it.number().toString(),
-                                    files.equals(Optional.of(it.files())),
+                                    current.equals(Optional.of(it)),
                                     it.signedAtMillis(),
                                     it.entries(),
                                     it.bytes()))
