@@ -160,6 +160,14 @@ groups:
           summary: "Node {{ $labels.node }} has refused to list a new zone, since its directory is full."
           remedy: "Raise mesh.gateway.zones.max-heads; each head takes 20 kB of disk."
 
+      - alert: MeshDescriptorsFull
+        expr: sum by (node) (increase(mesh_gateway_refused_total{reason="descriptor-shelf-full"}[1h])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} refuses descriptors, so new hidden services may be out of reach."
+          remedy: "Raise mesh.gateway.service-limits.max-descriptors. During a flood, share through an invited mirror, which needs no descriptor."
+
       - alert: MeshWebBudgetSpent
         expr: max by (node) (mesh_gateway_web_spent_budgets) > 0
         for: 15m

@@ -341,6 +341,22 @@ tests:
               summary: "Node c has refused to list a new zone, since its directory is full."
               remedy: "Raise mesh.gateway.zones.max-heads; each head takes 20 kB of disk."
 
+  - name: descriptors are flooded
+    interval: 1m
+    input_series:
+      - series: 'mesh_gateway_refused_total{node="a",reason="descriptor-shelf-full"}'
+        values: '0+5x30'
+      - series: 'mesh_gateway_refused_total{node="b",reason="descriptor-old"}'
+        values: '0+5x30'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: MeshDescriptorsFull
+        exp_alerts:
+          - exp_labels: {severity: warning, node: a}
+            exp_annotations:
+              summary: "Node a refuses descriptors, so new hidden services may be out of reach."
+              remedy: "Raise mesh.gateway.service-limits.max-descriptors. During a flood, share through an invited mirror, which needs no descriptor."
+
   - name: a web mirror refuses visitors
     interval: 1m
     input_series:

@@ -40,6 +40,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
     private final Outboxes outboxes;
     private final VerificationQueue verification;
     private final Spread spread;
+    private final Pacing pacing;
     private final OwnItems own;
     private final ItemIntake intake;
     private final Asking asking;
@@ -62,7 +63,7 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
         this.choking = new Choking(limits, peers);
         this.credits = new Credits(agenda, peers, trust, choking);
         Conduct conduct = new Conduct(agenda, peers, choking);
-        Pacing pacing = new Pacing(limits, trust);
+        this.pacing = new Pacing(limits, trust);
         ByteBudget budget = new ByteBudget(limits.sendBytesPerSecondInAll());
         this.wants = new Wants(limits, agenda, conduct);
         this.announcements = new Announcements(agenda, salts, budget);
@@ -109,7 +110,10 @@ public final class GossipCore implements LayerCore<GossipInput, GossipEffect> {
             case GossipInput.Publish(GossipItem item, var ask) -> own.publish(item, ask, now, out);
             case GossipInput.Verdicts(long batch, var verdicts) -> verification.finished(batch, verdicts, now, out);
             case GossipInput.Tier(NodeId node, int tier) -> trust.setTier(node, tier);
-            case GossipInput.StorersChanged(Storers storers) -> spread.storers(storers);
+            case GossipInput.StorersChanged(Storers storers) -> {
+                spread.storers(storers);
+                pacing.reserved().reserveFor(storers.established());
+            }
             case GossipInput.TrustLost _ -> trust.forgetTiers();
             case GossipInput.ReportDue _ -> out.add(new GossipEffect.Report(report()));
             case GossipInput.RingsChanged _ -> peers.all().forEach(peer -> intake.ringsChanged(peer, now, out));

@@ -138,11 +138,13 @@ final class ItemIntake {
             Optional<Wants.Want> want,
             long now,
             Effects<GossipEffect> out) {
-        if (!pending.hasRoom(peer, item.encodedBytes())) {
+        boolean reserved = pending.hasReservedRoom(peer, item.encodedBytes())
+                && pacing.reserved().take(peer.id, item, now);
+        if (!reserved && !pending.hasRoom(peer, item.encodedBytes())) {
             out.addAll(Refused.item("pending-full", item.kind()));
             return;
         }
-        long tokens = pacing.reserveSource(peer.id, item.lane(), now);
+        long tokens = reserved ? 0 : pacing.reserveSource(peer.id, item.lane(), now);
         if (tokens == Pacer.TOO_LONG) {
             out.addAll(Refused.item("source-rate", item.kind()));
             return;

@@ -18,6 +18,7 @@ final class Pacing {
     private final Map<NodeId, Pacer> origins;
     private final Map<NodeId, Pacer> introducers;
     private final WorkBudget work;
+    private final ReservedRate reserved;
 
     Pacing(GossipLimits limits, TrustView trust) {
         this.limits = limits;
@@ -26,6 +27,11 @@ final class Pacing {
         this.origins = new BoundedMap<>(limits.origins());
         this.introducers = new BoundedMap<>(limits.origins());
         this.work = new WorkBudget(limits.origins());
+        this.reserved = new ReservedRate(limits);
+    }
+
+    ReservedRate reserved() {
+        return reserved;
     }
 
     /** Milliseconds until the source may bring one more item of the lane, or {@link Pacer#TOO_LONG}. */
@@ -62,7 +68,7 @@ final class Pacing {
     /** The same for the signer; a signer that is new to us draws on its introducer as well. */
     long reserveOrigin(NodeId origin, NodeId introducer, long nowMillis) {
         long introduction = 0;
-        if (!origins.containsKey(origin) && !origin.equals(introducer)) {
+        if (!origins.containsKey(origin) && !origin.equals(introducer) && !reserved.covers(origin)) {
             introduction = introducers
                     .computeIfAbsent(introducer, _ -> new Pacer())
                     .reserve(nowMillis, Pacer.Rate.ofIntroducer(tier(introducer)), limits.maxWaitMillis());

@@ -34,6 +34,13 @@ final class PendingItems {
                 && bytes + itemBytes <= limits.pendingBytes();
     }
 
+    /** For what {@link ReservedRate} admits: twice a peer's room, and a quarter more in all. */
+    boolean hasReservedRoom(PeerState source, int itemBytes) {
+        return source.pendingCount < 2L * limits.pendingPerPeer()
+                && source.pendingBytes + itemBytes <= 2L * limits.pendingBytesPerPeer()
+                && bytes + itemBytes - limits.pendingBytes() <= limits.pendingBytes() / 4;
+    }
+
     int costUnits(GossipItem item) {
         return costUnits.applyAsInt(item);
     }

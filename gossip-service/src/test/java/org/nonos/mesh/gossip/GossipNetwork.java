@@ -1,6 +1,7 @@
 package org.nonos.mesh.gossip;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +35,9 @@ final class GossipNetwork {
     static final byte BAD = 'x';
     static final byte GOOD = 'v';
     static final byte RINGED = 'r';
+
+    /** Valid, and followed by the whole id of its signer. */
+    static final byte SIGNED = 's';
 
     record Delivery(int node, Bytes32 itemId, long atMillis) {}
 
@@ -252,6 +256,9 @@ final class GossipNetwork {
     }
 
     private ItemVerdict verdict(GossipItem item, boolean knowsRing) {
+        if (item.payload()[0] == SIGNED) {
+            return ItemVerdict.valid(NodeId.of(Arrays.copyOfRange(item.payload(), 1, 1 + Bytes32.LENGTH)));
+        }
         if (item.payload()[0] == RINGED) {
             return knowsRing ? new ItemVerdict.Valid(Optional.empty()) : new ItemVerdict.Undecided("ring-unknown");
         }

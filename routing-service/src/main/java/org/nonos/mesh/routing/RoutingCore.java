@@ -39,6 +39,7 @@ import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
 import org.nonos.mesh.routing.topology.ProvenAddresses;
 import org.nonos.mesh.routing.topology.Roll;
+import org.nonos.mesh.routing.topology.Seniority;
 import org.nonos.mesh.routing.topology.TopologyTable;
 import org.nonos.mesh.routing.topology.ZoneNodes;
 
@@ -70,6 +71,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final OwnDoors doors;
     private final CreateResponder responder;
     private final FirstSeen seen;
+    private final Seniority seniority;
     private final Weights weights;
     private final Guards guards;
     private final Vanguards vanguards;
@@ -107,6 +109,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         this.publisher = new LinkStatePublisher(limits, cycles, nodes, topology);
         this.responder = new CreateResponder(limits, handshake, realm, cycles, keyBytes, random);
         this.seen = new FirstSeen(2 * limits.maxNodes());
+        this.seniority = new Seniority(nodes, seen, limits.maxNodes() / 2);
         Roll roll = new Roll(realm, nodes, limits.maxNodes());
         this.storers = new StorerNews(roll, radiusRule);
         this.dialler = new RelayDialler(nodes);
@@ -337,6 +340,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         boolean drawing = delayed || guards.size() != guardsBefore;
         long reachDueAtMillis = stayReachable(!drawing, clocks, out);
         storers.tick(RollUse.of(nodes, policy), nodes.checksAreComplete(), clocks.steadyMillis(), out);
+        seniority.tick(storers.told().verified(), clocks).ifPresent(it -> storers.established(it, out));
         neighbours.tick(storers.told(), clocks.steadyMillis(), out);
         dialler.tick(clocks.steadyMillis(), out);
         circuits.tick(clocks, out);

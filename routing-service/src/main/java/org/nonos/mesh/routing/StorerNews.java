@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing;
 
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.routing.path.RollUse;
@@ -39,9 +40,10 @@ final class StorerNews {
         if (switched || (changes != toldChanges && steadyMillis >= notBeforeMillis && matters(changes, steadyMillis))) {
             toldChanges = changes;
             notBeforeMillis = steadyMillis + APART_MILLIS;
-            told = use == RollUse.NONE
+            Storers next = use == RollUse.NONE
                     ? Storers.NONE
                     : new Storers(rule.next(told.radius(), roll.effectiveSize()), roll.storers(verified), verified);
+            told = next.with(told.established());
             out.add(new RoutingEffect.StorersChanged(told));
         }
     }
@@ -54,6 +56,13 @@ final class StorerNews {
                 || told.radius() > 0
                 || rule.next(0, roll.effectiveSize()) > 0
                 || steadyMillis >= notBeforeMillis + LONGEST_MILLIS;
+    }
+
+    void established(EstablishedNodes next, Effects<RoutingEffect> out) {
+        if (!next.bestFirst().equals(told.established().bestFirst())) {
+            told = told.with(next);
+            out.add(new RoutingEffect.StorersChanged(told));
+        }
     }
 
     Storers told() {

@@ -10,11 +10,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.DoorList;
+import org.nonos.mesh.protocol.topology.VerifiedNodes;
+import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.DoorTable;
+import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.Seniority;
 
 /** Paths by the roll, doors, and the end of link-states. */
 @Tag("slow")
@@ -66,6 +71,31 @@ class LargeMeshTest {
                 .containsExactly(1, 2, 19, 20);
         assertThat(doors.refusal(DoorList.signed(key(3), 1, List.of(id(99))), 600_000))
                 .contains("doors-full");
+    }
+
+    @Test
+    void anEstablishedNodesNewDoorListOutlastsAFloodThatFilledTheTableWhileItSlept() {
+        long now = 5 * 86_400_000L;
+        Nodes nodes = new Nodes(id(0), 8);
+        FirstSeen seen = new FirstSeen(16);
+        IntStream.rangeClosed(1, 16).forEach(of -> seen.saw(id(of), of));
+        nodes.trust(id(17), TrustLevel.TRUSTED, 0.9);
+        assertThat(new Seniority(nodes, seen, 4)
+                        .tick(VerifiedNodes.NONE, new Clocks(now, 0))
+                        .orElseThrow()
+                        .bestFirst())
+                .containsExactly(id(17), id(1), id(2), id(3));
+        for (int of : List.of(1, 17, 2, 18)) {
+            DoorList list = DoorList.signed(key(of), now - 600_000, List.of(id(99)));
+            assertThat(nodes.doors().refusal(list, now).isEmpty()).isEqualTo(of != 18);
+            nodes.doors().add(list);
+            IntStream.range(20, 40).forEach(it -> nodes.doors().add(DoorList.signed(key(it), now, List.of(id(99)))));
+        }
+        assertThat(IntStream.range(1, 40)
+                        .filter(of -> nodes.doors().find(id(of)).isPresent()))
+                .hasSize(8)
+                .contains(1, 2, 17)
+                .doesNotContain(18);
     }
 
     @Test

@@ -19,6 +19,9 @@ import org.nonos.mesh.protocol.wire.Decoded;
  */
 public final class DescriptorStore {
 
+    /** The code of a refusal for lack of room. */
+    public static final String FULL = "descriptor-shelf-full";
+
     private final int capacity;
     private final Map<NodeId, ServiceDescriptor> kept = new HashMap<>();
 
@@ -59,7 +62,7 @@ public final class DescriptorStore {
                         descriptor.blindedKey(),
                         descriptor,
                         BinaryOperator.maxBy(Comparator.comparingLong(ServiceDescriptor::revision)));
-                return Decoded.refused("descriptor-shelf-full", capacity + " descriptors are kept");
+                return Decoded.refused(FULL, capacity + " descriptors are kept");
             }
         }
         kept.put(descriptor.blindedKey(), descriptor);

@@ -31,6 +31,7 @@ final class StorerWatchers {
                     .setPlace(storer.place())
                     .setNetwork(storer.network()));
         }
+        storers.established().bestFirst().forEach(it -> view.addEstablished(PlaneClient.bytes(it)));
         newest = view.build();
         watchers.changed(newest);
     }

@@ -10,12 +10,14 @@ import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.DoorList;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.topology.RollEntry;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * The newest door list of each node. At most {@code limit}: lists cost nothing to make, so in a full table the half
  * that was known first stays. In the other half a list that has just been signed replaces another, and that of a known node an unknown one's.
+ * The lists of established nodes, which are at most half, always get in and stay.
  *
  * <p>Durable as {@code node id 32 -> list}.
  */
@@ -31,12 +33,17 @@ public final class DoorTable {
     private final Map<NodeId, DoorList> byNode = new LinkedHashMap<>();
     private final RollSlices slices = new RollSlices();
     private final Map<NodeId, Write> changes = new LinkedHashMap<>();
+    private EstablishedNodes established = EstablishedNodes.NONE;
     private long oldestMillis = Long.MAX_VALUE;
     private long sweptAtMillis = Long.MAX_VALUE;
 
     DoorTable(int limit, Predicate<NodeId> known) {
         this.limit = limit;
         this.known = known;
+    }
+
+    void reserveFor(EstablishedNodes next) {
+        established = next;
     }
 
     /** A row of before; one that cannot be read is passed over. */
@@ -56,6 +63,7 @@ public final class DoorTable {
             return list.issuedMillis() > before.issuedMillis() ? Optional.empty() : Optional.of("door-list-old");
         }
         boolean room = byNode.size() < limit
+                || established.contains(list.node())
                 || nowMillis - list.issuedMillis() < FRESH_MILLIS
                 || known.test(list.node()) && unknown().isPresent();
         return room ? Optional.empty() : Optional.of("doors-full");
@@ -66,7 +74,11 @@ public final class DoorTable {
     }
 
     private Stream<DoorList> evictable() {
-        return byNode.values().stream().skip(limit / 2);
+        return strangers().skip(strangers().count() / 2);
+    }
+
+    private Stream<DoorList> strangers() {
+        return byNode.values().stream().filter(list -> !established.contains(list.node()));
     }
 
     /** Takes a verified list that {@link #refusal} says nothing against. */
@@ -112,9 +124,11 @@ public final class DoorTable {
         return list.node().key().at(0);
     }
 
-    /** Those of known nodes first. */
+    /** Those of established nodes first, then those of known ones. */
     Stream<RollEntry> slice(int slice) {
-        return slices.of(slice).sorted(Comparator.comparing(list -> !known.test(list.node())));
+        return slices.of(slice)
+                .sorted(Comparator.comparingInt((RollEntry list) -> established.rankOf(list.node()))
+                        .thenComparing(list -> !known.test(list.node())));
     }
 
     RollSlices slices() {

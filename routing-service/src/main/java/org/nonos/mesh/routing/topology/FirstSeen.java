@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing.topology;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,15 @@ public final class FirstSeen {
     public long ageMillis(NodeId node, long nowMillis) {
         Times known = times.get(node);
         return known == null ? 0 : Math.max(0, nowMillis - known.firstMillis);
+    }
+
+    /** Those known for at least a day, the oldest first. */
+    List<NodeId> seniors(long nowMillis) {
+        return times.keySet().stream()
+                .filter(it -> ageMillis(it, nowMillis) >= DAY_MILLIS)
+                .sorted(Comparator.comparingLong((NodeId it) -> -ageMillis(it, nowMillis))
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
     }
 
     /** What is to be made durable since the last call. */

@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -39,7 +40,10 @@ public final class EventExchange {
     private final BiConsumer<NodeId, byte[]> sender;
     private final Consumer<String> refusals;
     private final Map<NodeId, Peer> peers = new LinkedHashMap<>();
-    private final Set<Bytes32> gossiped = Collections.newSetFromMap(new NewestMap<>(MAX_REMEMBERED));
+
+    /** With the issuer's rank. */
+    private final Map<Bytes32, Integer> gossiped = new NewestMap<>(MAX_REMEMBERED);
+
     private final Map<Ref, Long> firstAskedMillis = new NewestMap<>(MAX_REMEMBERED);
 
     private static final class Peer {
@@ -88,7 +92,7 @@ public final class EventExchange {
     /** An event that gossip brought. If its issuer is pinned, it counts only once a peer brings its countersignature. */
     public void gossiped(byte[] payload, Clocks now) {
         OperatorEvent.decode(payload).asOptional().ifPresent(event -> {
-            gossiped.add(EventRecord.idOf(event));
+            gossiped.put(EventRecord.idOf(event), log.rankOf(event.issuer()));
             log.add(new EventRecord(event, Optional.empty()), now.wallMillis());
         });
     }
@@ -166,9 +170,12 @@ public final class EventExchange {
 
     private void ask(Peer peer, long nowMillis) {
         peer.offered.removeIf(ref -> !log.lacks(ref));
-        for (Ref ref : List.copyOf(peer.offered)) {
+        List<Ref> bestFirst = peer.offered.stream()
+                .sorted(Comparator.comparingInt(ref -> gossiped.getOrDefault(ref.id(), EstablishedNodes.STRANGER)))
+                .toList();
+        for (Ref ref : bestFirst) {
             Long since = firstAskedMillis.get(ref);
-            boolean vetted = gossiped.contains(ref.id());
+            boolean vetted = gossiped.containsKey(ref.id());
             if ((since != null && nowMillis - since < ANSWER_MILLIS) || (!vetted && !peer.ungossiped.has(nowMillis))) {
                 continue;
             }

@@ -16,6 +16,8 @@ import org.nonos.mesh.gateway.event.OperatorEventTable.KeptEvent;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.protocol.bound.NewestMap;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -64,6 +66,15 @@ public final class EventLog {
                 .asOptional()
                 .filter(record -> record.ref().id().equals(id))
                 .map(record -> new Row(ByteBuffer.wrap(row).getLong(), record));
+    }
+
+    /** Their events outlast a flood. */
+    public void reserveFor(EstablishedNodes established) {
+        table.reserveFor(established);
+    }
+
+    int rankOf(NodeId issuer) {
+        return table.rankOf(issuer);
     }
 
     /** False if the issuer's key is pinned and has not signed it. */

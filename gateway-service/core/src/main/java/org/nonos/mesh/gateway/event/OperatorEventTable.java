@@ -2,16 +2,18 @@ package org.nonos.mesh.gateway.event;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 
 /**
  * The operator events that this node has sent or heard. Anybody can sign one, so the issuer with most gives way first, and
- * none of this node's own gives way to another's. One thread at a time.
+ * none of this node's own gives way to another's. Established issuers have three quarters of the room for themselves. One thread at a time.
  */
 public final class OperatorEventTable {
     static final int MAX_PER_ISSUER = 16;
@@ -27,12 +29,21 @@ public final class OperatorEventTable {
     private final Map<NodeId, List<KeptEvent>> byIssuer = new HashMap<>();
 
     private long arrivals;
+    private EstablishedNodes established = EstablishedNodes.NONE;
 
     /** @param arrival rises with each event that this table takes */
     public record KeptEvent(long arrival, long heardAtMillis, OperatorEvent event) {}
 
     public OperatorEventTable(NodeId self) {
         this.self = self;
+    }
+
+    void reserveFor(EstablishedNodes next) {
+        established = next;
+    }
+
+    int rankOf(NodeId issuer) {
+        return established.rankOf(issuer);
     }
 
     /** @param event verified; ignored if it is here already, too old, or of the future */
@@ -55,12 +66,21 @@ public final class OperatorEventTable {
     }
 
     private List<KeptEvent> ofBusiestOther() {
+        List<List<KeptEvent>> strangers = ofOthers(false);
+        boolean overShare = 4 * strangers.stream().mapToInt(List::size).sum() > MAX_EVENTS;
+        return Collections.max(
+                overShare ? strangers : ofOthers(true),
+                Comparator.<List<KeptEvent>>comparingInt(List::size)
+                        .thenComparingInt(
+                                events -> rankOf(events.getFirst().event().issuer()))
+                        .thenComparingLong(events -> -events.getFirst().arrival()));
+    }
+
+    private List<List<KeptEvent>> ofOthers(boolean areEstablished) {
         return byIssuer.entrySet().stream()
-                .filter(issuer -> !issuer.getKey().equals(self))
+                .filter(it -> !it.getKey().equals(self) && established.contains(it.getKey()) == areEstablished)
                 .map(Map.Entry::getValue)
-                .max(Comparator.<List<KeptEvent>>comparingInt(List::size)
-                        .thenComparingLong(events -> -events.getFirst().arrival()))
-                .orElseThrow();
+                .toList();
     }
 
     /** In the order of arrival, which no issuer can choose. */

@@ -21,6 +21,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 
@@ -178,6 +179,21 @@ class EventExchangeTest {
             run(1);
         }
         assertThat(bob.sent).isBetween(OperatorEventTable.MAX_EVENTS, OperatorEventTable.MAX_EVENTS + 30);
+    }
+
+    @Test
+    void anEstablishedIssuersCountersignatureIsFetchedAheadOfAFlood() {
+        bob.keys.pins().pin(alice.id, TestIdentities.keyHash(1), PinTable.Source.INVITATION);
+        bob.exchange.log().reserveFor(new EstablishedNodes(List.of(alice.id)));
+        link(alice, bob);
+        List<EventMessage.Ref> flood = IntStream.range(0, 400)
+                .mapToObj(i -> new EventMessage.Ref(Hashes.sha256(new byte[i]), true))
+                .toList();
+        bob.exchange.received(alice.id, new EventMessage.Have(flood).encode(), now());
+        OperatorEvent event = alice.issue("notice");
+        bob.exchange.gossiped(event.encode(), now());
+        run(2);
+        assertThat(bob.listed()).containsExactly(event);
     }
 
     private Gateway gateway(int number) {

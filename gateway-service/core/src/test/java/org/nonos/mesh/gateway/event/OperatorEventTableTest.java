@@ -3,12 +3,15 @@ package org.nonos.mesh.gateway.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.event.OperatorEventTable.KeptEvent;
 import org.nonos.mesh.protocol.gossip.OperatorEvent;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 
 class OperatorEventTableTest {
     private static final long NOW = 1_800_000_000_000L;
@@ -71,5 +74,24 @@ class OperatorEventTableTest {
                 .hasSize(OperatorEventTable.MAX_EVENTS)
                 .containsAll(own)
                 .doesNotContain(first);
+    }
+
+    @Test
+    void neitherStrangersNorYoungerKeysDisplaceAnEstablishedIssuer() {
+        table.reserveFor(new EstablishedNodes(
+                IntStream.range(1, 2_000).mapToObj(OperatorEventTableTest::node).toList()));
+        List<OperatorEvent> honest = new ArrayList<>();
+        for (int i = 0; i < 3_000; i++) {
+            add(101 + i % 1_899, NOW + i);
+            add(2_000 + i, NOW);
+            if (i >= 1_000 && i < 1_100) {
+                honest.add(add(i - 999, NOW));
+            }
+        }
+        OperatorEvent stranger = add(9_000, NOW);
+        assertThat(kept(NOW))
+                .hasSize(OperatorEventTable.MAX_EVENTS)
+                .containsAll(honest)
+                .contains(stranger);
     }
 }

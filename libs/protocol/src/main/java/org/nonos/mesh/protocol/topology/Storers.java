@@ -36,6 +36,7 @@ public final class Storers {
 
     private final int radius;
     private final VerifiedNodes verified;
+    private final EstablishedNodes established;
     private final Map<NodeId, Storer> byNode = new LinkedHashMap<>();
 
     /** @param radius 0 to {@link #MOST_RADIUS} */
@@ -45,10 +46,15 @@ public final class Storers {
 
     /** @param verified whether the address of each has proved its key */
     public Storers(int radius, List<Storer> all, boolean verified) {
+        this(radius, all, verified, EstablishedNodes.NONE);
+    }
+
+    private Storers(int radius, List<Storer> all, boolean verified, EstablishedNodes established) {
         if (radius < 0 || radius > MOST_RADIUS) {
             throw new IllegalArgumentException("radius " + radius);
         }
         this.radius = radius;
+        this.established = established;
         all.forEach(storer -> byNode.put(storer.node(), storer));
         this.verified = verified
                 ? new VerifiedNodes(byNode.values().stream().collect(Collectors.toMap(Storer::node, Storer::network)))
@@ -58,6 +64,15 @@ public final class Storers {
     /** All of the storers, or none. */
     public VerifiedNodes verified() {
         return verified;
+    }
+
+    /** They need not be storers; routing tells the other layers of both together. */
+    public EstablishedNodes established() {
+        return established;
+    }
+
+    public Storers with(EstablishedNodes next) {
+        return new Storers(radius, List.copyOf(all()), !verified.isEmpty(), next);
     }
 
     public int radius() {

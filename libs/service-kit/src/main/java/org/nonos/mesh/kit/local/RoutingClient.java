@@ -7,6 +7,7 @@ import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.topology.Storers;
 
 /** This node's routing, as its other layers use it. */
@@ -24,6 +25,9 @@ public record RoutingClient(LocalChannels channels) {
                 .map(storer -> new Storers.Storer(
                         NodeId.of(storer.getNodeId().toByteArray()), storer.getPlace(), storer.getNetwork()))
                 .toList();
-        return new Storers(view.getRadius(), all, view.getVerified());
+        return new Storers(view.getRadius(), all, view.getVerified())
+                .with(new EstablishedNodes(view.getEstablishedList().stream()
+                        .map(it -> NodeId.of(it.toByteArray()))
+                        .toList()));
     }
 }

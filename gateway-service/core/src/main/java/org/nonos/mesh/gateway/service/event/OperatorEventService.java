@@ -31,6 +31,7 @@ import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
 import org.nonos.mesh.protocol.link.LinkMessage;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 
 /** Signs this node's operator events, and keeps them with those that gossip and linked peers bring. Safe for all threads. */
 public final class OperatorEventService implements LinkListener, AutoCloseable {
@@ -72,6 +73,11 @@ public final class OperatorEventService implements LinkListener, AutoCloseable {
                 step((events, now) -> events.gossiped(item.getPayload().toByteArray(), now));
             }
         });
+    }
+
+    /** Their events outlast a flood. */
+    public void reserveFor(EstablishedNodes established) {
+        worker.execute(() -> step((events, _) -> events.log().reserveFor(established)));
     }
 
     /** Countersigns and stores one of this node's events; waits for the disk. */

@@ -28,8 +28,10 @@ import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Refusals;
 import org.nonos.mesh.kit.local.GossipClient;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.RoutingClient;
 import org.nonos.mesh.kit.local.Watch;
 import org.nonos.mesh.local.gossip.GossipItem;
+import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
@@ -129,6 +131,11 @@ class GatewayWebConfiguration {
                 gatewayRefusals::count);
         gatewayLinkFanout.add(events);
         return events;
+    }
+
+    @Bean
+    Watch<StorersView> gatewayEstablishedWatch(OperatorEventService gatewayOperatorEvents, LocalChannels channels) {
+        return new RoutingClient(channels).storers(it -> gatewayOperatorEvents.reserveFor(it.established()));
     }
 
     @Bean

@@ -182,6 +182,10 @@ public final class OnionServices implements AutoCloseable {
         relay.accept(stream);
     }
 
+    boolean hasRefusedDescriptors() {
+        return relay.hasRefusedDescriptors();
+    }
+
     public int descriptorsKept() {
         return relay.figures().descriptors();
     }

@@ -1,10 +1,12 @@
 package org.nonos.mesh.gateway.service.expose;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.nonos.mesh.gateway.service.forwarding.ByteStream;
 import org.nonos.mesh.kit.loop.EffectHandler;
 import org.nonos.mesh.kit.loop.LayerLoop;
 import org.nonos.mesh.onion.cell.EndReason;
+import org.nonos.mesh.rendezvous.DescriptorStore;
 import org.nonos.mesh.rendezvous.RelayCore;
 import org.nonos.mesh.rendezvous.RelayEffect;
 import org.nonos.mesh.rendezvous.RelayInput;
@@ -18,6 +20,8 @@ final class RelayService implements EffectHandler<RelayEffect>, AutoCloseable {
     private final CoreStreams streams;
     private final AtomicLong lastStream = new AtomicLong();
     private volatile RelayEffect.Figures figures = new RelayEffect.Figures(0, 0, 0);
+
+    private volatile long fullUntilNanos = System.nanoTime();
 
     RelayService(RelayCore core, CoreRunner runner) {
         this.runner = runner;
@@ -52,9 +56,21 @@ final class RelayService implements EffectHandler<RelayEffect>, AutoCloseable {
             case RelayEffect.Join(long client, long service) ->
                 JoinedStreams.join(streams.release(client), streams.release(service))
                         .whenComplete((over, failure) -> tell(new RelayInput.Parted(client)));
-            case RelayEffect.Refused(String code) -> runner.refusals().count(code);
+            case RelayEffect.Refused(String code) -> refused(code);
             case RelayEffect.Figures present -> figures = present;
         }
+    }
+
+    private void refused(String code) {
+        runner.refusals().count(code);
+        if (code.equals(DescriptorStore.FULL)) {
+            fullUntilNanos = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+        }
+    }
+
+    /** Within the last hour. */
+    boolean hasRefusedDescriptors() {
+        return System.nanoTime() - fullUntilNanos < 0;
     }
 
     @Override

@@ -62,6 +62,12 @@ final class ServicesLifecycle implements SmartLifecycle {
                                 + " (socks5h://). The log names what was asked for."));
         services.maintain();
         findings.when(
+                services.hasRefusedDescriptors(),
+                Finding.warning(
+                        "GATEWAY-DESCRIPTORS-FULL",
+                        "This node has refused a descriptor for lack of room within the last hour, so new hidden services may be out of reach.",
+                        "Raise mesh.gateway.service-limits.max-descriptors. During a flood, share through an invited mirror, which needs no descriptor."));
+        findings.when(
                 services.needsIntroductionPoints(),
                 Finding.warning(
                         "GATEWAY-SERVICE-INTRODUCTIONS",

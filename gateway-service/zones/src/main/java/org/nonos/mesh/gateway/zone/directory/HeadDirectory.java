@@ -52,6 +52,7 @@ public final class HeadDirectory {
     private final DenyList denied;
     private final int maxHeads;
     private final RowTable<Listing> table;
+    private final HeadReserve reserve;
     private final Schedule schedule;
     private final Map<Bytes32, Summary> summaries = new ConcurrentHashMap<>();
 
@@ -69,6 +70,11 @@ public final class HeadDirectory {
         this.maxHeads = maxHeads;
         this.overflow = Collections.synchronizedMap(new BoundedMap<>(Math.min(maxHeads / 2, MAX_OVERFLOW)));
         this.table = tables.open("directory", FORMAT);
+        this.reserve = new HeadReserve(tables, maxHeads);
+        reserve.zones().stream()
+                .filter(it -> !table.keys().contains(it))
+                .toList()
+                .forEach(reserve::release);
         this.schedule = new Schedule(context);
         table.keys().forEach(zone -> schedule.wake(zone, context.jitter(Intervals.MINUTE + size() * Intervals.SECOND)));
     }
@@ -96,7 +102,7 @@ public final class HeadDirectory {
         }
         Listing listing =
                 new Listing(head, merge(head, old.map(Listing::holders).orElse(List.of()), holders, ring));
-        if (!table.keys().contains(zone) && isFull() && !evictOne()) {
+        if (!table.keys().contains(zone) && !makeRoom(head, holders, ring)) {
             overflow.put(zone, listing);
             context.count(ZoneEvent.DIRECTORY_FULL);
             return ZoneReply.Refusal.FULL;
@@ -131,6 +137,16 @@ public final class HeadDirectory {
                         head.version().equals(ZoneVersion.FIRST) ? head.expiresAtMillis() : Long.MAX_VALUE));
     }
 
+    private boolean makeRoom(ZoneHead head, List<Holder> holders, ZoneRing ring) {
+        List<NodeId> vouching = holders.stream()
+                .filter(HolderRecords.vouchesFor(head, context.nowMillis()))
+                .map(Holder::holder)
+                .toList();
+        return !isFull()
+                || (evictOne() && !isFull())
+                || reserve.take(head.zone().hash(), vouching, ring);
+    }
+
     private boolean evictOne() {
         long now = context.confirmedMillis();
         Optional<Summary> expired = summaries.values().stream()
@@ -142,6 +158,7 @@ public final class HeadDirectory {
 
     public synchronized void remove(Bytes32 zone) {
         table.remove(zone);
+        reserve.release(zone);
         summaries.remove(zone);
         overflow.remove(zone);
     }
@@ -151,7 +168,7 @@ public final class HeadDirectory {
     }
 
     public boolean isFull() {
-        return size() >= maxHeads;
+        return size() - reserve.zones().size() >= maxHeads;
     }
 
     /** From one thread. */

@@ -18,13 +18,33 @@ public final class HolderRecords {
     private HolderRecords() {}
 
     public static Holder sign(ZoneHead head, long nowMillis, Signer signer) {
+        return sign(subject(head), nowMillis, signer);
+    }
+
+    /** A mirror's word that it stores the zone under a ticket. Directories do not pass it on, and those of 0.2.0 ignore it. */
+    public static Holder voucher(ZoneHead head, long nowMillis, Signer signer) {
+        return sign(ticketed(head), nowMillis, signer);
+    }
+
+    private static Holder sign(Bytes32 subject, long nowMillis, Signer signer) {
         long minute = nowMillis / Intervals.MINUTE;
-        return Holder.sign(subject(head), minute, minute + LIFETIME_MINUTES, signer);
+        return Holder.sign(subject, minute, minute + LIFETIME_MINUTES, signer);
     }
 
     /** Selects the records for this head's packs that are valid at that time, and end soon enough. */
     public static Predicate<Holder> validFor(ZoneHead head, long atMillis) {
-        Bytes32 subject = subject(head);
+        return valid(subject(head), atMillis);
+    }
+
+    public static Predicate<Holder> vouchesFor(ZoneHead head, long atMillis) {
+        return valid(ticketed(head), atMillis);
+    }
+
+    private static Bytes32 ticketed(ZoneHead head) {
+        return Hashes.domain("zone-ticketed", head.zone().toArray());
+    }
+
+    private static Predicate<Holder> valid(Bytes32 subject, long atMillis) {
         long minute = atMillis / Intervals.MINUTE;
         return it -> it.capsuleId().equals(subject)
                 && it.untilCycle() >= minute

@@ -43,7 +43,7 @@ public final class MirrorStore {
         this.packs = packs;
         this.grants = grants;
         this.denied = denied;
-        this.ledger = new QuotaLedger(context, packs);
+        this.ledger = new QuotaLedger(context, packs, grants);
         this.waiters = new HeadWaiters(context);
         this.drafts = new DraftTable(context, packs, grants, ledger, denied);
         this.recovery = new RecoveryTable(tables);

@@ -196,8 +196,18 @@ public final class MirrorUpkeep {
                         it -> it.head().equals(head) && it.holders().stream().anyMatch(own)))
                 .toList();
         if (!lacking.isEmpty()) {
-            heads.put(
-                    head, List.of(HolderRecords.sign(head, context.nowMillis(), context.signer())), lacking, List.of());
+            heads.put(head, recordsFor(head), lacking, List.of());
         }
+    }
+
+    private List<Holder> recordsFor(ZoneHead head) {
+        Holder held = HolderRecords.sign(head, context.nowMillis(), context.signer());
+        boolean ticketed = store.find(head.zone().hash())
+                .flatMap(it -> store.grants().find(it.grant()))
+                .filter(it -> it.kind() == Grant.Kind.TICKET)
+                .isPresent();
+        return ticketed
+                ? List.of(held, HolderRecords.voucher(head, context.nowMillis(), context.signer()))
+                : List.of(held);
     }
 }

@@ -34,6 +34,7 @@ public final class QuotaLedger {
 
     private final ZoneContext context;
     private final PackStore packs;
+    private final GrantTable grants;
     private final Map<Bytes32, Usage> byGrant = new ConcurrentHashMap<>();
 
     /** What strangers have added lately; it drains at the daily allowance. */
@@ -41,7 +42,8 @@ public final class QuotaLedger {
 
     private long intakeAtMillis;
 
-    QuotaLedger(ZoneContext context, PackStore packs) {
+    QuotaLedger(ZoneContext context, PackStore packs, GrantTable grants) {
+        this.grants = grants;
         this.context = context;
         this.packs = packs;
         this.intakeAtMillis = context.steadyMillis();
@@ -69,11 +71,27 @@ public final class QuotaLedger {
         long unwrittenBytes = Math.max(0, total().bytes() - packs.usedBytes());
         return (addedBytes <= 0
                         || addedBytes
-                                <= Math.min(grant.quotaBytes() - usage.bytes(), packs.freeBytes() - unwrittenBytes))
+                                <= Math.min(
+                                        grant.quotaBytes() - usage.bytes(),
+                                        roomFor(grant, packs.freeBytes() - unwrittenBytes)))
                 && (counted.isPresent() || usage.heads() < MAX_HEADS)
                 && (counted.filter(MirroredZone::isActive).isPresent() || usage.zones() < MAX_ZONES)
                 && next.packs().size() <= MAX_PACKS
                 && (grant.kind() != Grant.Kind.OPEN || admitsStranger(grant, next, Math.max(0, addedBytes)));
+    }
+
+    /** On a small disk, strangers leave what tickets may still bring, up to half of the room that they could have. */
+    private long roomFor(Grant grant, long freeBytes) {
+        if (grant.kind() != Grant.Kind.OPEN) {
+            return freeBytes;
+        }
+        double invitedBytes = grants.all().stream()
+                .filter(it -> it.kind() == Grant.Kind.TICKET)
+                .mapToDouble(
+                        it -> (double) Math.max(0, it.quotaBytes() - of(it.id()).bytes()))
+                .sum();
+        return freeBytes
+                - Math.min((long) invitedBytes, freeBytes / 2 + of(grant.id()).bytes() / 2);
     }
 
     private boolean admitsStranger(Grant grant, MirroredZone next, long addedBytes) {

@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.remote;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +28,15 @@ public final class ZoneRing {
 
     private final NetworkRing directories;
     private final NetworkRing openMirrors;
+    private final Map<NodeId, String> networks;
     private final Map<NodeId, Long> firstSeenMillis = new HashMap<>();
 
     public ZoneRing(Realm realm, Collection<ZoneNode> nodes) {
+        this.networks = nodes.stream()
+                .filter(ZoneNode::directory)
+                .collect(Collectors.toMap(
+                        ZoneNode::id,
+                        it -> it.network().isEmpty() ? it.id().key().hex() : it.network()));
         this.directories = ringOf(realm, nodes.stream().filter(ZoneNode::directory));
         this.openMirrors = ringOf(realm, nodes.stream().filter(ZoneNode::openMirror));
         nodes.forEach(node -> firstSeenMillis.put(node.id(), node.firstSeenMillis()));
@@ -62,6 +69,11 @@ public final class ZoneRing {
     /** In a small mesh, nodes link with most others and circuits may have a single hop. */
     public boolean isSmall() {
         return firstSeenMillis.size() < SMALL_MESH_NODES;
+    }
+
+    /** Of all directories; one that lies in no network counts as its own. */
+    public Map<NodeId, String> networks() {
+        return Collections.unmodifiableMap(networks);
     }
 
     public boolean knows(NodeId node) {

@@ -70,6 +70,10 @@ public final class VirtualNode implements HiddenServices {
     volatile UnaryOperator<ZoneReply> tamper = UnaryOperator.identity();
 
     long lastSeenMillis;
+
+    /** For packs, from the next restart; 0: no limit. */
+    long diskBytes;
+
     public long clockAheadMillis;
     public int writesUntilKilled;
 
@@ -124,7 +128,7 @@ public final class VirtualNode implements HiddenServices {
     }
 
     ZoneStorage openDisk() {
-        ZoneStorage disk = ZoneDisk.open(folder(), key, 0, 1L << 30, new SecureRandom(), () -> {})
+        ZoneStorage disk = ZoneDisk.open(folder(), key, diskBytes, 1L << 30, new SecureRandom(), () -> {})
                 .storage();
         return new ZoneStorage(
                 mortal(RowTable.Source.class, disk.keys()),
