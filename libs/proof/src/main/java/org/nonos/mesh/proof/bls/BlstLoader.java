@@ -74,7 +74,9 @@ final class BlstLoader {
         Path file = privateFolder.resolve(resource.substring(resource.lastIndexOf('/') + 1));
         try {
             Files.copy(packed, file);
-            return new Loaded(SymbolLookup.libraryLookup(file, Arena.global()));
+            SymbolLookup exports = SymbolLookup.libraryLookup(file, Arena.global());
+            return new Loaded(
+                    resource.endsWith(".dll") ? CoffSymbols.lookup(Files.readAllBytes(file), exports) : exports);
         } finally {
             discard(file);
             discard(privateFolder);

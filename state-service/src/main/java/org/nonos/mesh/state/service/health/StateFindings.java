@@ -47,10 +47,11 @@ public final class StateFindings {
     }
 
     public void proofsUnavailable(String sentence) {
-        findings.raise(Finding.critical(
-                "STATE-PROOFS-UNAVAILABLE",
-                "Receipts can be neither made nor verified here: " + sentence,
-                "Run the node on a platform that the BLS12-381 library supports (Linux or macOS, x86-64 or arm64)."));
+        findings.raise(
+                Finding.critical(
+                        "STATE-PROOFS-UNAVAILABLE",
+                        "Receipts can be neither made nor verified here: " + sentence,
+                        "Run the node on a platform that the BLS12-381 library supports (Linux or macOS on x86-64 or arm64, Windows on x86-64)."));
     }
 
     public void noKeyForReceipts(boolean none) {
