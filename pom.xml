@@ -24,6 +24,7 @@
 
   <modules>
     <module>libs/protocol</module>
+    <module>libs/platform</module>
     <module>libs/simulation</module>
     <module>libs/onion</module>
     <module>libs/rendezvous</module>
@@ -83,6 +84,7 @@
     <jacoco.version>0.8.16</jacoco.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jblst.version>0.3.17</jblst.version>
+    <jimfs.version>1.3.1</jimfs.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <nullaway.version>0.14.4</nullaway.version>
@@ -150,6 +152,16 @@
         <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-rendezvous</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>mesh-platform</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>
@@ -775,7 +787,7 @@
         </property>
       </activation>
       <properties>
-        <mesh.test.excluded-tags>nothing</mesh.test.excluded-tags>
+        <mesh.test.excluded-tags>containers</mesh.test.excluded-tags>
         <mesh.it.tags>!containers</mesh.it.tags>
         <it.prepare>true</it.prepare>
       </properties>

@@ -57,7 +57,7 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <Add-Opens>java.base/com.sun.crypto.provider</Add-Opens>
+              <Add-Opens>java.base/com.sun.crypto.provider java.base/sun.nio.ch</Add-Opens>
             </manifestEntries>
           </archive>
         </configuration>

@@ -68,6 +68,10 @@
       <artifactId>picocli</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-platform</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.platform.file.FileLocks;
 import org.slf4j.LoggerFactory;
 
 /** Stops a node that a command has started once no command uses it. The command line's {@code OnDemandNode} takes the other locks. */
@@ -20,9 +21,9 @@ final class CommandWatch {
     /** Both locks last until the process has ended, so the next command waits for that and starts a new node. */
     static void run(Path lockFile) {
         try (FileChannel locks = FileChannel.open(lockFile, StandardOpenOption.WRITE)) {
-            locks.lock(ON_DEMAND, 1, false);
+            FileLocks.lockByte(locks, ON_DEMAND, false);
             // Polled, since the kernel takes a blocked thread for a deadlock of its whole process.
-            while (locks.tryLock(IN_USE, 1, false) == null) {
+            while (FileLocks.tryLockByte(locks, IN_USE, false) == null) {
                 Thread.sleep(100);
             }
             CompletableFuture.delayedExecutor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import org.nonos.mesh.kit.boot.MeshApplication;
+import org.nonos.mesh.platform.process.Processes;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -15,6 +16,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 public class NodeApplication {
 
     public static void main(String[] args) {
+        Processes.initialize();
         if (Boolean.getBoolean("node.exit-with-input")) {
             Thread.ofPlatform().daemon().name("mesh-parent-watch").start(NodeApplication::exitWithInput);
         }

@@ -76,6 +76,9 @@ class LayeringTest {
     @ArchTest
     static final ArchTests NAMES = ArchTests.in(NamingRules.class);
 
+    @ArchTest
+    static final ArchRule ONLY_THE_PLATFORM_LOCKS_AND_SIGNALS = PlatformTest.LOCKS_AND_SIGNALS;
+
     /** Address literals are values; everything else in java.net does IO or names. */
     @ArchTest
     static final ArchRule PROTOCOL_CODE_USES_JAVA_NET_FOR_ADDRESS_LITERALS_ONLY = noClasses()

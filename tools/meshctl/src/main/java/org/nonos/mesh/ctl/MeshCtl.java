@@ -10,6 +10,8 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.command.site.SshCommand;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.platform.login.ServiceFailure;
+import org.nonos.mesh.platform.process.Processes;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -49,6 +51,7 @@ public final class MeshCtl {
     }
 
     public static void main(String[] args) {
+        Processes.initialize();
         // JGit brings SLF4J, which would warn on standard error that nothing logs.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         // With the default of 16 KiB, the HTTP client takes longer over a download than the node does.
@@ -68,12 +71,12 @@ public final class MeshCtl {
         if (args.length > 0 && args[0].equals("ssh")) {
             SshCommand.passArguments(line);
         }
-        line.setExitCodeExceptionMapper(e -> e instanceof CtlFailure failure ? failure.exitCode() : ExitCode.FAILED);
+        line.setExitCodeExceptionMapper(ExitCode::of);
         line.setExecutionExceptionHandler((e, command, parsed) -> {
             PrintWriter err = command.getErr();
             err.println("error: " + sentence(e));
             err.flush();
-            return e instanceof CtlFailure failure ? failure.exitCode() : ExitCode.FAILED;
+            return ExitCode.of(e);
         });
         line.setParameterExceptionHandler((e, words) -> {
             PrintWriter err = e.getCommandLine().getErr();
@@ -119,7 +122,7 @@ public final class MeshCtl {
     /** Anything but a refusal or a file is a mistake of this program, whose name helps to report it. */
     private static String sentence(Exception e) {
         return switch (e) {
-            case CtlFailure refusal -> String.valueOf(refusal.getMessage());
+            case CtlFailure _, ServiceFailure _ -> String.valueOf(e.getMessage());
             case IOException file -> FileTrouble.sentence(file);
             case UncheckedIOException file -> FileTrouble.sentence(Objects.requireNonNull(file.getCause()));
             case InterruptedException _ -> "interrupted";

@@ -187,4 +187,14 @@ class GetCommandTest extends WithFakeZone {
         assertThat(node.rangeBytes()).isBetween(1L, 2 * 65_536L);
         assertFails(mesh("get", id + "/missing", "-o", "-"), 66, "no file missing");
     }
+
+    @Test
+    void aSubstituteIsReported() throws IOException {
+        serveFolder(1, "a".repeat(300) + ".txt=x");
+
+        Ran ran = done(get());
+
+        assertThat(ran.err())
+                .contains("is saved as \"" + tree(out()).getFirst().replace("=x", "\""), "the name is too long");
+    }
 }

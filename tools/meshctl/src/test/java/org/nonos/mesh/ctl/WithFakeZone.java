@@ -32,6 +32,7 @@ abstract class WithFakeZone extends WithFakeNode {
     static byte[] tar(String... entries) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, UTF_8.name())) {
+            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             for (String entry : entries) {
                 String name = entry.replaceAll("^[*@]|=.*", "");
                 byte type = name.endsWith("/") ? TarConstants.LF_DIR : TarConstants.LF_NORMAL;

@@ -1,15 +1,13 @@
 package org.nonos.mesh.kit.boot;
 
-import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.kit.boot.ConfigurationKeys.Setting;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.platform.process.Processes;
 
 /** Refuses arguments that the framework would pass over, join or that Java has read without their letters. */
 final class CommandLineCheck {
@@ -44,20 +42,16 @@ final class CommandLineCheck {
     /** Under an ASCII locale Java has a question mark for each byte of the other letters. */
     static void checkLetters() {
         Charset ofArguments = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
-        if (ofArguments.newEncoder().canEncode('ü') || !Files.isReadable(Path.of("/proc/self/cmdline"))) {
+        if (ofArguments.newEncoder().canEncode('ü')) {
             return;
         }
-        try {
-            for (byte b : Files.readAllBytes(Path.of("/proc/self/cmdline"))) {
-                if (b < 0) {
-                    throw new OperatorError(
-                            "letters-lost",
-                            "the command line has letters beyond ASCII, which Java cannot read in this locale; start"
-                                    + " the node with LC_ALL=C.UTF-8 in its environment");
-                }
+        for (byte b : Processes.rawCommandLine()) {
+            if (b < 0) {
+                throw new OperatorError(
+                        "letters-lost",
+                        "the command line has letters beyond ASCII, which Java cannot read in this locale; start"
+                                + " the node with LC_ALL=C.UTF-8 in its environment");
             }
-        } catch (IOException e) {
-            // Then what Java has read must do.
         }
     }
 }

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
+import org.nonos.mesh.platform.file.DurableFiles;
 
 /** Replaces a jar with a changed copy, in one step. After a failure the jar is as it was. */
 final class JarRewriter {
@@ -38,7 +38,7 @@ final class JarRewriter {
                     }
                 }
             }
-            Files.move(copy, jar, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(copy, jar);
         } finally {
             Files.deleteIfExists(copy);
         }

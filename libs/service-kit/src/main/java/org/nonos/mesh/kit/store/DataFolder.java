@@ -4,20 +4,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.EnumSet;
 import java.util.Objects;
-import java.util.Set;
 import org.nonos.mesh.kit.health.OperatorError;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileLocks;
+import org.nonos.mesh.platform.file.PrivateFiles;
 
 /**
  * A layer's folder on the disk: mode 0700, held by one process at a time through a lock file.
@@ -26,11 +21,6 @@ import org.nonos.mesh.kit.health.OperatorError;
  * @param lock held until {@link #close}
  */
 public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
-
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
-
-    private static final boolean POSIX =
-            FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
     /**
      * Creates the folder if need be, checks it and locks it.
@@ -42,7 +32,7 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
             createPrivate(path);
             refuseOpenPermissions(path);
             FileChannel channel = lockFile(path.resolve("lock"));
-            FileLock lock = tryLock(channel);
+            FileLock lock = FileLocks.tryLock(channel).orElse(null);
             if (lock == null) {
                 channel.close();
                 throw new OperatorError(
@@ -107,22 +97,7 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
 
     /** Creates a file that only its owner may read, with these bytes, durably; fails if it exists. */
     public static void createPrivateFile(Path file, byte[] content) throws IOException {
-        Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        try (FileChannel channel = POSIX
-                ? FileChannel.open(file, options, PosixFilePermissions.asFileAttribute(OWNER_ONLY))
-                : FileChannel.open(file, options)) {
-            write(channel, content);
-        } catch (FileAlreadyExistsException e) {
-            throw e;
-        } catch (IOException e) {
-            // Half a key or token would be in the way once there is room.
-            Files.deleteIfExists(file);
-            throw e;
-        }
-        Path parent = file.getParent();
-        if (parent != null) {
-            syncFolder(parent);
-        }
+        DurableFiles.create(file, content);
     }
 
     /**
@@ -131,73 +106,40 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
      * @throws StoreException when it cannot be written
      */
     public static void replacePrivateFile(Path file, byte[] content) {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.deleteIfExists(fresh);
-            createPrivateFile(fresh, content);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            syncFolder(file.resolveSibling("."));
+            DurableFiles.replace(file, content);
         } catch (IOException e) {
             StoreTrouble trouble = StoreTrouble.of(e, file);
             throw new StoreException("cannot write " + file + ": " + trouble.sentence(), trouble, e);
         }
     }
 
-    private static void write(FileChannel channel, byte[] content) throws IOException {
-        ByteBuffer buffer = ByteBuffer.wrap(content);
-        while (buffer.hasRemaining()) {
-            channel.write(buffer);
-        }
-        channel.force(true);
-    }
-
     /** Makes a rename or a new name in the folder durable; a no-op where folders cannot be opened. */
     public static void syncFolder(Path folder) throws IOException {
-        if (POSIX) {
-            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
+        DurableFiles.syncFolder(folder);
     }
 
     /** @throws OperatorError when group or others may do anything with the file or folder */
     public static void refuseOpenPermissions(Path path) throws IOException {
-        if (!POSIX) {
-            return;
-        }
-        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
-        boolean open = permissions.stream().anyMatch(p -> !p.name().startsWith("OWNER_"));
-        if (open) {
-            String mode = Files.isDirectory(path) ? "700" : "600";
-            throw new OperatorError(
-                    "open-permissions",
-                    path + " can be used by others (" + PosixFilePermissions.toString(permissions) + "); run: chmod "
-                            + mode + " " + path);
-        }
+        PrivateFiles.check(path).ifPresent(problem -> {
+            throw new OperatorError("open-permissions", problem);
+        });
     }
 
     /** Creates a folder that only its owner may use, unless it exists. */
     public static void createPrivate(Path path) throws IOException {
         if (!Files.exists(path)) {
-            if (POSIX) {
-                Files.createDirectories(
-                        path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            } else {
-                Files.createDirectories(path);
-            }
+            PrivateFiles.createFolders(path);
         }
     }
 
     private static FileChannel lockFile(Path file) throws IOException {
-        Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (!POSIX) {
-            return FileChannel.open(file, options);
-        }
+
         if (Files.exists(file)) {
             // Earlier releases left it open to others.
-            Files.setPosixFilePermissions(file, OWNER_ONLY);
+            PrivateFiles.restrict(file, false);
         }
-        return FileChannel.open(file, options, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+        return PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /** For whoever finds the folder in use. */
@@ -207,14 +149,6 @@ public record DataFolder(Path path, FileLock lock) implements AutoCloseable {
             channel.truncate(0).write(ByteBuffer.wrap(process));
         } catch (IOException e) {
             // The lock is what counts, and it holds on a full disk too.
-        }
-    }
-
-    private static @org.jspecify.annotations.Nullable FileLock tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null;
         }
     }
 

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.kit.store.Store.Damage;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.core.Write;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,7 +113,7 @@ final class Mending {
                         aside.getFileName().toString().getBytes(StandardCharsets.UTF_8))));
                 sqlite.intoOneFile();
             }
-            Files.move(fresh, beside(".mended"), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(fresh, beside(".mended"));
             LOG.warn("{} is damaged: {} entries can be read and are kept; it is set aside as {}", file, rows, aside);
         } catch (IOException e) {
             throw cannotReplace(e);
@@ -136,7 +136,7 @@ final class Mending {
                             damage.setAside().resolveSibling(damage.setAside().getFileName() + suffix));
                 }
             }
-            Files.move(mended, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(mended, file);
             DataFolder.syncFolder(folder);
             last = damage;
         } catch (IOException e) {
@@ -146,7 +146,7 @@ final class Mending {
 
     private static void setAside(Path from, Path to) throws IOException {
         if (Files.exists(from)) {
-            Files.move(from, to);
+            DurableFiles.move(from, to);
         }
     }
 

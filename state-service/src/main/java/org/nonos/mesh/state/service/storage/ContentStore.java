@@ -8,13 +8,13 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.state.api.StoredContent;
@@ -87,7 +87,7 @@ public final class ContentStore {
 
     /** Everything that was written of the capsule before this call is durable when it returns. */
     public void sync(Bytes32 capsuleId) throws IOException {
-        force(fileOf(capsuleId));
+        DurableFiles.sync(fileOf(capsuleId));
         entries.makeDurable(fileOf(capsuleId));
     }
 
@@ -163,12 +163,6 @@ public final class ContentStore {
         }
     }
 
-    private static void force(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-    }
-
     /** Content that is being published. */
     public final class Draft implements AutoCloseable {
 
@@ -201,13 +195,13 @@ public final class ContentStore {
         }
 
         public void sync() throws IOException {
-            force(file);
+            DurableFiles.sync(file);
         }
 
         /** What was synced becomes the content of this capsule, durably. */
         public void become(Bytes32 capsuleId) throws IOException {
             Path place = makeFolder(capsuleId);
-            Files.move(file, place, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(file, place);
             room.dropDraft(written.getAndSet(0));
             room.grown(new StoredContent(capsuleId, Files.size(place), System.currentTimeMillis()));
             entries.makeMoveDurable(place);

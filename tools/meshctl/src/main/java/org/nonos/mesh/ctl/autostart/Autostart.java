@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.nonos.mesh.admin.node.NodeApi;
-import org.nonos.mesh.ctl.autostart.UserService.Installed;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.FolderLock;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.platform.login.Launch;
+import org.nonos.mesh.platform.login.ServiceFailure;
+import org.nonos.mesh.platform.login.UserService;
+import org.nonos.mesh.platform.login.UserService.Installed;
 
 /** What {@code mesh service} does, on any operating system. */
 public final class Autostart {
@@ -45,9 +48,9 @@ public final class Autostart {
         try {
             service.install(launch);
             awaitReady(launch.data());
-        } catch (CtlFailure e) {
+        } catch (CtlFailure | ServiceFailure e) {
             String outcome = earlier.isPresent() ? "the service stays installed" : undo();
-            throw new CtlFailure(e.exitCode(), e.getMessage() + "\n" + outcome);
+            throw new CtlFailure(ExitCode.of(e), e.getMessage() + "\n" + outcome);
         }
         out.println("the node runs, and starts whenever you log in; mesh service remove ends that");
     }
@@ -56,7 +59,7 @@ public final class Autostart {
         try {
             service.remove();
             return "the service was not installed";
-        } catch (CtlFailure e) {
+        } catch (ServiceFailure e) {
             return "the service could not be removed again: " + e.getMessage();
         }
     }
@@ -79,7 +82,7 @@ public final class Autostart {
     private void awaitReady(Path data) throws IOException, InterruptedException {
         Polling polling = new Polling();
         do {
-            if (service.find().filter(Installed::running).isEmpty()) {
+            if (!service.isRunning()) {
                 throw startFailure("the node ended before it was ready");
             }
             if (ready.test(data)) {

@@ -1,5 +1,7 @@
 package org.nonos.mesh.ctl.client;
 
+import org.nonos.mesh.platform.login.ServiceFailure;
+
 /** Exit statuses, fixed: scripts may rely on them. */
 public final class ExitCode {
 
@@ -25,4 +27,18 @@ public final class ExitCode {
     public static final int STOPPED = 125;
 
     private ExitCode() {}
+
+    /** Of a command that has thrown this. */
+    public static int of(Throwable thrown) {
+        return switch (thrown) {
+            case CtlFailure failure -> failure.exitCode();
+            case ServiceFailure failure ->
+                switch (failure.kind()) {
+                    case UNAVAILABLE -> UNREACHABLE;
+                    case FOREIGN -> CONFIG;
+                    case REFUSED -> FAILED;
+                };
+            default -> FAILED;
+        };
+    }
 }

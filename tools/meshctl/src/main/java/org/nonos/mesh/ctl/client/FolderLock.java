@@ -2,11 +2,11 @@ package org.nonos.mesh.ctl.client;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import org.nonos.mesh.platform.file.FileLocks;
 
 /** Whether a node runs in a data folder: it holds a lock there, which the system drops with the process. */
 public enum FolderLock {
@@ -17,9 +17,7 @@ public enum FolderLock {
 
     public static FolderLock of(Path data) {
         try (FileChannel channel = FileChannel.open(file(data), StandardOpenOption.WRITE)) {
-            return channel.tryLock() == null ? HELD : FREE;
-        } catch (OverlappingFileLockException e) {
-            return HELD;
+            return FileLocks.tryLock(channel).isEmpty() ? HELD : FREE;
         } catch (IOException e) {
             return UNKNOWN;
         }

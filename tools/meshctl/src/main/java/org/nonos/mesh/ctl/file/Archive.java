@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
@@ -18,11 +22,20 @@ import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.platform.file.DiskProbe;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.PrivateFiles;
+import org.nonos.mesh.platform.file.UnixModes;
+import org.nonos.mesh.platform.name.NameMapping;
+import org.nonos.mesh.platform.name.Substitute;
+import org.nonos.mesh.zone.ZoneEntry;
 
 /** A ZIP of files and folders. It has no times and no owners, so the same files give the same bytes. */
 public final class Archive implements AutoCloseable {
     private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 12, 0);
     private static final int EXECUTABLE = 0100;
+    private static final int MAX_PATH_CHARS = 4_095;
 
     private final ZipArchiveOutputStream out;
     private final LongConsumer progress;
@@ -49,8 +62,8 @@ public final class Archive implements AutoCloseable {
     public void add(String name, Path path) throws IOException {
         boolean folder = Files.isDirectory(path);
         try (InputStream in = folder ? InputStream.nullInputStream() : Files.newInputStream(path)) {
-            out.putArchiveEntry(
-                    entry(folder ? name + "/" : name, folder ? 0 : Files.size(path), Files.isExecutable(path)));
+            out.putArchiveEntry(entry(
+                    folder ? name + "/" : name, folder ? 0 : Files.size(path), folder || UnixModes.isExecutable(path)));
             bytes += in.transferTo(out);
             out.closeArchiveEntry();
             progress.accept(bytes);
@@ -77,24 +90,38 @@ public final class Archive implements AutoCloseable {
                         .get()) {
             Path part = Files.createDirectory(scratch.path().resolve("unpacked"));
             permit(part, true, secret);
+            List<Substitute> substitutes = new ArrayList<>();
+            NameMapping names = new NameMapping(DiskProbe.rules(scratch.path(), folder), substitutes::add);
+            List<ZipArchiveEntry> entries = Collections.list(zip.getEntries());
+            entries.sort(Comparator.comparing(Archive::pathOf, ZoneEntry.PATH_ORDER));
             long done = 0;
-            for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+            for (ZipArchiveEntry entry : entries) {
                 done += entry.getCompressedSize();
-                Path path = part.resolve(entry.getName().replace('\0', '_')).normalize();
-                if (!path.startsWith(part)
+                String name = pathOf(entry);
+                if (entry.getName().startsWith("/")
+                        || ("/" + name + "/").contains("/../")
+                        || name.length() > MAX_PATH_CHARS
                         || entry.isUnixSymlink()
                         || entry.getMethod() != ZipEntry.STORED
                         || done > Files.size(file)) {
                     throw new ZipException(
                             "it was not packed by mesh: a file lies outside it, is a link or is compressed");
                 }
+                Path path = name.isEmpty() ? part : part.resolve(names.next(name));
                 makeFolders(part, entry.isDirectory() ? path : Objects.requireNonNull(path.getParent()));
                 extract(zip, entry, path);
                 permit(path, entry.isDirectory() || (entry.getUnixMode() & EXECUTABLE) != 0, secret);
                 progress.accept(done);
             }
-            Files.move(part, folder);
+            DurableFiles.move(part, folder);
+            substitutes.forEach(NameNotes::saved);
         }
+    }
+
+    private static String pathOf(ZipArchiveEntry entry) {
+        return Stream.of(entry.getName().split("/"))
+                .filter(name -> !name.isEmpty() && !name.equals("."))
+                .collect(Collectors.joining("/"));
     }
 
     /** Only below the root: made again after somebody deleted it, it would lack files and pass for whole. */
@@ -121,10 +148,9 @@ public final class Archive implements AutoCloseable {
 
     private static void permit(Path path, boolean executable, boolean secret) throws IOException {
         if (secret) {
-            Files.setPosixFilePermissions(
-                    path, PosixFilePermissions.fromString(executable ? "rwx------" : "rw-------"));
+            PrivateFiles.restrict(path, executable);
         } else if (executable) {
-            path.toFile().setExecutable(true, false);
+            UnixModes.makeExecutable(path);
         }
     }
 }

@@ -1,13 +1,10 @@
 package org.nonos.mesh.ctl.file;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -23,6 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.SystemPaths;
 
 /** A data folder as one {@link Archive}, taken while its node runs or not. */
 public final class Backup {
@@ -58,16 +57,17 @@ public final class Backup {
                         scratch.path().resolve("copy"));
                 addFiles(contents(data, selection, wanted.and(database.negate())), archive);
             }
-            try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.sync(part);
+            DurableFiles.rename(part, file);
         }
     }
 
     /** The driver unpacks its native library into the temporary folder, where a killed process would leave it for ever. */
     private static void loadSqlite() throws IOException {
-        String usual = System.getProperty(SQLITE_FOLDER, System.getProperty("java.io.tmpdir"));
+        if (System.getProperty(SQLITE_FOLDER) != null) {
+            return;
+        }
+        String usual = System.getProperty("java.io.tmpdir");
         try (ScratchFolder scratch = ScratchFolder.in(Path.of(usual))) {
             System.setProperty(SQLITE_FOLDER, scratch.path().toString());
             DriverManager.getConnection("jdbc:sqlite::memory:").close();
@@ -116,7 +116,7 @@ public final class Backup {
         for (Deque<Path> folders = new ArrayDeque<>(List.of(data)); !folders.isEmpty(); ) {
             try (Stream<Path> paths = Files.list(folders.pop())) {
                 paths.forEach(path -> {
-                    String name = data.relativize(path).toString();
+                    String name = SystemPaths.relative(data, path);
                     if (!selection.isSkipped(name)) {
                         all.put(name, path);
                         if (Files.isDirectory(path)) {
@@ -149,7 +149,7 @@ public final class Backup {
             }
             try (Stream<Path> parts = Files.list(whole)) {
                 for (Path part : parts.toList()) {
-                    Files.move(part, data.resolve(part.getFileName()));
+                    DurableFiles.move(part, data.resolve(part.getFileName()));
                 }
             }
         } catch (FileSystemException e) {

@@ -1,22 +1,15 @@
 package org.nonos.mesh.ctl.file;
 
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.Set;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.text.SavedText;
 import org.nonos.mesh.protocol.text.TypedText;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -34,16 +27,13 @@ public final class RootKeyFile {
         boolean written = Files.isRegularFile(file)
                 && file.toFile().length() == bytes.length
                 && Arrays.equals(TextInput.bytes(file, MAX_BYTES), bytes);
-        try (FileChannel out = FileChannel.open(
-                        file,
-                        written ? Set.of(StandardOpenOption.READ) : Set.of(CREATE_NEW, WRITE),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-                FileChannel folder = FileChannel.open(file.toAbsolutePath().resolveSibling("."))) {
-            if (!written) {
-                Channels.newOutputStream(out).write(bytes);
+        try {
+            if (written) {
+                DurableFiles.sync(file);
+                DurableFiles.syncParent(file);
+            } else {
+                DurableFiles.create(file, bytes);
             }
-            out.force(true);
-            folder.force(true);
         } catch (IOException e) {
             throw FileTrouble.writing(file, e);
         }

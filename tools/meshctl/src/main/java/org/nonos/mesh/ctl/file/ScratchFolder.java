@@ -11,7 +11,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.apache.commons.io.FileUtils;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileLocks;
+import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.PrivateFiles;
 
 /**
  * A private temporary folder. Its process holds a lock in it, which the system releases even after {@code kill -9}; the next
@@ -34,8 +37,9 @@ public final class ScratchFolder implements AutoCloseable {
         this.lock = FileChannel.open(unlocked, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         OPEN.add(path);
         try {
-            lock.lock();
-            Files.move(unlocked, path.resolve(LOCK));
+            if (FileLocks.tryLock(lock).isPresent()) {
+                DurableFiles.move(unlocked, path.resolve(LOCK));
+            }
         } catch (IOException e) {
             // A file system without locks: the folder serves, and nobody takes it for abandoned.
         }
@@ -43,7 +47,7 @@ public final class ScratchFolder implements AutoCloseable {
 
     public static ScratchFolder in(Path parent) throws IOException {
         Path real = parent.toRealPath();
-        ScratchFolder made = new ScratchFolder(Files.createTempDirectory(real, PREFIX));
+        ScratchFolder made = new ScratchFolder(PrivateFiles.createTempFolder(real, PREFIX));
         try (DirectoryStream<Path> others = Files.newDirectoryStream(real, PREFIX + "*")) {
             others.forEach(made::removeIfAbandoned);
         } catch (IOException e) {
@@ -77,7 +81,7 @@ public final class ScratchFolder implements AutoCloseable {
                 return;
             }
             try (FileChannel probe = FileChannel.open(other.resolve(LOCK), StandardOpenOption.WRITE)) {
-                if (probe.tryLock() != null) {
+                if (FileLocks.tryLock(probe).isPresent()) {
                     remove(other, probe);
                 }
             }
@@ -86,12 +90,12 @@ public final class ScratchFolder implements AutoCloseable {
         }
     }
 
-    /** The lock goes last, so that a removal that is interrupted is taken up again. */
-    private static void remove(Path folder, FileChannel lock) throws IOException {
+    /** The lock goes last, so that a removal that is interrupted is taken up again. It is closed first: FUSE and NFS keep an open file. */
+    public static void remove(Path folder, FileChannel lock) throws IOException {
         try (lock;
                 Stream<Path> paths = Files.list(folder)) {
             for (Path each : paths.filter(it -> !it.endsWith(LOCK)).toList()) {
-                FileUtils.forceDelete(each.toFile());
+                FileTrees.delete(each);
             }
         } catch (NoSuchFileException e) {
             // Deleted together with its parent.

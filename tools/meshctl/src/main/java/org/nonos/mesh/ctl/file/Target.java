@@ -9,14 +9,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.platform.file.UnixModes;
 
 /**
  * Where fetched bytes go. A file has its name only when it is whole: the bytes are written beside it, and what stood
@@ -57,7 +58,7 @@ public final class Target {
     }
 
     public boolean isStandardOutput() {
-        return path.equals(STANDARD_OUTPUT) || path.equals(Path.of("/dev/stdout"));
+        return path.equals(STANDARD_OUTPUT) || path.equals(SystemPaths.STANDARD_OUTPUT);
     }
 
     /** Whether the path is standard output, a pipe or a device. */
@@ -68,9 +69,7 @@ public final class Target {
     /** An open file of this process counts as one: its name leads to whatever the shell has opened. */
     private boolean isStream() {
         return isStandardOutput()
-                || Path.of("/dev").equals(path.getParent())
-                || path.startsWith("/dev/fd")
-                || path.startsWith("/proc")
+                || SystemPaths.isDevice(path)
                 || Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
     }
 
@@ -144,23 +143,16 @@ public final class Target {
             Path part = scratch.file("part");
             write(download, part, progress);
             if (Files.exists(whole)) {
-                keepPermissions(whole, part);
+                UnixModes.set(part, UnixModes.of(whole));
             }
-            Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.rename(part, whole);
         }
     }
 
     private static void write(InputStream download, Path part, LongConsumer progress) throws IOException {
         try (FileChannel file = FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             copy(download, Channels.newOutputStream(file), progress);
-            file.force(true);
-        }
-    }
-
-    private static void keepPermissions(Path from, Path to) throws IOException {
-        PosixFileAttributeView view = Files.getFileAttributeView(from, PosixFileAttributeView.class);
-        if (view != null) {
-            Files.setPosixFilePermissions(to, view.readAttributes().permissions());
+            DurableFiles.sync(file);
         }
     }
 

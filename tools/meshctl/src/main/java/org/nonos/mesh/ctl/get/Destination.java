@@ -2,25 +2,27 @@ package org.nonos.mesh.ctl.get;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.platform.file.DiskProbe;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.UnixModes;
+import org.nonos.mesh.platform.name.NameMapping;
+import org.nonos.mesh.platform.name.NameRules;
+import org.nonos.mesh.platform.name.Substitute;
 
 /** Where {@code get} puts a file or folder. Even with {@code force} it replaces files and links only, and never deletes a folder. */
 public final class Destination {
@@ -56,9 +58,16 @@ public final class Destination {
         boolean inside = output == null || (!folder && Files.isDirectory(named));
         // A stranger must not choose what is overwritten.
         Destination destination =
-                new Destination(inside ? named.resolve(safeName(suggested)) : named, folder, force && output != null);
+                new Destination(inside ? place(named, safeName(suggested)) : named, folder, force && output != null);
         destination.requireFree();
         return destination;
+    }
+
+    private static Path place(Path folder, String name) throws IOException {
+        return folder.resolve(
+                NameRules.PORTABLE.problem(name).isEmpty()
+                        ? name
+                        : new NameMapping(DiskProbe.rules(folder, folder), NameNotes::saved).next(name));
     }
 
     /** A link that the user names is followed if it leads to a folder. */
@@ -97,10 +106,13 @@ public final class Destination {
     /** Downloads a zone's file or folder, and moves it into place once it is complete. */
     public void save(ReadSession session, ReadJson read, boolean terminal) throws IOException, InterruptedException {
         try (Staging staging = stage()) {
-            new ZoneDownload(session, staging, Part.whole(read), terminal).run(read);
+            List<Substitute> substitutes = new ZoneDownload(session, staging, Part.whole(read), terminal).run(read);
             commit(
                     staging,
                     folder ? staging.content() : children(staging.content()).getFirst());
+            if (folder) {
+                substitutes.forEach(NameNotes::saved);
+            }
         }
     }
 
@@ -109,12 +121,10 @@ public final class Destination {
         requireFree();
         requireMergeable(staging, complete, path);
         if (!folder) {
-            try (FileChannel file = FileChannel.open(complete)) {
-                file.force(true);
-            }
+            DurableFiles.sync(complete);
         }
         staging.endDownload();
-        merge(complete, path, Files.getPosixFilePermissions(complete));
+        merge(complete, path, UnixModes.of(complete));
     }
 
     private void requireFree() throws IOException {
@@ -134,7 +144,7 @@ public final class Destination {
     }
 
     private static void requireMergeable(Staging staging, Path from, Path to) throws IOException {
-        if (Files.isDirectory(to, NOFOLLOW_LINKS)) {
+        if (FileTrees.isRealFolder(to)) {
             if (!Files.isDirectory(from) || staging.isAt(to)) {
                 throw inTheWay(to);
             }
@@ -152,35 +162,32 @@ public final class Destination {
     }
 
     /** @param usual the mode of a downloaded folder that is not private */
-    private void merge(Path from, Path to, Set<PosixFilePermission> usual) throws IOException {
-        if (Files.isDirectory(to, NOFOLLOW_LINKS)) {
-            Set<PosixFilePermission> mode = Files.getPosixFilePermissions(from);
-            if (!mode.equals(usual)) {
+    private void merge(Path from, Path to, int usual) throws IOException {
+        if (FileTrees.isRealFolder(to)) {
+            int mode = UnixModes.of(from);
+            if (mode != usual) {
                 FileModes.narrow(to, mode);
             }
             for (Path child : children(from)) {
                 merge(child, to.resolve(child.getFileName()), usual);
             }
         } else if (force && Files.isDirectory(from)) {
-            Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.move(from, to, StandardCopyOption.REPLACE_EXISTING);
         } else if (force) {
             replace(from, to);
         } else {
-            Files.move(from, to);
+            DurableFiles.move(from, to);
         }
     }
 
     /** Atomically. Whoever could not read or write the old file cannot do so with the new one. */
     static void replace(Path file, Path old) throws IOException {
         if (Files.isRegularFile(old, NOFOLLOW_LINKS)) {
-            String allowed = PosixFilePermissions.toString(Files.getPosixFilePermissions(old))
-                    .replaceAll("(r.).", "$1x");
-            Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(file));
-            if (mode.retainAll(PosixFilePermissions.fromString(allowed))) {
-                Files.setPosixFilePermissions(file, mode);
-            }
+            int allowed = UnixModes.of(old);
+            // Whoever could read it may execute it.
+            UnixModes.set(file, UnixModes.of(file) & (allowed | ((allowed & 0444) >> 2)));
         }
-        Files.move(file, old, ATOMIC_MOVE);
+        DurableFiles.rename(file, old);
     }
 
     private static List<Path> children(Path folder) throws IOException {

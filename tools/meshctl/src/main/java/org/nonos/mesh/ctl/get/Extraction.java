@@ -16,13 +16,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -32,6 +32,8 @@ import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.view.PeerText;
+import org.nonos.mesh.platform.file.UnixModes;
+import org.nonos.mesh.platform.name.Substitute;
 import org.nonos.mesh.zone.ZoneEntry;
 
 /**
@@ -45,13 +47,15 @@ final class Extraction {
     private static final Set<OpenOption> RESUMED_FILE = Set.of(WRITE, NOFOLLOW_LINKS);
     private static final byte[] ZEROS = new byte[BUFFER_BYTES];
 
-    private final Path root;
+    private final StagedNames names;
     private final ReadJson read;
     private final Part part;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int entries;
     private long bytes;
     private String last = "";
+    private long lastBytes;
+    private boolean misplaced;
 
     /** The archive breaks a rule, or does not continue what is on disk. */
     static final class BadArchive extends CtlFailure {
@@ -62,21 +66,22 @@ final class Extraction {
         }
     }
 
-    Extraction(Path root, ReadJson read, Part part) throws IOException {
-        this.root = root;
+    Extraction(Staging staging, ReadJson read, Part part) throws IOException {
+        this.names = new StagedNames(staging, part);
         this.read = read;
         this.part = part;
-        try (Stream<Path> paths = Files.walk(root)) {
-            paths.skip(1).forEach(path -> {
-                entries++;
-                bytes += size(path);
-                last = Collections.max(List.of(last, root.relativize(path).toString()), ZoneEntry.PATH_ORDER);
-            });
+        for (Map.Entry<String, String> each : names.found().entrySet()) {
+            Path path = staging.content().resolve(each.getValue());
+            last = each.getKey();
+            lastBytes = Files.isDirectory(path) ? 0 : Files.size(path);
+            entries++;
+            bytes += lastBytes;
+            misplaced |= !names.localPath(last).equals(Optional.of(each.getValue()));
         }
     }
 
-    private static long size(Path path) {
-        return Files.isDirectory(path) ? 0 : path.toFile().length();
+    List<Substitute> substitutes() {
+        return names.substitutes();
     }
 
     int entries() {
@@ -89,18 +94,27 @@ final class Extraction {
 
     /** Fetches the rest, beginning within the last entry on disk. */
     void run(NodeClient client, LongConsumer progress) throws IOException {
-        try (Download download =
-                client.download(part.archive(read.readId(), Math.max(0, entries - 1), size(root.resolve(last))))) {
-            TarArchiveInputStream tar =
-                    new TarArchiveInputStream(new BufferedInputStream(download.stream()), UTF_8.name());
+        try (Download download = client.download(part.archive(read.readId(), Math.max(0, entries - 1), lastBytes))) {
+            unpack(download.stream(), progress);
+        }
+    }
+
+    void unpack(InputStream rest, LongConsumer progress) throws IOException {
+        if (misplaced) {
+            throw new BadArchive("they do not continue the earlier download");
+        }
+        try {
+            TarArchiveInputStream tar = new TarArchiveInputStream(new BufferedInputStream(rest), UTF_8.name());
             boolean resumed = entries > 0;
             for (TarArchiveEntry header = tar.getNextEntry(); header != null; header = tar.getNextEntry()) {
                 write(check(header, resumed), header, resumed, tar, progress);
                 resumed = false;
             }
         } catch (FileAlreadyExistsException e) {
-            throw new BadArchive(
-                    "this file system does not tell " + PeerText.plain(last) + " from another of their names");
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    "this disk does not tell " + PeerText.plain(last)
+                            + " from another name; choose another disk with -o");
         } catch (InvalidPathException e) {
             throw new CtlFailure(ExitCode.FAILED, "a file's name cannot be written in this locale; set LC_ALL=C.UTF-8");
         }
@@ -133,7 +147,8 @@ final class Extraction {
                 (header.getMode() & 0100) == 0 ? ZoneEntry.Kind.FILE : ZoneEntry.Kind.EXECUTABLE;
             default -> throw new BadArchive("one is a link or a device");
         };
-        String name = header.getName();
+        // On Windows the library drops what looks like a drive, so the node repeats such a name.
+        String name = Objects.requireNonNullElse(header.getExtraPaxHeader("comment"), header.getName());
         try {
             return new ZoneEntry(
                     name.endsWith("/") ? name.substring(0, name.length() - 1) : name, kind, header.getRealSize());
@@ -145,9 +160,9 @@ final class Extraction {
     private void write(
             ZoneEntry entry, TarArchiveEntry header, boolean resumed, InputStream content, LongConsumer progress)
             throws IOException {
-        Path path = root.resolve(entry.path());
-        FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(
-                FileModes.widest(header.getMode(), entry.kind() != ZoneEntry.Kind.FILE));
+        Path path = names.claim(entry.path());
+        FileAttribute<?>[] mode =
+                UnixModes.initial(path, FileModes.widest(header.getMode(), entry.kind() != ZoneEntry.Kind.FILE));
         if (entry.kind() == ZoneEntry.Kind.FOLDER) {
             if (!resumed) {
                 Files.createDirectory(path, mode);

@@ -1,11 +1,9 @@
 package org.nonos.mesh.ctl.get;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -17,6 +15,7 @@ import java.util.zip.CRC32C;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.zone.ZoneEntry;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -80,10 +79,8 @@ record FileListing(
     void write(Path file) throws IOException {
         Path part = file.resolveSibling("listing.part");
         Files.write(part, JsonMapper.shared().writeValueAsBytes(this));
-        try (FileChannel written = FileChannel.open(part)) {
-            written.force(true);
-        }
-        Files.move(part, file, ATOMIC_MOVE);
+        DurableFiles.sync(part);
+        DurableFiles.rename(part, file);
         FileSync.all(List.of(Objects.requireNonNull(file.getParent())));
     }
 

@@ -2,12 +2,12 @@ package org.nonos.mesh.ctl.get;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import org.nonos.mesh.ctl.file.Parallel;
+import org.nonos.mesh.platform.file.DurableFiles;
 
 /** Makes files and folders durable. */
 final class FileSync {
@@ -26,8 +26,8 @@ final class FileSync {
     }
 
     private static Path force(Path path) {
-        try (FileChannel file = FileChannel.open(path)) {
-            file.force(true);
+        try {
+            DurableFiles.sync(path);
         } catch (IOException e) {
             // Not every file system syncs folders.
             if (Files.isRegularFile(path)) {

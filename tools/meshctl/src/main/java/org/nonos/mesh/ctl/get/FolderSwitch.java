@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.platform.file.DurableFiles;
 
 /** Moves a downloaded version into a followed folder. Every step can be repeated after a crash. */
 final class FolderSwitch {
@@ -104,7 +105,7 @@ final class FolderSwitch {
     }
 
     private void move(Path from, Path to) throws IOException {
-        Files.move(from, to);
+        DurableFiles.move(from, to);
         touchedFolders.add(to.getParent());
         countMoved(to);
     }

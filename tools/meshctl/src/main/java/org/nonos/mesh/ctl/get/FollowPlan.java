@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.admin.zone.ReadJson;
+import org.nonos.mesh.ctl.view.NameNotes;
+import org.nonos.mesh.platform.name.NameMapping;
+import org.nonos.mesh.platform.name.NameRules;
+import org.nonos.mesh.platform.name.Substitute;
 
 /** Downloads what a followed folder lacks of a version, and lists what the folder will then hold. */
 final class FollowPlan {
@@ -28,6 +34,12 @@ final class FollowPlan {
     private final Map<String, String> entries = new HashMap<>();
     private final Map<String, String> origins = new HashMap<>();
     private final Map<String, String> stamps = new HashMap<>();
+
+    /** By the sender's paths. All else here, and the listing, goes by local paths. */
+    private final Map<String, String> localPaths = new HashMap<>();
+
+    /** The current paths by their {@link NameRules#key}. */
+    private final Map<String, String> spellings = new HashMap<>();
 
     /** What stays in place, and has the version's content. */
     private final Set<String> staying = new HashSet<>();
@@ -40,13 +52,19 @@ final class FollowPlan {
 
     /** The download is durable when it returns. Of what stays in place, times and modes are updated. */
     FileListing prepare(ReadJson read, VersionSource source) throws IOException, InterruptedException {
+        Staging staging = tree.staging();
         Optional<List<EntryJson>> listed = source.entries();
+        List<Substitute> substitutes = new ArrayList<>();
+        NameRules rules = staging.rules();
+        NameMapping mapping = new NameMapping(rules, substitutes::add);
+        listed.orElse(List.of()).forEach(entry -> localPaths.put(entry.path(), mapping.next(entry.path())));
+        current.entries().keySet().forEach(name -> spellings.put(rules.key(name), name));
         Part part = listed.map(all -> Part.of(
                         read,
                         all,
-                        all.stream().filter(this::isNeeded).map(EntryJson::path).collect(Collectors.toSet())))
+                        all.stream().filter(this::isNeeded).map(EntryJson::path).collect(Collectors.toSet()),
+                        localPaths))
                 .orElseGet(() -> Part.whole(read));
-        Staging staging = tree.staging();
         staging.prepare(part.id());
         if (part.entries() > 0) {
             source.download(part, staging);
@@ -61,6 +79,9 @@ final class FollowPlan {
         FileSync.all(Stream.concat(staged.stream(), Stream.of(""))
                 .map(staging.content()::resolve)
                 .toList());
+        substitutes.stream()
+                .filter(it -> !current.entries().containsKey(it.localPath()))
+                .forEach(NameNotes::saved);
         return new FileListing(
                 String.valueOf(read.zoneId()),
                 String.valueOf(read.version()),
@@ -70,10 +91,14 @@ final class FollowPlan {
                 stamps);
     }
 
+    private String localPath(EntryJson entry) {
+        return Objects.requireNonNull(localPaths.get(entry.path()));
+    }
+
     private boolean isNeeded(EntryJson entry) {
-        return states.getOrDefault(entry.path(), LocalTree.State.MISSING) == LocalTree.State.MISSING
+        return states.getOrDefault(localPath(entry), LocalTree.State.MISSING) == LocalTree.State.MISSING
                 || (!entry.folder() && entry.contentTag().isEmpty())
-                || !current.origins().getOrDefault(entry.path(), "").startsWith(contentOf(entry));
+                || !current.origins().getOrDefault(localPath(entry), "").startsWith(contentOf(entry));
     }
 
     /** An origin without its time. */
@@ -83,10 +108,13 @@ final class FollowPlan {
 
     private void addStaged(String name) throws IOException {
         Path staged = tree.staging().content().resolve(name);
-        boolean same = tree.has(name) && tree.isInside(name) && tree.equalsStaged(name);
+        String earlier = currentSpelling(name);
+        // What the owner has renamed from Readme to README is removed before the new one is placed.
+        boolean present = tree.has(earlier) && (earlier.equals(name) || !tree.isOurs(earlier));
+        boolean same = present && tree.isInside(name) && tree.equalsStaged(name);
         // As after mesh get, or in a renamed folder. Later on, an equal file is one that the user has added.
         boolean adopted = same && current.equals(FileListing.EMPTY);
-        boolean foreign = !adopted && tree.has(name) && !tree.isOurs(name);
+        boolean foreign = !adopted && present && !tree.isOurs(name);
         entries.put(name, foreign ? FileListing.FOREIGN : FileListing.fingerprint(staged));
         origins.put(name, Files.isDirectory(staged) ? FileListing.FOLDER : "");
         stamp(name, same ? tree.root().resolve(name) : staged);
@@ -95,8 +123,22 @@ final class FollowPlan {
         }
     }
 
+    /** Looked up by another spelling, a file would stay in FUSE's cache after its removal. */
+    private String currentSpelling(String name) throws IOException {
+        if (current.entries().containsKey(name)) {
+            return name;
+        }
+        for (int end = name.length(); end > 0; end = name.lastIndexOf('/', end - 1)) {
+            String listed = spellings.get(tree.staging().rules().key(name.substring(0, end)));
+            if (listed != null) {
+                return listed + name.substring(end);
+            }
+        }
+        return name;
+    }
+
     private void addListed(EntryJson entry) throws IOException {
-        String name = entry.path();
+        String name = localPath(entry);
         if (!entries.containsKey(name)) {
             carryOver(entry);
         }
@@ -119,7 +161,7 @@ final class FollowPlan {
     }
 
     private void carryOver(EntryJson entry) throws IOException {
-        String name = entry.path();
+        String name = localPath(entry);
         if (isNeeded(entry)) {
             tree.staging().discard();
             throw new Extraction.BadArchive("they are not those of their list");

@@ -1,7 +1,6 @@
 package org.nonos.mesh.ctl.get;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.function.Consumer;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.file.DurableFiles;
 
 /**
  * A folder that is kept at a zone's newest version. What it lacks is downloaded, the new listing is written as a journal, and only
@@ -114,7 +114,7 @@ public final class FollowedFolder implements AutoCloseable {
 
     private FollowOutcome switchTo(FileListing next) throws IOException {
         FollowOutcome done = new FolderSwitch(tree(), replaced, kept).run(next);
-        Files.move(staging.resolve(NEXT), staging.resolve(CURRENT), ATOMIC_MOVE);
+        DurableFiles.rename(staging.resolve(NEXT), staging.resolve(CURRENT));
         current = next;
         checked.clear();
         staging.discard();

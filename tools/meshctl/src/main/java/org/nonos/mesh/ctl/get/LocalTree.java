@@ -11,6 +11,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.UnixModes;
 
 /**
  * A followed folder on disk, compared with the listing of what was written into it.
@@ -96,7 +98,7 @@ record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Ch
                 ? Files.isDirectory(placed, NOFOLLOW_LINKS)
                 : Files.isRegularFile(placed, NOFOLLOW_LINKS)
                         && Files.isReadable(placed)
-                        && Files.isExecutable(staged) == Files.isExecutable(placed)
+                        && UnixModes.isExecutable(staged) == UnixModes.isExecutable(placed)
                         && Files.mismatch(staged, placed) < 0;
     }
 
@@ -108,9 +110,11 @@ record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Ch
 
     /** Whether only real folders lead to the path. */
     boolean isInside(String name) throws IOException {
-        for (Path parent = Path.of(name).getParent(); parent != null; parent = parent.getParent()) {
+        for (Path parent = root.getFileSystem().getPath(name).getParent();
+                parent != null;
+                parent = parent.getParent()) {
             Path folder = root.resolve(parent);
-            if (!Files.isDirectory(folder, NOFOLLOW_LINKS) || (parent.getNameCount() == 1 && staging.isAt(folder))) {
+            if (!FileTrees.isRealFolder(folder) || (parent.getNameCount() == 1 && staging.isAt(folder))) {
                 return false;
             }
         }

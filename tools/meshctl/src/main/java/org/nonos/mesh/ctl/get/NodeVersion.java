@@ -11,6 +11,7 @@ import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
+import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.zone.ZoneEntry;
 import tools.jackson.core.JacksonException;
 
@@ -52,6 +53,6 @@ record NodeVersion(ReadSession session, ReadJson read, boolean terminal) impleme
 
     @Override
     public void download(Part part, Staging staging) throws IOException, InterruptedException {
-        new ZoneDownload(session, staging, part, terminal).run(read);
+        new ZoneDownload(session, staging, part, terminal).run(read).forEach(NameNotes::saved);
     }
 }

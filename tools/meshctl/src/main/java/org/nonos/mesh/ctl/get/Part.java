@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.get;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.nonos.mesh.admin.Call;
@@ -17,14 +18,15 @@ import org.nonos.mesh.protocol.wire.Hashes;
  *
  * @param only the numbers of the entries, each with the folders that lead to it; empty for all
  * @param id equal for parts that give the same archive
+ * @param localPaths where each entry goes, unless all are downloaded
  */
-public record Part(Optional<BitSet> only, int entries, long bytes, String id) {
+public record Part(Optional<BitSet> only, int entries, long bytes, String id, Map<String, String> localPaths) {
 
     static Part whole(ReadJson read) {
-        return new Part(Optional.empty(), read.entries(), read.bytes(), read.contentId());
+        return new Part(Optional.empty(), read.entries(), read.bytes(), read.contentId(), Map.of());
     }
 
-    static Part of(ReadJson read, List<EntryJson> all, Set<String> wanted) {
+    static Part of(ReadJson read, List<EntryJson> all, Set<String> wanted, Map<String, String> localPaths) {
         BitSet only = new BitSet();
         Set<String> parents = new HashSet<>();
         long bytes = 0;
@@ -40,7 +42,8 @@ public record Part(Optional<BitSet> only, int entries, long bytes, String id) {
                 Optional.of(only),
                 only.cardinality(),
                 bytes,
-                read.contentId() + Hashes.sha256(only.toByteArray()).hex());
+                read.contentId() + Hashes.sha256(only.toByteArray()).hex(),
+                localPaths);
     }
 
     Call<Content> archive(String readId, int from, long offset) {

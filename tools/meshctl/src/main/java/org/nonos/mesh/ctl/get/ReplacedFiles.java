@@ -19,6 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileTrees;
 
 /**
  * What following has replaced or deleted, in one folder for each update, named {@code TIME_VERSION_BYTES}. The largest update does
@@ -61,7 +63,7 @@ record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
         while (Files.exists(folder.resolve(TIME.format(time) + suffix))) {
             time = time.plusMillis(1);
         }
-        return Optional.of(Files.move(pending, folder.resolve(TIME.format(time) + suffix)));
+        return Optional.of(DurableFiles.move(pending, folder.resolve(TIME.format(time) + suffix)));
     }
 
     /** Deletes what has expired, and the oldest updates beyond the limits. The newest stays whatever its size. */
@@ -77,7 +79,7 @@ record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
             if (!largest.equals(Optional.of(update))) {
                 bytes += update.bytes();
                 if (update.time().compareTo(oldest) < 0 || i >= MAX_UPDATES || (i > 0 && bytes > maxBytes)) {
-                    PathUtils.deleteDirectory(update.path());
+                    FileTrees.delete(update.path());
                 }
             }
         }

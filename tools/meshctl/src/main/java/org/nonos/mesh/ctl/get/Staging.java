@@ -8,18 +8,26 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.file.ScratchFolder;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.platform.file.DiskProbe;
+import org.nonos.mesh.platform.file.FileLocks;
+import org.nonos.mesh.platform.file.FileTrees;
+import org.nonos.mesh.platform.file.PrivateFiles;
+import org.nonos.mesh.platform.file.SystemPaths;
+import org.nonos.mesh.platform.name.NameRules;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.ZoneEntry;
 
@@ -31,9 +39,12 @@ public final class Staging implements AutoCloseable {
 
     private final Path folder;
     private final FileChannel lock;
+    private final Path target;
+    private @Nullable NameRules rules;
     private boolean kept;
 
-    private Staging(Path folder, FileChannel lock) {
+    private Staging(Path folder, FileChannel lock, Path target) {
+        this.target = target;
         this.folder = folder;
         this.lock = lock;
     }
@@ -53,8 +64,7 @@ public final class Staging implements AutoCloseable {
     static Staging open(Path target, String verb) throws IOException {
         Path folder = locate(target, verb);
         try {
-            Files.createDirectory(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            PrivateFiles.createFolder(folder);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(folder, NOFOLLOW_LINKS) || !isOwn(folder)) {
                 throw new CtlFailure(
@@ -65,12 +75,12 @@ public final class Staging implements AutoCloseable {
             throw FileTrouble.writing(target, e);
         }
         FileChannel lock = FileChannel.open(folder.resolve(LOCK), CREATE, WRITE, NOFOLLOW_LINKS);
-        if (lock.tryLock() == null) {
+        if (FileLocks.tryLock(lock).isEmpty()) {
             lock.close();
             throw new CtlFailure(
                     ExitCode.FAILED, "another mesh " + verb + " is writing " + target + "; wait for it, or end it");
         }
-        return new Staging(folder, lock);
+        return new Staging(folder, lock, target);
     }
 
     private static boolean isOwn(Path folder) throws IOException {
@@ -80,6 +90,13 @@ public final class Staging implements AutoCloseable {
         } finally {
             Files.delete(probe);
         }
+    }
+
+    NameRules rules() throws IOException {
+        if (rules == null) {
+            rules = DiskProbe.rules(folder, target);
+        }
+        return rules;
     }
 
     /** Where the download goes. */
@@ -92,7 +109,7 @@ public final class Staging implements AutoCloseable {
         Path content = content();
         try (Stream<Path> paths = Files.exists(content) ? Files.walk(content) : Stream.empty()) {
             return paths.skip(1)
-                    .map(path -> content.relativize(path).toString())
+                    .map(path -> SystemPaths.relative(content, path))
                     .sorted(ZoneEntry.PATH_ORDER)
                     .toList();
         }
@@ -137,8 +154,9 @@ public final class Staging implements AutoCloseable {
 
     public void discard() throws IOException {
         endDownload();
+        Files.deleteIfExists(folder.resolve(StagedNames.JOURNAL));
         if (Files.exists(content(), NOFOLLOW_LINKS)) {
-            PathUtils.delete(content());
+            FileTrees.delete(content());
         }
     }
 
@@ -154,9 +172,11 @@ public final class Staging implements AutoCloseable {
             boolean resumable = Files.exists(folder.resolve(CONTENT_ID))
                     && Files.isDirectory(content())
                     && !PathUtils.isEmptyDirectory(content());
-            if (!kept && !resumable && Files.exists(folder)) {
-                PathUtils.deleteDirectory(folder);
+            if (!kept && !resumable) {
+                ScratchFolder.remove(folder, lock);
             }
+        } catch (DirectoryNotEmptyException e) {
+            // The next command has taken it over.
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.get;
 
 import java.io.IOException;
+import java.util.List;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -10,6 +11,7 @@ import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.platform.name.Substitute;
 
 /** Brings files of a read into a {@link Staging} folder, and resumes for as long as attempts make progress. */
 final class ZoneDownload {
@@ -33,12 +35,12 @@ final class ZoneDownload {
         this.terminal = terminal;
     }
 
-    void run(ReadJson opened) throws IOException, InterruptedException {
+    List<Substitute> run(ReadJson opened) throws IOException, InterruptedException {
         Thread notice = new Thread(() -> System.err.println((terminal ? "\n" : "") + "what has arrived is kept in "
                 + staging.content().getParent() + "; the same command resumes"));
         Runtime.getRuntime().addShutdownHook(notice);
         try {
-            fetch(opened);
+            return fetch(opened);
         } finally {
             cancel(notice);
         }
@@ -52,15 +54,15 @@ final class ZoneDownload {
         }
     }
 
-    private void fetch(ReadJson opened) throws IOException, InterruptedException {
+    private List<Substitute> fetch(ReadJson opened) throws IOException, InterruptedException {
         ReadJson read = opened;
         while (true) {
             staging.prepare(part.id());
-            Extraction extraction = new Extraction(staging.content(), read, part);
+            Extraction extraction = new Extraction(staging, read, part);
             long before = extraction.entries() + extraction.bytes();
             try {
                 attempt(read, extraction);
-                return;
+                return extraction.substitutes();
             } catch (Extraction.BadArchive e) {
                 // Files of an earlier attempt may have been deleted, or cut short by a power failure.
                 staging.discard();

@@ -3,8 +3,6 @@ package org.nonos.mesh.ctl.job;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,6 +10,7 @@ import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.run.NodeFolder;
+import org.nonos.mesh.platform.file.DurableFiles;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,9 +30,8 @@ public record JobFolder(Path data) {
                     "this node keeps " + MAX_JOBS + " watches and follows; end one with mesh service forget");
         }
         NodeFolder.make(folder());
-        Path next = Files.createTempFile(folder(), job.id(), ".new");
-        Files.write(next, JsonMapper.shared().writeValueAsBytes(job), StandardOpenOption.SYNC);
-        Files.move(next, folder().resolve(job.id() + ".json"), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.replace(
+                folder().resolve(job.id() + ".json"), JsonMapper.shared().writeValueAsBytes(job));
     }
 
     public List<String> ids() throws IOException {

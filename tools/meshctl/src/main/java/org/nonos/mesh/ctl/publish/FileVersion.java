@@ -5,14 +5,12 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.file.FileStatus;
 
 /**
  * A file as it was at one moment, by the attributes that a write or a replacement changes.
@@ -26,17 +24,8 @@ public record FileVersion(
     private static final Duration QUIET_PERIOD = Duration.ofMillis(500);
 
     static FileVersion of(Path path) throws IOException {
-        boolean unix = path.getFileSystem().supportedFileAttributeViews().contains("unix");
-        String time = unix ? "ctime" : "lastModifiedTime";
-        Map<String, Object> read =
-                Files.readAttributes(path, (unix ? "unix:mode,ctime," : "") + "size,fileKey,lastModifiedTime");
-        return new FileVersion(
-                path,
-                (Long) Objects.requireNonNull(read.get("size")),
-                ((FileTime) Objects.requireNonNull(read.get(time))).toInstant(),
-                read.get("fileKey"),
-                ((FileTime) Objects.requireNonNull(read.get("lastModifiedTime"))).toInstant(),
-                unix ? (Integer) Objects.requireNonNull(read.get("mode")) : 0644);
+        FileStatus it = FileStatus.of(path);
+        return new FileVersion(path, it.bytes(), it.changed(), it.key(), it.modified(), it.mode());
     }
 
     /** Whether a write after this moment could leave the same attributes: some file systems count time in steps of one or two seconds. */

@@ -6,7 +6,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +15,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.file.Archive;
+import org.nonos.mesh.platform.file.UnixModes;
 
 /** A folder as one capsule: an {@link Archive}, known by the ending of the capsule's name. It is packed as it is read. */
 public final class FolderCapsule extends BlockInputStream {
@@ -94,7 +94,7 @@ public final class FolderCapsule extends BlockInputStream {
                 : Archive.entry(
                         name,
                         file.version().bytes(),
-                        Files.isExecutable(file.version().path()));
+                        UnixModes.isExecutable(file.version().path()));
         header.setCrc(file == null ? 0 : file.crc());
         zip.putArchiveEntry(header);
         entry = file == null ? InputStream.nullInputStream() : file.open();

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.publish;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -23,11 +24,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.commons.io.FilenameUtils;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.zone.selection.PatternException;
 import org.nonos.mesh.zone.selection.SelectionRules;
 
@@ -196,7 +200,8 @@ public final class FolderSelection {
 
     private Optional<Omission> omission(Path path, String name, boolean folder, SelectionRules rules) {
         options.matchingOptions(name, folder).forEach(unmatchedExcludes::remove);
-        return checked(() -> rules.exclusion(name, path.toString(), folder)).map(Omission::of);
+        return checked(() -> rules.exclusion(name, SystemPaths.text(path), folder))
+                .map(Omission::of);
     }
 
     /** A file that cannot be read is an error, since it may protect something. */
@@ -222,6 +227,10 @@ public final class FolderSelection {
         }
     }
 
+    void warnOfNames() {
+        NameNotes.warnSender(Stream.concat(folders.stream(), files.keySet().stream()));
+    }
+
     /** A mistyped pattern protects nothing. */
     void warnOfUnmatchedExcludes(PrintStream out) {
         unmatchedExcludes.forEach(pattern -> out.println(
@@ -230,11 +239,12 @@ public final class FolderSelection {
 
     /** A shell completes "site/drafts", which as a pattern within "site" does not match what the user means. */
     private void refuseShellPath(Path folder, String pattern) {
-        String meant = folder.toAbsolutePath()
-                .normalize()
-                .relativize(Path.of(pattern).toAbsolutePath().normalize())
-                .toString();
-        if (meant.isEmpty() || meant.equals("..") || meant.startsWith("../") || pattern.startsWith("!")) {
+        // As text, since Windows allows no wildcard in a path.
+        String root = FilenameUtils.normalize(
+                SystemPaths.text(folder.toAbsolutePath().normalize()).replaceFirst("/?$", "/"), true);
+        String typed = FilenameUtils.normalizeNoEndSeparator(new File(pattern).getAbsolutePath(), true);
+        String meant = typed != null && typed.startsWith(root) ? typed.substring(root.length()) : "";
+        if (meant.isEmpty() || pattern.startsWith("!")) {
             return;
         }
         SelectionRules intended =

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 import org.nonos.mesh.protocol.secret.SecretScanner;
 
@@ -26,14 +27,14 @@ public final class ScannedStream extends BlockInputStream {
     public static ScannedStream open(Path path, KnownSecrets known) throws IOException {
         boolean standardInput = path.equals(Source.STANDARD_INPUT);
         // A shell may have opened a file for it.
-        Path file = standardInput ? Path.of("/dev/stdin") : path;
+        Path file = standardInput ? SystemPaths.STANDARD_INPUT : path;
         Optional<FileVersion> version = isStored(file) ? Optional.of(FileVersion.of(file)) : Optional.empty();
         return new ScannedStream(standardInput ? System.in : Files.newInputStream(path), path, known, version);
     }
 
     /** The kernel's own files have no meaningful attributes. */
     static boolean isStored(Path file) {
-        return Files.isRegularFile(file) && !file.startsWith("/proc") && !file.startsWith("/sys");
+        return Files.isRegularFile(file) && !SystemPaths.isKernelFile(file);
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.CRC32;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.platform.file.PrivateFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -53,9 +53,7 @@ record ShareCache(Optional<Bytes32> base, List<Bytes32> entries) {
         entries.forEach(entry -> bytes.put(entry.toArray()));
         bytes.putInt(crc(bytes.array(), bytes.position()));
         try {
-            Files.createDirectories(
-                    Objects.requireNonNull(file.getParent()),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            PrivateFiles.createFolders(Objects.requireNonNull(file.getParent()));
             Files.write(file, bytes.array());
         } catch (IOException e) {
             System.err.println(

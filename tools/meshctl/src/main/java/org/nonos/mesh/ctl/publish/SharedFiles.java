@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.Call;
@@ -26,6 +27,7 @@ import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.file.ScratchFolder;
+import org.nonos.mesh.ctl.view.NameNotes;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** A file, a folder or a pipe's content that has passed the checks of a publication, and can be shared. */
@@ -68,6 +70,7 @@ public final class SharedFiles implements AutoCloseable {
                 ? FolderSelection.of(paths.getFirst(), excludes, includeSecrets)
                 : FolderSelection.ofSeveral(paths, excludes, includeSecrets);
         selection.warnOfUnmatchedExcludes(System.err);
+        selection.warnOfNames();
         Checker checker = cache -> {
             SharePlan plan = new SharePlan(selection.files, selection.folderModes, includeSecrets, policy, cache);
             checks.room()
@@ -100,6 +103,7 @@ public final class SharedFiles implements AutoCloseable {
             throws IOException {
         String name = Source.isDescriptor(named) ? "stdin" : String.valueOf(named.getFileName());
         FolderSelection.refuseOdd(name, named, Files.readAttributes(stored, BasicFileAttributes.class));
+        NameNotes.warnSender(Stream.of(name));
         FileVersion version = FileVersion.of(stored);
         return cache -> {
             SharePlan plan = new SharePlan(Map.of(name, version), Map.of(), true, policy, cache);

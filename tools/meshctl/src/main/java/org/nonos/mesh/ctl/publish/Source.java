@@ -25,6 +25,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
+import org.nonos.mesh.platform.file.SystemPaths;
 import org.nonos.mesh.protocol.secret.KnownSecrets;
 
 /**
@@ -102,6 +103,7 @@ public final class Source implements AutoCloseable {
             throws IOException {
         FolderSelection selection = FolderSelection.of(path, excludes, includeSecrets);
         selection.warnOfUnmatchedExcludes(System.err);
+        selection.warnOfNames();
         checks.room().accept(FolderCapsule.length(selection.folders, selection.files, FileVersion::bytes));
         ScannedFolder folder = ScannedFolder.scan(selection, checks.known(), checks.progress());
         long length = lengthOf(folder);
@@ -115,10 +117,7 @@ public final class Source implements AutoCloseable {
 
     /** Whether the path stands for a file that this process has open already, and so is not its name. */
     public static boolean isDescriptor(Path file) {
-        return file.equals(STANDARD_INPUT)
-                || file.startsWith("/dev/fd")
-                || file.startsWith("/proc/self/fd")
-                || file.equals(Path.of("/dev/stdin"));
+        return file.equals(STANDARD_INPUT) || SystemPaths.isDescriptor(file);
     }
 
     /** In bytes; -1 where only the end will tell. */

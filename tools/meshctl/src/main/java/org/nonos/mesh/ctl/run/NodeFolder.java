@@ -6,10 +6,10 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.file.PrivateFiles;
 
 /** A node's data folder, made for its owner alone. */
 public final class NodeFolder {
@@ -28,13 +28,12 @@ public final class NodeFolder {
 
     /** @throws CtlFailure with status 78 and a sentence when there can be no such folder */
     public static void make(Path data) {
-        if (data.startsWith("?")) {
+        if ((data + "/").startsWith("?/")) {
             // What Java calls the home folder of a user who has none.
             throw new CtlFailure(ExitCode.CONFIG, "this user has no home folder; name a data folder with --data");
         }
         try {
-            Files.createDirectories(
-                    data, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            PrivateFiles.createFolders(data);
         } catch (IOException e) {
             throw new CtlFailure(
                     ExitCode.CONFIG,

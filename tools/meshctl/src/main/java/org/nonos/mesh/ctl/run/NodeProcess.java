@@ -10,6 +10,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.FolderLock;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.platform.process.Processes;
 
 /** A node in a process of its own. */
 public final class NodeProcess {
@@ -23,7 +24,6 @@ public final class NodeProcess {
     }
 
     private static final long READY_MILLIS = 120_000;
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
 
     private final Path data;
     private final Process process;
@@ -54,10 +54,7 @@ public final class NodeProcess {
     static NodeProcess startOnDemand(Path data, List<String> arguments, Path lockFile) throws IOException {
         List<String> command = new ArrayList<>(command());
         command.add(1, "-Dnode.exit-when-unlocked=" + lockFile.toAbsolutePath());
-        if (Files.isExecutable(SETSID)) {
-            command.addFirst(SETSID.toString());
-        }
-        return launch(command, data, arguments, Output.FILE);
+        return launch(Processes.detached(command), data, arguments, Output.FILE);
     }
 
     /** The command line of that node, up to its own arguments. */
@@ -176,7 +173,7 @@ public final class NodeProcess {
 
     /** SIGTERM, without waiting. */
     void terminate() {
-        process.destroy();
+        Processes.terminate(process);
     }
 
     /** SIGKILL for the node and for what it has started. */
@@ -193,7 +190,7 @@ public final class NodeProcess {
 
     /** SIGTERM, and SIGKILL when it does not end within ten seconds. */
     public void stop() {
-        process.destroy();
+        Processes.terminate(process);
         try {
             if (!process.waitFor(10, TimeUnit.SECONDS)) {
                 process.destroyForcibly();

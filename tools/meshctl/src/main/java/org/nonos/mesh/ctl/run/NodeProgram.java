@@ -6,11 +6,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.platform.file.FileStatus;
+import org.nonos.mesh.platform.process.Processes;
 
 /**
  * What a node is started from. {@code mesh build} unpacks the node's jar into the folder {@code app} beside it and
@@ -73,6 +74,7 @@ record NodeProgram(Path jar, @Nullable Path cache) {
         List<String> command = new ArrayList<>(List.of(java));
         // An operator's own unlocking may come too late for our flags.
         ours.stream()
+                .filter(Processes::supportsJvmFlag)
                 .filter(flag -> flag.startsWith("-XX:+Unlock") || !own.decide(flag))
                 .forEach(command::add);
         if (cache != null) {
@@ -108,9 +110,10 @@ record NodeProgram(Path jar, @Nullable Path cache) {
     /** Builds give the jar a fixed time of modification, so the time of its last status change is asked. */
     private static boolean isNewer(Path stamp, Path jar) {
         try {
-            return Files.getAttribute(jar, "unix:ctime") instanceof FileTime changed
-                    && Files.getLastModifiedTime(stamp).compareTo(changed) >= 0;
-        } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
+            return !Files.getLastModifiedTime(stamp)
+                    .toInstant()
+                    .isBefore(FileStatus.of(jar).changed());
+        } catch (IOException e) {
             return false;
         }
     }

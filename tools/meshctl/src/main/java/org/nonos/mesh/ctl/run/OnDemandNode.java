@@ -19,6 +19,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.platform.file.FileLocks;
 
 /**
  * Keeps the user's own node running for one command, and starts it if necessary. Commands share a node that was started so, by locks
@@ -79,9 +80,9 @@ public final class OnDemandNode implements AutoCloseable {
         FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         locks = channel;
-        held.add(channel.lock(IN_USE, 1, true));
-        held.add(channel.lock(COMMANDS, 1, true));
-        try (FileLock _ = channel.lock(STARTING, 1, false)) {
+        held.add(FileLocks.lockByte(channel, IN_USE, true));
+        held.add(FileLocks.lockByte(channel, COMMANDS, true));
+        try (FileLock _ = FileLocks.lockByte(channel, STARTING, false)) {
             if (isNeeded(own)) {
                 NodeProcess.startOnDemand(own.data(), arguments(FolderSettings.of(own.data())), file)
                         .requireReady("the node of " + own.data());
@@ -142,7 +143,7 @@ public final class OnDemandNode implements AutoCloseable {
     }
 
     private static boolean isHeld(FileChannel channel, int position) throws IOException {
-        try (FileLock lock = channel.tryLock(position, 1, position == ON_DEMAND)) {
+        try (FileLock lock = FileLocks.tryLockByte(channel, position, position == ON_DEMAND)) {
             return lock == null;
         }
     }

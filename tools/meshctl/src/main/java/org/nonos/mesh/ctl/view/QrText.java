@@ -8,6 +8,7 @@ import com.google.zxing.qrcode.QRCodeWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nonos.mesh.platform.process.TerminalSize;
 
 /** A QR code in block characters, two rows of modules to a line. */
 public final class QrText {

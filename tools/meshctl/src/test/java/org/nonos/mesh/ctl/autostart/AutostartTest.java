@@ -20,8 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.login.Launch;
+import org.nonos.mesh.platform.login.SystemdUserService;
+import org.nonos.mesh.platform.login.UserService;
+import org.nonos.mesh.platform.process.Programs;
 
 class AutostartTest {
     @TempDir
@@ -63,8 +66,7 @@ class AutostartTest {
     private static void assertFails(ThrowingCallable action, int status, String... words) {
         assertThatThrownBy(action)
                 .hasMessageContainingAll(words)
-                .isInstanceOfSatisfying(
-                        CtlFailure.class, e -> assertThat(e.exitCode()).isEqualTo(status));
+                .satisfies(e -> assertThat(ExitCode.of(e)).isEqualTo(status));
     }
 
     @Test
@@ -192,11 +194,11 @@ class AutostartTest {
     void settingsInTheEnvironmentAreNotDroppedSilently() {
         String launcher = "SOVEREIGN_MESH_LAUNCHER";
 
-        assertThat(Launch.of(Path.of("data"), Map.of(launcher, "/mesh", "MESH_DATA_DIR", "data"))
+        assertThat(ShellLaunch.of(Path.of("data"), Map.of(launcher, "/mesh", "MESH_DATA_DIR", "data"))
                         .data())
                 .isAbsolute();
         assertFails(
-                () -> Launch.of(home, Map.of(launcher, "/mesh", "MESH_REALM", "ours")),
+                () -> ShellLaunch.of(home, Map.of(launcher, "/mesh", "MESH_REALM", "ours")),
                 ExitCode.CONFIG,
                 "MESH_REALM",
                 "mesh.properties");

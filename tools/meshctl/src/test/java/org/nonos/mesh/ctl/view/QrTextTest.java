@@ -3,6 +3,7 @@ package org.nonos.mesh.ctl.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.platform.process.TerminalSize;
 
 class QrTextTest {
     private static String within(int columns, int rows) {

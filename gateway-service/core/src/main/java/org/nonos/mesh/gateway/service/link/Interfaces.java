@@ -1,21 +1,14 @@
 package org.nonos.mesh.gateway.service.link;
 
-import io.netty.util.NetUtil;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.platform.net.DefaultRouter;
 
 /** This machine's place in the network, as it is now. */
 public final class Interfaces {
@@ -51,22 +44,8 @@ public final class Interfaces {
         }
     }
 
-    /** The router of the first default route of IPv4; known on Linux only. */
+    /** The router of the first default route of IPv4. */
     public static Optional<InetAddress> router() {
-        try (Stream<String> routes = Files.lines(Path.of("/proc/net/route"))) {
-            return routes.map(line -> line.split("\\s+", -1))
-                    .filter(route -> route.length > 7
-                            && route[1].equals("00000000")
-                            && route[7].equals("00000000")
-                            && !route[2].equals("00000000"))
-                    .findFirst()
-                    .map(route -> ByteBuffer.allocate(4)
-                            .order(ByteOrder.nativeOrder())
-                            .putInt(HexFormat.fromHexDigits(route[2]))
-                            .array())
-                    .map(bytes -> InetAddress.ofLiteral(NetUtil.bytesToIpAddress(bytes)));
-        } catch (IOException | UncheckedIOException e) {
-            return Optional.empty();
-        }
+        return DefaultRouter.OF_THIS_SYSTEM.find(Interfaces::assigned);
     }
 }

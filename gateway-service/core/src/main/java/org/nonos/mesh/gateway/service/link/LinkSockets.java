@@ -51,11 +51,8 @@ final class LinkSockets {
     }
 
     ChannelFuture listen(Consumer<SocketChannel> accepted) {
-        ChannelFuture bound = (node.settings().loopback()
-                        ? new ServerBootstrap()
-                        : NativeSockets.sharingPort(new ServerBootstrap()))
+        ChannelFuture bound = NativeSockets.listening(!node.settings().loopback() && NativeSockets.sharePorts())
                 .group(loops)
-                .channel(NativeSockets.listener())
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.ALLOCATOR, ALLOCATOR)
@@ -76,19 +73,17 @@ final class LinkSockets {
 
     /** @param fromPort the listener's or a link's, to leave from where that can be done: a router then shows both as one port */
     ChannelFuture connect(InetSocketAddress address, int fromPort, Consumer<SocketChannel> opened) {
-        Bootstrap bootstrap = new Bootstrap();
+        Bootstrap bootstrap = NativeSockets.connecting(fromPort != ANY_PORT && NativeSockets.sharePorts());
         if (NativeSockets.sharePorts()) {
             // With any port too, so that a punch can leave from it later.
             bootstrap.option(ChannelOption.SO_REUSEADDR, true);
             if (fromPort != ANY_PORT) {
-                NativeSockets.sharingPort(bootstrap)
-                        .localAddress(
-                                new InetSocketAddress(node.settings().bind().getAddress(), fromPort));
+                bootstrap.localAddress(
+                        new InetSocketAddress(node.settings().bind().getAddress(), fromPort));
             }
         }
         return bootstrap
                 .group(loops)
-                .channel(NativeSockets.connection())
                 .option(ChannelOption.ALLOCATOR, ALLOCATOR)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, node.limits().dialTimeoutMillis())

@@ -1,8 +1,10 @@
 package org.nonos.mesh.gateway.service.link;
 
-import io.netty.bootstrap.AbstractBootstrap;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
@@ -16,8 +18,13 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.IntegerUnixChannelOption;
 import io.netty.channel.unix.RawUnixChannelOption;
 import java.nio.ByteBuffer;
+import java.nio.channels.NetworkChannel;
+import java.nio.channels.spi.SelectorProvider;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.nonos.mesh.platform.net.PortSharing;
 
 /**
  * What sockets on the plane's threads are made of: Linux's epoll without the JDK's selector in between, or that selector
@@ -73,13 +80,41 @@ public final class NativeSockets {
     }
 
     /** Whether connections can leave from the port of a listener. */
-    static boolean sharePorts() {
+    public static boolean sharePorts() {
+        return EPOLL || PortSharing.isAvailable();
+    }
+
+    /** Whether links can choose BBR and limit their unsent bytes. */
+    public static boolean tuneTcp() {
         return EPOLL;
     }
 
-    /** Netty's own option for {@code SO_REUSEPORT} is not taken by connecting sockets. */
-    static <B extends AbstractBootstrap<B, ?>> B sharingPort(B bootstrap) {
-        return EPOLL ? bootstrap.option(REUSE_PORT, 1) : bootstrap;
+    /** @param shared whether connections may leave from its port; needs {@link #sharePorts} */
+    static ServerBootstrap listening(boolean shared) {
+        return shared && !EPOLL
+                ? new ServerBootstrap()
+                        .channelFactory(sharing(
+                                SelectorProvider.provider()::openServerSocketChannel, NioServerSocketChannel::new))
+                : new ServerBootstrap().channel(listener()).option(REUSE_PORT, shared ? 1 : null);
+    }
+
+    /** Likewise. Netty's own option for {@code SO_REUSEPORT} is not taken by connecting sockets. */
+    static Bootstrap connecting(boolean shared) {
+        return shared && !EPOLL
+                ? new Bootstrap()
+                        .channelFactory(sharing(SelectorProvider.provider()::openSocketChannel, NioSocketChannel::new))
+                : new Bootstrap().channel(connection()).option(REUSE_PORT, shared ? 1 : null);
+    }
+
+    private static <S extends NetworkChannel, C extends Channel> ChannelFactory<C> sharing(
+            Callable<S> open, Function<S, C> wrap) {
+        return () -> {
+            try {
+                return wrap.apply(PortSharing.enable(open.call()));
+            } catch (Exception e) {
+                throw new ChannelException("cannot open a socket", e);
+            }
+        };
     }
 
     /** The kernel takes no more while so many bytes wait that it has not sent; what is under way does not count. */

@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.nonos.mesh.gateway.overlay.TransportMethod;
+import org.nonos.mesh.platform.process.Processes;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** A pluggable transport, run as Tor would (pt-spec §3) and started again when it ends. It ends with this process, whose pipe it reads. */
@@ -64,7 +65,7 @@ final class TransportProcess implements AutoCloseable {
                 trouble = program + " cannot be run; on Debian, apt-get install obfs4proxy brings it";
             }
             method = Optional.empty();
-            process.ifPresent(Process::destroy);
+            process.ifPresent(Processes::terminate);
             tried.countDown();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
         }
@@ -108,6 +109,6 @@ final class TransportProcess implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        process.ifPresent(Process::destroy);
+        process.ifPresent(Processes::terminate);
     }
 }

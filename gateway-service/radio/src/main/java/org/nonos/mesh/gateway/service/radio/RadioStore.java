@@ -10,13 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.radio.SignedSymbol;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.PrivateFiles;
 import org.nonos.mesh.protocol.air.AirFrame;
 import org.nonos.mesh.protocol.air.ObjectHead;
 import org.slf4j.Logger;
@@ -56,9 +57,7 @@ final class RadioStore {
 
     /** Before the operator is told that it is kept. */
     void sync(ObjectHead head) throws IOException {
-        try (FileChannel file = FileChannel.open(journal(head), StandardOpenOption.WRITE)) {
-            file.force(true);
-        }
+        DurableFiles.sync(journal(head));
         DataFolder.syncFolder(folder);
     }
 
@@ -124,8 +123,7 @@ final class RadioStore {
     private Path made(Path file) {
         try {
             if (!Files.isDirectory(folder)) {
-                Files.createDirectory(
-                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                PrivateFiles.createFolder(folder);
             }
         } catch (IOException e) {
             LOG.debug("the folder is not made, which writing the file will tell", e);

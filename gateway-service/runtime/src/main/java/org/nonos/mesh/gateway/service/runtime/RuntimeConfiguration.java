@@ -4,14 +4,18 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.nonos.mesh.admin.node.CheckJson;
+import org.nonos.mesh.capsule.runner.V8Library;
 import org.nonos.mesh.capsule.sandbox.ChildProcesses;
 import org.nonos.mesh.capsule.sandbox.RunnerPipe;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.expose.ExposeHandler;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
+import org.nonos.mesh.gateway.service.health.DoctorCheck;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.site.SiteServer;
@@ -32,6 +36,16 @@ public class RuntimeConfiguration {
         return socket == null
                 ? new ChildProcesses(gatewayIdentity.folder().path().resolve(RuntimeProperties.SCRATCH_FOLDER))
                 : () -> RunnerPipe.connect(socket);
+    }
+
+    @Bean
+    DoctorCheck gatewaySandboxCheck(RuntimeProperties properties) {
+        return () -> properties.runtimeSocket() != null || V8Library.isSupported()
+                ? Optional.empty()
+                : Optional.of(new CheckJson(
+                        "system",
+                        "There is no seccomp filter for this system, and so no V8: only small programs run, and only the WebAssembly engine confines them.",
+                        "Run capsules of strangers on Linux on x86-64."));
     }
 
     @Bean

@@ -42,7 +42,13 @@ public final class TarSink implements EntrySink {
 
     @Override
     public void add(ZoneEntry entry, FileAttributes attributes, InputStream content) throws IOException {
-        TarArchiveEntry header = new TarArchiveEntry(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
+        TarArchiveEntry header =
+                new TarArchiveEntry(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""), true);
+        if (entry.path().startsWith(":", 1)) {
+            // On Windows this library takes that for a drive, and drops it when it reads. Other programs ignore a
+            // comment.
+            header.addPaxHeader("comment", entry.path());
+        }
         header.setSize(entry.bytes());
         header.setMode(attributes.mode(entry.kind()));
         header.setModTime(

@@ -1,5 +1,7 @@
 package org.nonos.mesh.gateway.zone.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,10 +15,13 @@ import java.util.zip.ZipOutputStream;
 import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.nonos.mesh.gateway.zone.EntrySink;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.platform.name.NameMapping;
+import org.nonos.mesh.platform.name.NameRules;
+import org.nonos.mesh.platform.name.Substitute;
 import org.nonos.mesh.zone.FileAttributes;
 import org.nonos.mesh.zone.ZoneEntry;
 
-/** Streams a ZIP archive of one folder, without compression. Entries without a time get the given one. */
+/** Streams a ZIP archive of one folder, without compression. Entries without a time get the given one. Any disk holds its names. */
 public final class ZipSink implements EntrySink {
     /** The central directory stays in memory until the end, and a peer chooses the paths. */
     private static final long MAX_DIRECTORY_BYTES = 48L << 20;
@@ -30,6 +35,8 @@ public final class ZipSink implements EntrySink {
     private final FileTime time;
     private final LongConsumer progress;
     private final byte[] buffer = new byte[BUFFER_BYTES];
+    private final StringBuilder renamed = new StringBuilder();
+    private final NameMapping names = new NameMapping(NameRules.PORTABLE, this::note);
     private long directoryBytes;
 
     /**
@@ -39,7 +46,7 @@ public final class ZipSink implements EntrySink {
     public ZipSink(OutputStream out, String folder, long timeMillis, LongConsumer progress) throws IOException {
         this.modes = new ZipModes(out);
         this.zip = new ZipOutputStream(modes);
-        this.folder = folder;
+        this.folder = new NameMapping(NameRules.PORTABLE, _ -> {}).next(folder);
         this.time = FileTime.fromMillis(timeMillis);
         this.progress = progress;
         // The method STORED would need each checksum before the content.
@@ -49,7 +56,7 @@ public final class ZipSink implements EntrySink {
 
     @Override
     public void add(ZoneEntry entry, FileAttributes attributes, InputStream content) throws IOException {
-        begin(entry.path() + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""), entry.kind(), attributes);
+        begin(names.next(entry.path()) + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""), entry.kind(), attributes);
         for (long left = entry.bytes(); left > 0; left -= buffer.length) {
             int length = (int) Math.min(left, buffer.length);
             if (content.readNBytes(buffer, 0, length) < length) {
@@ -58,6 +65,13 @@ public final class ZipSink implements EntrySink {
             zip.write(buffer, 0, length);
             progress.accept(length);
         }
+    }
+
+    private void note(Substitute it) {
+        String line = (it.path() + " -> " + it.localPath()).replaceAll("\\p{Cc}", "?") + "\r\n";
+        // A growing builder needs its text up to three times.
+        directoryBytes += 3L * Character.BYTES * line.length();
+        renamed.append(line);
     }
 
     private void begin(String path, ZoneEntry.Kind kind, FileAttributes attributes) throws IOException {
@@ -78,6 +92,10 @@ public final class ZipSink implements EntrySink {
 
     /** Only after the last entry: the central directory says that the archive is complete. Closes the stream. */
     public void finish() throws IOException {
+        if (!renamed.isEmpty()) {
+            begin(names.spare("RENAMED.txt"), ZoneEntry.Kind.FILE, FileAttributes.NONE);
+            zip.write(("These names were changed, since not every disk can hold them:\r\n" + renamed).getBytes(UTF_8));
+        }
         zip.closeEntry();
         modes.beginDirectory();
         zip.close();

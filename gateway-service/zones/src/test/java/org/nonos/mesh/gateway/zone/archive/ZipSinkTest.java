@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Collections;
+import java.util.List;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,25 @@ class ZipSinkTest {
                     .containsExactly(040755, 0100600, 0100755);
             assertThat(zip.getEntry("é/a").getTime()).isEqualTo(1_550_000_001_000L);
             assertThat(zip.getInputStream(zip.getEntry("é/a"))).hasBinaryContent(new byte[] {7});
+        }
+    }
+
+    @Test
+    void anyDiskHoldsItsNamesAndTheChangedOnesAreListed() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ZipSink sink = new ZipSink(out, "top", 0, _ -> {});
+        for (String name : List.of("README", "Readme")) {
+            sink.add(new ZoneEntry(name, ZoneEntry.Kind.FILE, 0), InputStream.nullInputStream());
+        }
+        sink.finish();
+
+        try (ZipFile zip = ZipFile.builder().setByteArray(out.toByteArray()).get()) {
+            assertThat(Collections.list(zip.getEntries()))
+                    .map(ZipArchiveEntry::getName)
+                    .containsExactly("top/", "top/README", "top/Readme~809983c5", "top/RENAMED.txt");
+            assertThat(zip.getInputStream(zip.getEntry("top/RENAMED.txt")))
+                    .asString(UTF_8)
+                    .endsWith("Readme -> Readme~809983c5\r\n");
         }
     }
 }

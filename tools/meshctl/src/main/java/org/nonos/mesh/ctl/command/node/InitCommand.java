@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.text.Quotes;
 import org.nonos.mesh.protocol.text.TypedText;
@@ -101,7 +101,6 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private static void write(Path file, String text) throws IOException {
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(file, text, StandardCharsets.UTF_8);
+        DurableFiles.create(file, text.getBytes(StandardCharsets.UTF_8));
     }
 }

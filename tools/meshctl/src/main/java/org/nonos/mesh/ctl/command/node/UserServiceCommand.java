@@ -9,8 +9,7 @@ import java.util.TreeMap;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.JobJson;
 import org.nonos.mesh.ctl.autostart.Autostart;
-import org.nonos.mesh.ctl.autostart.Launch;
-import org.nonos.mesh.ctl.autostart.UserService;
+import org.nonos.mesh.ctl.autostart.ShellLaunch;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.job.JobFolder;
@@ -18,6 +17,7 @@ import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.view.JobText;
+import org.nonos.mesh.platform.login.UserService;
 import org.nonos.mesh.protocol.text.TypedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +45,7 @@ public final class UserServiceCommand {
                             description = "the node's data folder (default: ${DEFAULT-VALUE})")
                     Path data)
             throws IOException, InterruptedException {
-        autostart().install(Launch.of(data, System.getenv()));
+        autostart().install(ShellLaunch.of(data, System.getenv()));
     }
 
     @Command(

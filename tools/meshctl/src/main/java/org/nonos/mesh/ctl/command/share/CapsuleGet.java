@@ -17,6 +17,7 @@ import org.nonos.mesh.ctl.get.ZippedFile;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
+import org.nonos.mesh.platform.file.UnixModes;
 
 /** {@code get} for a public capsule: an unlisted fetch, or ranges for one file of a ZIP. */
 record CapsuleGet(NodeClient client, String capsuleId, GetOutput to) {
@@ -39,7 +40,7 @@ record CapsuleGet(NodeClient client, String capsuleId, GetOutput to) {
         try (ZippedFile file = new ZippedFile(client, capsule, path)) {
             Path written = save(path, false, file.bytes(), file::save);
             if (file.isExecutable() && !to.isStream()) {
-                written.toFile().setExecutable(true, false);
+                UnixModes.makeExecutable(written);
             }
             report(path, file.bytes(), written);
         }

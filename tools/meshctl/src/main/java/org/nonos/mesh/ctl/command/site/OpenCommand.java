@@ -1,11 +1,6 @@
 package org.nonos.mesh.ctl.command.site;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.zone.SiteApi;
 import org.nonos.mesh.admin.zone.SiteJson;
@@ -13,6 +8,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.platform.desktop.Browser;
 import org.nonos.mesh.protocol.text.TypedId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,51 +46,13 @@ public final class OpenCommand implements Callable<Integer> {
                     .ifPresent(id -> CapsuleFetch.unlisted(client, id.hex()));
             Answer<SiteJson> site = client.exchange(SiteApi.open(target, stale));
             node.show(System.out, site, it -> System.out.println(it.url()));
-            if (!print && !node.json && !startBrowser(site.value().url())) {
+            Browser browser = Browser.ofThisSystem();
+            browser.localhostHint().ifPresent(hint -> System.err.println("note: " + hint));
+            if (!print && !node.json && !browser.open(site.value().url())) {
                 System.err.println(
                         "no browser was started; open this URL in one on the node's machine, or name one in $BROWSER");
             }
         }
         return ExitCode.OK;
-    }
-
-    private static boolean startBrowser(String url) {
-        for (String browser : browsers()) {
-            try {
-                new ProcessBuilder(command(browser, url))
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-                return true;
-            } catch (IOException notInstalled) {
-                // The next may be.
-            }
-        }
-        return false;
-    }
-
-    /** $BROWSER lists commands between colons, as for xdg-open. */
-    private static List<String> browsers() {
-        String chosen = System.getenv().getOrDefault("BROWSER", "");
-        if (!chosen.isBlank()) {
-            return List.of(chosen.split(":", -1));
-        }
-        if (System.getProperty("os.name", "").startsWith("Mac")) {
-            return List.of("open");
-        }
-        return Stream.of("DISPLAY", "WAYLAND_DISPLAY").anyMatch(System.getenv()::containsKey)
-                ? List.of("xdg-open", "firefox", "chromium")
-                : List.of();
-    }
-
-    private static List<String> command(String browser, String url) {
-        if (Files.isRegularFile(Path.of(browser))) {
-            return List.of(browser, url);
-        }
-        return Stream.of((browser.contains("%s") ? browser : browser + " %s")
-                        .strip()
-                        .split("\\s+"))
-                .map(word -> word.replace("%s", url))
-                .toList();
     }
 }

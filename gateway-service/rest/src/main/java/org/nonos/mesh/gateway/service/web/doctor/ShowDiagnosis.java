@@ -64,7 +64,8 @@ final class ShowDiagnosis {
     }
 
     private List<CheckJson> checkFeatures() {
-        return features.orderedStream().flatMap(it -> it.run().stream()).toList();
+        return Stream.concat(features.orderedStream().flatMap(it -> it.run().stream()), SystemChecks.all())
+                .toList();
     }
 
     private int roundTripMillis(String peer) {

@@ -3,9 +3,8 @@ package org.nonos.mesh.gateway.service.zone.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.store.PackStore;
-import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.StoreTrouble;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** One file for each pack, named {@code ZONE-PACK-CHUNKS}. It gets that name only when it is complete and synced. */
@@ -185,7 +184,7 @@ public final class FilePackStore implements PackStore {
                 if (index + 1 == chunks) {
                     commit(file, name + ZoneFolder.PART);
                 } else if ((index + 1) % SYNC_CHUNKS == 0) {
-                    file.force(false);
+                    DurableFiles.syncContent(file);
                 }
                 setStored(index + 1);
             } catch (IOException e) {
@@ -194,9 +193,8 @@ public final class FilePackStore implements PackStore {
         }
 
         void commit(FileChannel file, String written) throws IOException {
-            file.force(true);
-            Files.move(folder.resolve(written), folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-            DataFolder.syncFolder(folder.path());
+            DurableFiles.sync(file);
+            DurableFiles.commit(folder.resolve(written), folder.resolve(name));
             markComplete();
         }
 
@@ -272,8 +270,8 @@ public final class FilePackStore implements PackStore {
 
         @Override
         public void flush() {
-            try (FileChannel file = FileChannel.open(folder.resolve(name))) {
-                file.force(false);
+            try (FileChannel file = FileChannel.open(folder.resolve(name), StandardOpenOption.WRITE)) {
+                DurableFiles.syncContent(file);
             } catch (IOException e) {
                 // The draft has ended, or the commit meets the same error on its own descriptor.
             }

@@ -5,10 +5,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,6 +14,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.kit.store.StoreTrouble;
+import org.nonos.mesh.platform.file.PrivateFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** A folder that is made when it is first written to, so that a node starts on a full disk. */
@@ -34,18 +33,14 @@ record ZoneFolder(Path path) {
         if (!Files.isDirectory(path)) {
             Path parent = Objects.requireNonNull(path.toAbsolutePath().getParent());
             new ZoneFolder(parent).create();
-            Files.createDirectories(
-                    path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            PrivateFiles.createFolders(path);
             DataFolder.syncFolder(parent);
         }
     }
 
     FileChannel openToWrite(String name) throws IOException {
         create();
-        return FileChannel.open(
-                resolve(name),
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        return PrivateFiles.open(resolve(name), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /** The names that match. What an interrupted write has left is deleted. */

@@ -1,15 +1,13 @@
-package org.nonos.mesh.ctl.autostart;
+package org.nonos.mesh.platform.process;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.ExitCode;
 
-/** Runs the tools of a service manager. */
-interface Programs {
+/** Runs the system's own tools. */
+public interface Programs {
 
     /** @param output standard output and standard error */
     record Result(int status, String output) {}
@@ -23,9 +21,7 @@ interface Programs {
         try (InputStream output = process.getInputStream()) {
             process.getOutputStream().close();
             if (!process.waitFor(Duration.ofMinutes(1))) {
-                throw new CtlFailure(
-                        ExitCode.FAILED,
-                        String.join(" ", command) + " did not end within a minute; run it by hand to see why");
+                return new Result(1, "it did not end within a minute; run it by hand to see why");
             }
             return new Result(process.exitValue(), new String(output.readAllBytes(), StandardCharsets.UTF_8).strip());
         } finally {

@@ -1,13 +1,15 @@
-package org.nonos.mesh.ctl.autostart;
+package org.nonos.mesh.platform.login;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.nonos.mesh.platform.OperatingSystem;
+import org.nonos.mesh.platform.process.Programs;
 
 /**
  * This user's one node service, as an operating system keeps it. Where the service manager is missing or refuses, a method
- * throws a {@code CtlFailure} that says what to do.
+ * throws a {@link ServiceFailure} that says what to do.
  */
 public interface UserService {
 
@@ -18,10 +20,19 @@ public interface UserService {
     record Installed(Path data, boolean startsAtLogin, boolean running) {}
 
     static UserService ofThisSystem() {
-        return new SystemdUserService(Path.of(System.getProperty("user.home")), Programs::execute);
+        Path home = Path.of(System.getProperty("user.home"));
+        return switch (OperatingSystem.current()) {
+            case WINDOWS -> new WindowsRunEntry(home.resolve("AppData/Local/mesh-service"), Programs::execute);
+            case MACOS -> new LaunchAgent(home, Programs::execute);
+            case LINUX, OTHER -> new SystemdUserService(home, Programs::execute);
+        };
     }
 
     Optional<Installed> find() throws IOException, InterruptedException;
+
+    default boolean isRunning() throws IOException, InterruptedException {
+        return find().filter(Installed::running).isPresent();
+    }
 
     /** Registers the service and starts or restarts its process, without waiting for the node. */
     void install(Launch launch) throws IOException, InterruptedException;

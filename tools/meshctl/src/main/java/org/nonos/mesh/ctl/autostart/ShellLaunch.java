@@ -6,12 +6,15 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.login.Launch;
 
-/** What the service runs: {@code launcher up --data=data}, with this JAVA_HOME. All paths are absolute. */
-public record Launch(Path launcher, Path data, Path javaHome) {
+/** Derives what the service runs from the user's shell. */
+public final class ShellLaunch {
 
     private static final Pattern SETTING = Pattern.compile(
             "MESH_(REALM|CYCLE_?SECONDS|(CONNECTION|FEES|LOCAL|PROOF|GATEWAY|DISCOVERY|TRUST|ROUTING|GOSSIP|STATE)_.+)");
+
+    private ShellLaunch() {}
 
     /** @throws CtlFailure if the environment has settings: without them the node might leave its realm, or Tor */
     public static Launch of(Path data, Map<String, String> environment) {

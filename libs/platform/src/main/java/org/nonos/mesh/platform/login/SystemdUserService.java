@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.autostart;
+package org.nonos.mesh.platform.login;
 
 import java.io.IOException;
 import java.net.URI;
@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nonos.mesh.ctl.autostart.UserService.Installed;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.platform.login.UserService.Installed;
+import org.nonos.mesh.platform.process.Programs;
 
 /** The service on Linux: a unit of the user's own systemd instance. */
-final class SystemdUserService implements UserService {
+public final class SystemdUserService implements UserService {
 
     private static final String UNIT = "sovereign-mesh.service";
 
@@ -24,7 +23,7 @@ final class SystemdUserService implements UserService {
     private final Path file;
     private final Programs programs;
 
-    SystemdUserService(Path home, Programs programs) {
+    public SystemdUserService(Path home, Programs programs) {
         // Not XDG_CONFIG_HOME, in which shells and systemd may differ. Enabled by its path, the unit is found either
         // way.
         this.folder = home.resolve(".config/systemd/user");
@@ -36,8 +35,8 @@ final class SystemdUserService implements UserService {
     public Optional<Installed> find() throws IOException, InterruptedException {
         Programs.Result shown = systemctl("show", "--property=SubState,UnitFileState", UNIT);
         if (shown.status() != 0) {
-            throw new CtlFailure(
-                    ExitCode.UNREACHABLE,
+            throw new ServiceFailure(
+                    ServiceFailure.Kind.UNAVAILABLE,
                     "systemd does not run for this user ("
                             + shown.output().lines().findFirst().orElse("no answer")
                             + "); run this in a login session, without sudo or su, or start the node with mesh up");
@@ -59,8 +58,8 @@ final class SystemdUserService implements UserService {
         try {
             return Path.of(URI.create(uri));
         } catch (IllegalArgumentException e) {
-            throw new CtlFailure(
-                    ExitCode.CONFIG,
+            throw new ServiceFailure(
+                    ServiceFailure.Kind.FOREIGN,
                     file + " was not written by mesh service; manage it with systemctl --user, or move it away");
         }
     }
@@ -151,8 +150,9 @@ final class SystemdUserService implements UserService {
     private void change(String... arguments) throws InterruptedException {
         Programs.Result result = systemctl(arguments);
         if (result.status() != 0) {
-            throw new CtlFailure(
-                    ExitCode.FAILED, "systemctl --user " + String.join(" ", arguments) + " failed: " + result.output());
+            throw new ServiceFailure(
+                    ServiceFailure.Kind.REFUSED,
+                    "systemctl --user " + String.join(" ", arguments) + " failed: " + result.output());
         }
     }
 
@@ -161,8 +161,8 @@ final class SystemdUserService implements UserService {
             return programs.run(Stream.concat(Stream.of("systemctl", "--user"), Stream.of(arguments))
                     .toList());
         } catch (IOException e) {
-            throw new CtlFailure(
-                    ExitCode.UNREACHABLE,
+            throw new ServiceFailure(
+                    ServiceFailure.Kind.UNAVAILABLE,
                     "mesh service needs systemd, and this system has no systemctl; add mesh up to the programs that"
                             + " it starts at login");
         }

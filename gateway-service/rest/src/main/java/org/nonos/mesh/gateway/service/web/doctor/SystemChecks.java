@@ -1,0 +1,36 @@
+package org.nonos.mesh.gateway.service.web.doctor;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.nonos.mesh.admin.node.CheckJson;
+import org.nonos.mesh.gateway.service.link.NativeSockets;
+import org.nonos.mesh.platform.file.UnixModes;
+
+/** What this node's platform lacks, in words. */
+final class SystemChecks {
+    private SystemChecks() {}
+
+    static Stream<CheckJson> all() {
+        Stream.Builder<CheckJson> lacks = Stream.builder();
+        if (!NativeSockets.tuneTcp()) {
+            lacks.add(check(
+                    "Without Linux's epoll, links cannot choose BBR or limit their unsent bytes, so a full or lossy line delays more.",
+                    ""));
+        }
+        if (!NativeSockets.sharePorts()) {
+            lacks.add(check(
+                    "Dials cannot leave from the listening port, so no link is made through two routers.",
+                    "Start Java with --add-opens=java.base/sun.nio.ch=ALL-UNNAMED."));
+        }
+        if (!UnixModes.existFor(Path.of(""))) {
+            lacks.add(check(
+                    "Files have no Unix modes or change times: none is shared as executable, and an edit that keeps size and time is missed.",
+                    "After such an edit, share with --rescan."));
+        }
+        return lacks.build();
+    }
+
+    private static CheckJson check(String sentence, String remedy) {
+        return new CheckJson("system", sentence, remedy);
+    }
+}

@@ -1,0 +1,69 @@
+package org.nonos.mesh.platform.file;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Permission bits, as in chmod. Where a file system has none, a file reads as 0644, a folder as 0755, and changes do nothing. */
+public final class UnixModes {
+    private static final String LETTERS = "rwxrwxrwx";
+    private static final int OWNER_READ = 0400;
+
+    private UnixModes() {}
+
+    public static boolean existFor(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    public static int of(Path path) throws IOException {
+        if (!existFor(path)) {
+            return Files.isDirectory(path) ? 0755 : 0644;
+        }
+        return Integer.parseInt(
+                PosixFilePermissions.toString(Files.getPosixFilePermissions(path))
+                        .replaceAll("[rwx]", "1")
+                        .replace('-', '0'),
+                2);
+    }
+
+    public static void set(Path path, int mode) throws IOException {
+        if (existFor(path) && of(path) != mode) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(text(mode)));
+        }
+    }
+
+    /** For creating that path; the umask applies. */
+    public static FileAttribute<?>[] initial(Path path, int mode) {
+        return existFor(path)
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text(mode)))
+                }
+                : new FileAttribute<?>[0];
+    }
+
+    /** Never on Windows, which lets a user execute nearly every file. */
+    public static boolean isExecutable(Path file) {
+        return existFor(file) && Files.isExecutable(file);
+    }
+
+    public static void makeExecutable(Path file) throws IOException {
+        int mode = of(file);
+        try {
+            set(file, mode | 0111);
+        } catch (FileSystemException e) {
+            // On FAT, the mount decides.
+        }
+    }
+
+    /** As {@code ls -l} shows it. */
+    public static String text(int mode) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < LETTERS.length(); i++) {
+            text.append((mode & (OWNER_READ >> i)) == 0 ? '-' : LETTERS.charAt(i));
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,86 @@
+package org.nonos.mesh.platform.login;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.nonos.mesh.platform.OperatingSystem;
+import org.nonos.mesh.platform.process.Programs;
+
+/** The service on Windows: a value of the user's Run key, which needs no administrator and shows among the startup apps. */
+final class WindowsRunEntry extends SupervisedService {
+    private static final String NAME = "SovereignMesh";
+    private static final String KEYS = "HKEY_CURRENT_USER\\Software\\Microsoft\\Windows\\CurrentVersion\\";
+    private static final String RUN = KEYS + "Run";
+
+    /** An odd first byte there says that the user has switched the entry off. */
+    private static final String APPROVED = KEYS + "Explorer\\StartupApproved\\Run";
+
+    private static final String REG = OperatingSystem.windowsFile("reg.exe");
+    private static final int MAX_COMMAND_CHARS = 260;
+
+    WindowsRunEntry(Path folder, Programs programs) {
+        super(folder, programs);
+    }
+
+    @Override
+    boolean startsAtLogin() throws InterruptedException {
+        return run(REG, "query", RUN, "/v", NAME).status() == 0
+                && !run(REG, "query", APPROVED, "/v", NAME).output().matches("(?s).*REG_BINARY\\s+0[13579].*");
+    }
+
+    @Override
+    void register(List<String> command) throws IOException, InterruptedException {
+        String line = command.stream()
+                .map(word -> word.startsWith("-") ? word : '"' + word + '"')
+                .collect(Collectors.joining(" "));
+        if (line.length() > MAX_COMMAND_CHARS) {
+            throw new ServiceFailure(
+                    ServiceFailure.Kind.REFUSED,
+                    "the path " + command.getFirst()
+                            + " is too long for Windows to run it at login; move it to a shorter one");
+        }
+        setValue('"' + line.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
+        new ProcessBuilder(command)
+                .directory(folder.path().toFile())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    @Override
+    void unregister() throws IOException, InterruptedException {
+        setValue("-");
+    }
+
+    /** Through a file, since quotes do not survive as arguments. The value "-" deletes. */
+    private void setValue(String value) throws IOException, InterruptedException {
+        Path file = folder.path().resolve("change.reg");
+        String key = '"' + NAME + "\"=";
+        Files.writeString(
+                file,
+                String.join(
+                        "\r\n",
+                        "\ufeffWindows Registry Editor Version 5.00",
+                        "",
+                        "[" + RUN + "]",
+                        key + value,
+                        "",
+                        "[" + APPROVED + "]",
+                        key + "-",
+                        ""),
+                StandardCharsets.UTF_16LE);
+        try {
+            require(REG, "import", file.toString());
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    @Override
+    public String logCommand() {
+        return "type \"" + folder.log().file() + "\"";
+    }
+}

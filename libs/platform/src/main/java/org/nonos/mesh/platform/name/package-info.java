@@ -1,0 +1,5 @@
+/** Which names a disk can hold, and substitutes for the others: {@code docs/file-names.md}. */
+@NullMarked
+package org.nonos.mesh.platform.name;
+
+import org.jspecify.annotations.NullMarked;
