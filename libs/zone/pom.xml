@@ -22,6 +22,11 @@
       <artifactId>org.eclipse.jgit</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-platform</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -7,6 +7,7 @@ import type { Files } from '../zone/files';
 import type { Entry } from '../zone/pages';
 import { prefixOf } from '../zone/paths';
 import { check } from '../zone/refusal';
+import { NameMapping } from './names';
 
 const MAX_16 = 0xffff;
 const MAX_32 = 0xffff_ffff;
@@ -19,15 +20,22 @@ const MADE_ON_UNIX = 0x32d;
 const MODES = { folder: 0o40755, file: 0o100644, executable: 0o100755 };
 
 type Field = [bytes: number, value: number];
-interface Member { name: Bytes; mode: number; time: number; size: number; stored: number; large: boolean }
+interface Member { name: Bytes; mode: number; time: number; size: number; stored: number; large: boolean; text?: Bytes }
 
 /** Walks the folder's index once for the length; `parts` walks it again. All entries lie in one folder of that name. */
 export async function zip(files: Files, folder: Entry, name: string, signal: AbortSignal) {
   const time = dosTime(new Date());
-  async function* members() {
-    yield memberOf(folder, name, time);
+  const top = new NameMapping().free(name);
+  async function* members(): AsyncGenerator<Member> {
+    const names = new NameMapping();
+    yield memberOf(folder, top, time);
     for await (const entry of files.walk(folder.path, signal)) {
-      yield memberOf(entry, `${name}/${entry.path.slice(prefixOf(folder.path).length)}`, time);
+      yield memberOf(entry, `${top}/${names.next(entry.path.slice(prefixOf(folder.path).length))}`, time);
+      check(names.report.length <= MAX_DIRECTORY_BYTES, 'too-many-files');
+    }
+    if (names.report) {
+      const text = utf8(`These names were changed, since not every disk can hold them:\r\n${names.report}`);
+      yield { ...memberOf({ kind: 'file', size: text.length }, `${top}/${names.free('RENAMED.txt')}`, time), text };
     }
   }
 
@@ -55,7 +63,7 @@ export async function zip(files: Files, folder: Entry, name: string, signal: Abo
   return { size: bodyBytes + directoryBytes + end.length, parts: parts() };
 }
 
-function memberOf({ kind, size }: Entry, path: string, time: number): Member {
+function memberOf({ kind, size }: Pick<Entry, 'kind' | 'size'>, path: string, time: number): Member {
   const stored = size + BLOCK_HEADER_BYTES * Math.max(1, Math.ceil(size / MAX_16));
   return { name: utf8(kind === 'folder' ? `${path}/` : path), mode: MODES[kind], time, size, stored, large: stored >= MAX_32 };
 }
@@ -68,7 +76,7 @@ async function* write(member: Member, content: BlockReader) {
   let crc = 0;
   let left = member.size;
   do {
-    const block = await content.take(Math.min(left, MAX_16));
+    const block = member.text?.subarray(-left).subarray(0, MAX_16) ?? await content.take(Math.min(left, MAX_16));
     left -= block.length;
     crc = crc32(block, crc) >>> 0;
     yield encode([1, left ? 0 : 1], [2, block.length], [2, MAX_16 - block.length]);

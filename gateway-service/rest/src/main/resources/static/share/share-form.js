@@ -4,6 +4,7 @@ import { Field, NAME_INPUT } from '../ui/field.js';
 import { useLostFocus } from '../ui/focus.js';
 import { Item } from '../ui/item.js';
 import { Progress } from '../ui/progress.js';
+import { NameWarning } from './name-warning.js';
 import { Omissions } from './omissions.js';
 import { Replacement } from './replacement.js';
 import { share } from './upload.js';
@@ -53,6 +54,7 @@ export function ShareForm({ selection, zones, task, onDiscard, onIncludeSecrets,
   return html`
     ${summary}
     <${Omissions} omitted=${omitted} onIncludeSecrets=${onIncludeSecrets} />
+    <${NameWarning} entries=${entries} />
     <form class="stack" onSubmit=${submit}>
       <div class="fields">
         <label class="field short">

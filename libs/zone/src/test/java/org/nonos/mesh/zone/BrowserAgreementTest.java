@@ -1,5 +1,6 @@
 package org.nonos.mesh.zone;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedInputStream;
@@ -24,14 +25,36 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.platform.name.NameMapping;
+import org.nonos.mesh.platform.name.NameRules;
+import org.nonos.mesh.platform.name.Substitute;
 import org.nonos.mesh.protocol.wire.Hashes;
 
 /** The browser's reader finds in a zone what Java's does. */
 @Tag("slow")
 class BrowserAgreementTest {
     /** UTF-16 orders the first two the other way round, and the next three sort below a slash. */
-    private static final List<String> SIGNS =
-            List.of("\uff21", "😀", "\1", " ", "-", "\ufeff", "a", "ß", "long".repeat(20));
+    private static final List<String> SIGNS = List.of(
+            "\uff21",
+            "😀",
+            "\1",
+            " ",
+            "-",
+            "\ufeff",
+            "a",
+            "ß",
+            "long".repeat(25),
+            "A",
+            "ss",
+            "é",
+            "e\u0301",
+            ":",
+            ".x",
+            "a.",
+            "NUL",
+            "~1",
+            "\uffff",
+            "RENAMED.txt");
 
     private final Path archive;
     private final DiskPacks packs;
@@ -140,15 +163,24 @@ class BrowserAgreementTest {
         BrowserReader.ask("zip", folder, archive);
         try (ZipFile zip = new ZipFile(archive.toFile());
                 ZipInputStream stream = new ZipInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
-            assertThat(zip.size()).isEqualTo(entries.size() + 1);
+            List<Substitute> renamed = new ArrayList<>();
+            NameMapping names = new NameMapping(NameRules.PORTABLE, renamed::add);
             assertThat(stream.getNextEntry().getName()).isEqualTo("top/");
             for (ZoneEntry entry : entries) {
                 ZipEntry member = zip.getEntry(stream.getNextEntry().getName());
                 assertThat(member.getName())
-                        .isEqualTo((folder.isEmpty() ? "top/" : "top")
-                                + entry.path().substring(folder.length())
-                                + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
+                        .isEqualTo(
+                                "top/" + names.next(entry.path().substring(folder.isEmpty() ? 0 : folder.length() + 1))
+                                        + (entry.kind() == ZoneEntry.Kind.FOLDER ? "/" : ""));
                 assertThat(sha256(zip.getInputStream(member))).isEqualTo(sha256(java.read(entry, 0, entry.bytes())));
+            }
+            assertThat(zip.size()).isEqualTo(entries.size() + (renamed.isEmpty() ? 1 : 2));
+            if (!renamed.isEmpty()) {
+                assertThat(stream.getNextEntry().getName()).isEqualTo("top/" + names.spare("RENAMED.txt"));
+                assertThat(new String(stream.readAllBytes(), UTF_8).lines().skip(1))
+                        .isEqualTo(renamed.stream()
+                                .map(it -> it.path().replace('\1', '?') + " -> " + it.localPath())
+                                .toList());
             }
             assertThat(stream.getNextEntry()).isNull();
         }

@@ -312,6 +312,17 @@ class PageSharingIT {
     }
 
     @Test
+    void theSenderIsWarnedOfNamesThatAZipChanges() throws IOException {
+        visit(owner);
+        browser.drop(write("minutes", Map.of("10:30", "agreed")));
+        user.sees("#unportable", "10:30");
+        assertThat(getFolder(user.createLink()))
+                .containsKey("RENAMED.txt")
+                .doesNotContainKey("10:30")
+                .containsValue("agreed");
+    }
+
+    @Test
     void aNodesKeyAndAChangedFileAreRefused() throws IOException {
         visit(owner);
         browser.choose(

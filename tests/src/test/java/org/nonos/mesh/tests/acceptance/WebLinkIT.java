@@ -290,7 +290,14 @@ class WebLinkIT {
 
             assertThat(relay.cuts).hasValueGreaterThan(5);
             Typed.other("env", "LC_ALL=C.UTF-8", "unzip", "-q", zip, "-d", work).done();
-            Typed.other("diff", "-r", shared, work.resolve("Shared files")).done();
+            Path unzipped = work.resolve("Shared files");
+            Path report = unzipped.resolve("RENAMED.txt");
+            List<String> renamed = Files.readAllLines(report);
+            assertThat(renamed).hasSize(2);
+            String[] paths = renamed.getLast().split(" -> ");
+            Files.move(unzipped.resolve(paths[1]), unzipped.resolve(paths[0]));
+            Files.delete(report);
+            Typed.other("diff", "-r", shared, unzipped).done();
         }
     }
 
