@@ -7,8 +7,8 @@
 # Wants $here, and goes with the script that reads it. The addresses are not those for documentation, since miniupnpd serves none of these.
 
 mesh=${MESH:-$here/../../mesh}
-if ! hash ip nft miniupnpd faketime sshd ssh nc curl python3 sysctl || ! unshare -n true; then
-  echo "needs root and: iproute2 nftables miniupnpd-nftables faketime openssh-server netcat-openbsd curl python3 procps" >&2
+if ! hash ip nft miniupnpd faketime sshd ssh nc curl python3 sysctl netstat || ! unshare -n true; then
+  echo "needs root and: iproute2 nftables miniupnpd-nftables faketime openssh-server netcat-openbsd curl python3 procps net-tools" >&2
   exit 77
 fi
 # Builds on first use, which needs the real network.
@@ -112,6 +112,7 @@ map_ports() {
 
 # [options=…] start HOST [WRAPPER…]
 start() {
+  [ "${SOCKETS:-}" != nio ] || local -x JDK_JAVA_OPTIONS=-Dio.netty.transport.noNative=true
   ip netns exec "$prefix-$1" "${@:2}" "$mesh" up --data "$folder/$1" --realm lab ${options:-} >>"$folder/$1.log" 2>&1 &
   disown
 }
@@ -187,10 +188,20 @@ crosses() {
   eventually "a capsule goes from $1 to $2" fetched "$2" "$capsule"
 }
 
+# From the host's JVMs alone, each in the mount namespace that ip netns exec has made for it.
+hide_routes() {
+  local pid
+  for pid in $(ip netns pids "$prefix-$1"); do
+    [ "$(cat "/proc/$pid/comm")" = java ] || continue
+    nsenter --target "$pid" --mount sh -c "mount -t tmpfs none /proc/$pid/net && ! test -e /proc/$pid/net/route"
+  done
+}
+
 await_nodes() {
   local host
   for host; do
     eventually "$host is ready" ready "$host"
     id[$host]=$(api "$host" status | field onionAddress)
+    [ "${SOCKETS:-}" != nio ] || hide_routes "$host"
   done
 }
