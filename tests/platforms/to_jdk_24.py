@@ -1,0 +1,35 @@
+"""Adapts an unpacked package, in place, to JDK 24: class versions, JVM flags, and Deflater.close."""
+
+import re
+import sys
+import zipfile
+from pathlib import Path
+
+JAVA_25 = b"\xca\xfe\xba\xbe\0\0\0\x45"
+JAVA_24 = b"\xca\xfe\xba\xbe\0\0\0\x44"
+NEW_FLAGS = re.compile(rb"(?m)^-XX:.*(AOTAdapterCaching|Tier0ProfileDelayFactor|UseCompactObjectHeaders).*$")
+
+
+def adapted(name, content):
+    if name.endswith("-options"):
+        return NEW_FLAGS.sub(b"", content)
+    if name.endswith("/zone/Compression.class"):
+        content = content.replace(b"\x01\0\x05close", b"\x01\0\x03end")
+    return JAVA_24 + content[len(JAVA_25) :] if content.startswith(JAVA_25) else content
+
+
+def adapt_jar(path):
+    with zipfile.ZipFile(path) as jar:
+        if not any(name.startswith("org/nonos/") for name in jar.namelist()):
+            return
+        members = {name: adapted(name, jar.read(name)) for name in jar.namelist()}
+    with zipfile.ZipFile(path, "w") as jar:
+        for name, content in members.items():
+            jar.writestr(name, content)
+
+
+package = Path(sys.argv[1])
+for file in package.rglob("*.jar"):
+    adapt_jar(file)
+for file in package.rglob("*-options"):
+    file.write_bytes(adapted(file.name, file.read_bytes()))
