@@ -104,6 +104,7 @@
       junit.jupiter.execution.timeout.default = 10 m
       junit.jupiter.execution.timeout.threaddump.enabled = true
     </mesh.test.timeouts>
+    <mesh.test.timeout.seconds>1200</mesh.test.timeout.seconds>
     <mesh.it.timeout.seconds>4200</mesh.it.timeout.seconds>
     <!-- For the JVMs of tests. GHASH is inside the JDK; the runnable jars open it in their manifests. -->
     <mesh.jvm.flags>"@${maven.multiModuleProjectDirectory}/docker/access-options" --add-opens=java.base/com.sun.crypto.provider=ALL-UNNAMED</mesh.jvm.flags>
@@ -581,7 +582,7 @@
           <excludedGroups>${mesh.test.excluded-tags}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <!-- A test that hangs ends as a failure that names it, with a thread dump. -->
-          <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>${mesh.test.timeout.seconds}</forkedProcessTimeoutInSeconds>
           <properties>
             <configurationParameters>${mesh.test.timeouts}</configurationParameters>
           </properties>

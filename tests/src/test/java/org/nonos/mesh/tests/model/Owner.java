@@ -131,26 +131,18 @@ final class Owner {
         }
     }
 
-    /** As the command does it, but without HTTP and tar. */
+    /** As the command does it, but without HTTP, tar and the secret scan, which waits in real time for files to settle. */
     private void upload(String name, List<String> excludes, boolean force, ShareAttempt attempt) throws IOException {
         Path folder = home.resolve(name);
         ZoneSource known = node.roles.owned().sourceOf(name);
         ShareSource source = new ShareSource(List.of(folder), excludes, true)
                 .after(new SourceJson(known.paths(), known.excludes(), known.noTimes()), false);
         SortedMap<String, ZoneEntry> entries = new TreeMap<>(ZoneEntry.PATH_ORDER);
-        try (SharedFiles files = SharedFiles.ofFolder(
-                source.paths(),
-                source.excludes(),
-                false,
-                new Source.Checks(NodeSecrets.of(home, Optional.empty()), _ -> {}, _ -> {}),
-                ReadPolicy.EVERYTHING)) {
-            files.preview("").files().forEach((path, bytes) -> {
-                entries.put(path, new ZoneEntry(path, ZoneEntry.Kind.FILE, bytes));
+        FolderSelection.of(source.paths().getFirst(), source.excludes(), false).files().forEach((path, file) -> {
+                entries.put(path, new ZoneEntry(path, ZoneEntry.Kind.FILE, file.bytes()));
                 Stream.iterate(Path.of(path).getParent(), Objects::nonNull, Path::getParent)
                         .map(Path::toString)
-                        .forEach(it -> entries.put(it, new ZoneEntry(it, ZoneEntry.Kind.FOLDER, 0)));
-            });
-        }
+                        .forEach(it -> entries.put(it, new ZoneEntry(it, ZoneEntry.Kind.FOLDER, 0))); });
         node.roles
                 .owner()
                 .share(

@@ -87,7 +87,10 @@ public final class FolderSelection {
         return selection;
     }
 
-    /** Files and folders under their own names, as if they lay in one folder. */
+    /** By name. */
+public SortedMap<String, FileVersion> files() { return Collections.unmodifiableSortedMap(files); }
+
+/** Files and folders under their own names, as if they lay in one folder. */
     public static FolderSelection ofSeveral(List<Path> paths, List<String> excludes, boolean includeSecrets)
             throws IOException {
         FolderSelection selection = new FolderSelection(excludes, includeSecrets);
