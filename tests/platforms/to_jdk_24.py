@@ -1,4 +1,7 @@
-"""Adapts an unpacked package, in place, to JDK 24: class versions, JVM flags, and Deflater.close."""
+"""Adapts an unpacked package, in place, to JDK 24: class versions, JVM flags, and Deflater.close.
+
+JDK 24 lacks BodyHandlers.limiting, so the copy can use neither UPnP nor a wallet, nor check a web mirror's address.
+"""
 
 import re
 import sys
@@ -11,6 +14,9 @@ NEW_FLAGS = re.compile(rb"(?m)^-XX:.*(AOTAdapterCaching|Tier0ProfileDelayFactor|
 
 
 def adapted(name, content):
+    if name.endswith("access-options"):
+        # The JVM warns again and again that Wine has no processor groups.
+        return content + b"-XX:-PrintWarnings\n"
     if name.endswith("-options"):
         return NEW_FLAGS.sub(b"", content)
     if name.endswith("/zone/Compression.class"):

@@ -46,7 +46,7 @@ public final class ByteSizes {
             unit++;
         }
         int decimals = maxDecimals;
-        while (decimals > 0 && Math.round(value * Math.pow(10, decimals)) >= Math.powExact(10, maxDecimals + 1)) {
+        while (decimals > 0 && Math.round(value * Math.pow(10, decimals)) >= Math.pow(10, maxDecimals + 1)) {
             decimals--;
         }
         return String.format(Locale.ROOT, "%." + decimals + "f %s", value, UNITS.get(unit));
