@@ -19,11 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.SourceJson;
-import org.nonos.mesh.ctl.publish.NodeSecrets;
-import org.nonos.mesh.ctl.publish.ReadPolicy;
+import org.nonos.mesh.ctl.publish.FolderSelection;
 import org.nonos.mesh.ctl.publish.ShareSource;
-import org.nonos.mesh.ctl.publish.SharedFiles;
-import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.gateway.zone.node.VirtualNode;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.ShareAttempt;
@@ -138,11 +135,14 @@ final class Owner {
         ShareSource source = new ShareSource(List.of(folder), excludes, true)
                 .after(new SourceJson(known.paths(), known.excludes(), known.noTimes()), false);
         SortedMap<String, ZoneEntry> entries = new TreeMap<>(ZoneEntry.PATH_ORDER);
-        FolderSelection.of(source.paths().getFirst(), source.excludes(), false).files().forEach((path, file) -> {
-                entries.put(path, new ZoneEntry(path, ZoneEntry.Kind.FILE, file.bytes()));
-                Stream.iterate(Path.of(path).getParent(), Objects::nonNull, Path::getParent)
-                        .map(Path::toString)
-                        .forEach(it -> entries.put(it, new ZoneEntry(it, ZoneEntry.Kind.FOLDER, 0))); });
+        FolderSelection.of(source.paths().getFirst(), source.excludes(), false)
+                .files()
+                .forEach((path, file) -> {
+                    entries.put(path, new ZoneEntry(path, ZoneEntry.Kind.FILE, file.bytes()));
+                    Stream.iterate(Path.of(path).getParent(), Objects::nonNull, Path::getParent)
+                            .map(Path::toString)
+                            .forEach(it -> entries.put(it, new ZoneEntry(it, ZoneEntry.Kind.FOLDER, 0)));
+                });
         node.roles
                 .owner()
                 .share(

@@ -50,7 +50,12 @@ class PlantedFaultsTest {
                         ZONES + "owner/HeadWriter",
                         "!rotates && usesMirrors",
                         "false"),
-                new Fault("a rotation publishes the backup", ZONES + "owner/ZoneRecovery", "foreign && choice == Choice.NONE", "false"), new Fault("a wrong clock deletes", ZONES + "ClockCheck", "confirmed ? wall : 0", "wall"),
+                new Fault(
+                        "a rotation publishes the backup",
+                        ZONES + "owner/ZoneRecovery",
+                        "foreign && choice == Choice.NONE",
+                        "false"),
+                new Fault("a wrong clock deletes", ZONES + "ClockCheck", "confirmed ? wall : 0", "wall"),
                 new Fault(
                         "an offline withdrawal is called done",
                         ZONES + "owner/OwnerVisit",

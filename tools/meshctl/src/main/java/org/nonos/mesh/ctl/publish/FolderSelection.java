@@ -9,6 +9,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -88,9 +89,11 @@ public final class FolderSelection {
     }
 
     /** By name. */
-public SortedMap<String, FileVersion> files() { return Collections.unmodifiableSortedMap(files); }
+    public SortedMap<String, FileVersion> files() {
+        return Collections.unmodifiableSortedMap(files);
+    }
 
-/** Files and folders under their own names, as if they lay in one folder. */
+    /** Files and folders under their own names, as if they lay in one folder. */
     public static FolderSelection ofSeveral(List<Path> paths, List<String> excludes, boolean includeSecrets)
             throws IOException {
         FolderSelection selection = new FolderSelection(excludes, includeSecrets);

@@ -74,6 +74,7 @@ public final class ContactDialer {
                 && attempts.entrySet().stream()
                         .anyMatch(it -> it.getKey().node().equals(node)
                                 && it.getValue().state() == Future.State.SUCCESS
+                                && it.getValue().resultNow().failure().isPresent()
                                 && holds(it.getValue().resultNow(), it.getKey()));
     }
 

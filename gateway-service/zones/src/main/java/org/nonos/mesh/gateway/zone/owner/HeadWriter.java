@@ -1,8 +1,10 @@
 package org.nonos.mesh.gateway.zone.owner;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -18,6 +20,8 @@ import org.nonos.mesh.zone.ZoneVersion;
 
 /** The steps that all changes of an owner share: looking the zone up, and signing and storing its next head. */
 final class HeadWriter {
+    private static final long SETTLE_MILLIS = 15 * Intervals.SECOND;
+
     private final OwnerUpkeep upkeep;
     private final ZoneContext context;
     private final OwnerStore store;
@@ -40,7 +44,7 @@ final class HeadWriter {
     Optional<HeadAnswers> lookUp(Bytes32 zone) {
         upkeep.tickets.connect();
         return store.find(zone).map(old -> {
-            HeadAnswers answers = upkeep.heads(zone).find(old.head().zone(), ZoneVersion.FIRST, old.mirrors());
+            HeadAnswers answers = find(old);
             store.learn(zone, answers);
             store.update(
                     zone,
@@ -50,6 +54,20 @@ final class HeadWriter {
                             : it);
             return answers;
         });
+    }
+
+    /** A new link may still be replaced, or routing may lack the peer's record, so a mirror that answers its dial is asked again for a while. */
+    private HeadAnswers find(OwnedZone zone) {
+        long endMillis = context.steadyMillis() + SETTLE_MILLIS;
+        while (true) {
+            HeadAnswers answers = upkeep.heads(zone.hash()).find(zone.head().zone(), ZoneVersion.FIRST, zone.mirrors());
+            if (answers.hasQuorum(zone.mirrors())
+                    || context.steadyMillis() >= endMillis
+                    || Collections.disjoint(upkeep.tickets.connect(), zone.mirrors())) {
+                return answers;
+            }
+            context.executor().newMailbox().take(Intervals.SECOND);
+        }
     }
 
     /** Writing on top of a foreign version would lose it, or pass a thief's content off as the owner's. */

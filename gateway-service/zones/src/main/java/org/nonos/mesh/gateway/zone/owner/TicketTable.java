@@ -123,7 +123,8 @@ public final class TicketTable {
                     "The mirror is in another realm than this node; use the ticket with a new folder (--data), or start this node with mesh.realm="
                             + Realm.ofTag(mirror.realmTag()).name() + ".");
         }
-        LinkEnd failure = dial(List.of(mirror)).get(mirror.node());
+        LinkEnd failure =
+                network.dial(needsDial(mirror) ? List.of(mirror) : List.of()).get(mirror.node());
         if (failure == LinkEnd.PINNED_KEY_CHANGED || failure == LinkEnd.PINNED_KEY_MISSING) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.BAD_TICKET,
@@ -132,16 +133,19 @@ public final class TicketTable {
         return failure == null || network.ring().knows(mirror.node());
     }
 
-    /** Enters the meshes of all mirrors; blocks until each has answered or failed. */
-    void connect() {
-        dial(contacts().toList());
+    /** Enters the meshes of all mirrors; blocks until each has answered or failed. Returns those that were dialled and have answered. */
+    List<NodeId> connect() {
+        List<Contact> dialled = contacts().filter(this::needsDial).toList();
+        Map<NodeId, LinkEnd> failures = network.dial(dialled);
+        return dialled.stream()
+                .map(Contact::node)
+                .filter(it -> !failures.containsKey(it))
+                .toList();
     }
 
     /** Where circuits reach a mirror and hide this node from it, a dial would only give the node away. */
-    private Map<NodeId, LinkEnd> dial(List<Contact> mirrors) {
-        return network.dial(mirrors.stream()
-                .filter(it -> network.ring().isSmall() || !network.ring().knows(it.node()))
-                .toList());
+    private boolean needsDial(Contact mirror) {
+        return network.ring().isSmall() || !network.ring().knows(mirror.node());
     }
 
     /** Of the invited mirrors that the zone's head names, in a stable order. Where not all fit into a link, those that have the files. */

@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.owner.Exposure;
 import org.nonos.mesh.gateway.zone.owner.InvitingLink;
 import org.nonos.mesh.gateway.zone.owner.ZoneNotes;
+import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.gateway.zone.remote.Destination;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.ZoneConnection;
@@ -41,6 +42,8 @@ class InvitedMirrorsTest extends WithMesh {
     private final List<NodeId> dialled = new ArrayList<>();
     private Map<NodeId, LinkEnd> failures = Map.of();
 
+    private long circuitsFromMillis;
+
     private final class DiallingNetwork implements ZoneNetwork {
         @Override
         public ZoneRing ring() {
@@ -49,6 +52,9 @@ class InvitedMirrorsTest extends WithMesh {
 
         @Override
         public ZoneConnection open(Destination destination, Isolation isolation) throws IOException {
+            if (mesh.nowMillis() < circuitsFromMillis) {
+                throw new IOException("no circuit");
+            }
             return owner.network.open(destination, isolation);
         }
 
@@ -152,5 +158,21 @@ class InvitedMirrorsTest extends WithMesh {
         NodeFacts facts = new NodeFacts(owner.id, 1, 0, List.of(new Endpoint(host, 1)), 0, 0, null, null, null);
         NodeRecord record = NodeRecord.sign(facts, new Stamp(1, 1, 60), null, owner.context.signer());
         return Optional.of(new Invitation(record, 1).uri(owner.context.signer()));
+    }
+
+    @Test
+    void aChangeWaitsForCircuitsToAMirrorThatIsLinkedButNotForOneThatIsDown() {
+        owner.roles.useMirror(ticket(mirror));
+        String link = owner.share("blog", FIRST);
+        Runnable rotate = () ->
+                owner.rotate(owner.roles.owned().root(owner.owned(link).hash()), "blog", ZoneRecovery.Choice.NONE);
+        circuitsFromMillis = mesh.nowMillis() + 6 * Intervals.SECOND;
+        failures = Map.of(mirror.id, LinkEnd.UNREACHABLE);
+        assertFails(ZoneFailure.Reason.UNREACHABLE, rotate);
+        failures = Map.of();
+        rotate.run();
+        assertThat(owner.owned(link).head().version().epoch()).isEqualTo(2);
+        circuitsFromMillis = Long.MAX_VALUE;
+        assertFails(ZoneFailure.Reason.UNREACHABLE, rotate);
     }
 }
