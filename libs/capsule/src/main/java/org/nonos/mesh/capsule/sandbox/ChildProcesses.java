@@ -114,8 +114,9 @@ public final class ChildProcesses implements RunnerPipe.Origin {
     }
 
     private ProcessBuilder java(List<String> flags, Class<?> program) throws IOException {
-        List<String> command =
-                new ArrayList<>(Files.isExecutable(NICE) ? List.of(NICE.toString(), "-n", "5") : List.of());
+        // On Windows that path is relative to a drive, where any user could create it.
+        List<String> command = new ArrayList<>(
+                NICE.isAbsolute() && Files.isExecutable(NICE) ? List.of(NICE.toString(), "-n", "5") : List.of());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(FLAGS);
         command.addAll(flags);

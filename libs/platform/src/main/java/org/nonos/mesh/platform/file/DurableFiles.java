@@ -66,13 +66,26 @@ public final class DurableFiles {
 
     /** {@link Files#move}, but on Windows it waits up to two seconds for a reader or a virus scanner to close the file. */
     public static Path move(Path from, Path to, CopyOption... options) throws IOException {
+        return whenClosed(to, () -> Files.move(from, to, options));
+    }
+
+    /** {@link Files#deleteIfExists}, waiting likewise. */
+    public static void delete(Path file) throws IOException {
+        whenClosed(file, () -> Files.deleteIfExists(file));
+    }
+
+    private interface Change<T> {
+        T make() throws IOException;
+    }
+
+    private static <T> T whenClosed(Path path, Change<T> change) throws IOException {
         for (long pauseMillis = 1; ; pauseMillis *= 2) {
             try {
-                return Files.move(from, to, options);
+                return change.make();
             } catch (NoSuchFileException | FileAlreadyExistsException e) {
                 throw e;
             } catch (FileSystemException e) {
-                if (!SystemPaths.isWindows(to) || pauseMillis > MAX_BUSY_PAUSE_MILLIS) {
+                if (!SystemPaths.isWindows(path) || pauseMillis > MAX_BUSY_PAUSE_MILLIS) {
                     throw e;
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));

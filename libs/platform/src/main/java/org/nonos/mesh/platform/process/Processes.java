@@ -1,10 +1,17 @@
 package org.nonos.mesh.platform.process;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.nonos.mesh.platform.OperatingSystem;
@@ -20,7 +27,16 @@ public final class Processes {
         if (OperatingSystem.isWindows()) {
             Thread.ofPlatform().daemon().name("mesh-stop-event").start(StopEvent::exitWhenSet);
             LibraryFolder.use(Path.of(System.getProperty("java.io.tmpdir")), System.getProperties());
+            utf8IfRedirected("stdout", FileDescriptor.out).ifPresent(System::setOut);
+            utf8IfRedirected("stderr", FileDescriptor.err).ifPresent(System::setErr);
         }
+    }
+
+    /** For a file or pipe, Java falls back to the ANSI code page, which loses letters and is no encoding of JSON. */
+    private static Optional<PrintStream> utf8IfRedirected(String stream, FileDescriptor descriptor) {
+        return Objects.equals(System.getProperty(stream + ".encoding"), System.getProperty("native.encoding"))
+                ? Optional.of(new PrintStream(new FileOutputStream(descriptor), true, UTF_8))
+                : Optional.empty();
     }
 
     /** Asks a process to end, as SIGTERM does, and does not wait. On Windows, a program that is not ours is killed. */

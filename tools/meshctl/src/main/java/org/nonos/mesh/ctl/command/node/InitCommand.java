@@ -12,6 +12,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.view.Terminal;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.process.ShellWords;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.text.Quotes;
 import org.nonos.mesh.protocol.text.TypedText;
@@ -82,7 +83,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private static String inShell(String path) {
-        return path.matches("[\\w@%+=:,./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+        return path.matches("[\\w@%+=:,./-]+") ? path : ShellWords.quote(path);
     }
 
     private String keepPassphrase() throws IOException {

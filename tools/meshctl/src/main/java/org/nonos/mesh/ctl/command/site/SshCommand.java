@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.platform.process.ShellWords;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,7 +55,10 @@ public final class SshCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         // The last two keep the name from DNS, whatever the user's configuration says.
         List<String> ssh = new ArrayList<>(List.of(
-                "ssh", "-oProxyCommand=" + proxyCommand(), "-oCanonicalizeHostname=no", "-oVerifyHostKeyDNS=no"));
+                "ssh",
+                "-oProxyCommand=" + ShellWords.asArgument(proxyCommand()),
+                "-oCanonicalizeHostname=no",
+                "-oVerifyHostKeyDNS=no"));
         ssh.addAll(arguments);
         try {
             int status = new ProcessBuilder(ssh).inheritIO().start().waitFor();
@@ -78,8 +82,8 @@ public final class SshCommand implements Callable<Integer> {
             words.add("--token-file=" + node.tokenFile);
         }
         return words.stream()
-                        .map(word -> "'" + word.replace("'", "'\\''").replace("%", "%%") + "' ")
+                        .map(word -> ShellWords.quote(word).replace("%", "%%") + " ")
                         .collect(Collectors.joining())
-                + "'%h' %p";
+                + ShellWords.quote("%h") + " %p";
     }
 }

@@ -14,6 +14,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.kit.store.DataFolder;
 import org.nonos.mesh.kit.store.DiskRoom;
 import org.nonos.mesh.kit.store.StoreTrouble;
+import org.nonos.mesh.platform.file.DurableFiles;
 import org.nonos.mesh.platform.file.PrivateFiles;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -59,7 +60,7 @@ record ZoneFolder(Path path) {
 
     void delete(String name) {
         try {
-            Files.deleteIfExists(resolve(name));
+            DurableFiles.delete(resolve(name));
         } catch (IOException e) {
             throw failure(e);
         }
