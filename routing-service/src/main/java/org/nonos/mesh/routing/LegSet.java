@@ -43,7 +43,7 @@ final class LegSet {
         List<NodeId> destinations = request.destinations();
         NodeId destination = destinations.get(legs.size() % destinations.size());
         if (request.place().transfer() != 0) {
-            return transfers.leg(request.place(), destination);
+            return transfers.leg(request.place(), destination, request.hostedService());
         }
         // Legs keep the guards out of their middle hops, which a hidden service's many circuits would show.
         boolean single = request.purpose() != CircuitPurpose.GENERAL

@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.RollLine;
 import org.nonos.mesh.routing.path.Guards;
+import org.nonos.mesh.routing.path.Vanguards;
 import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedHost;
@@ -47,6 +48,11 @@ final class RollNode {
     }
 
     RollNode(int known, boolean skipsTicks) {
+        this(known, skipsTicks, 0);
+    }
+
+    RollNode(int known, boolean skipsTicks, int seed) {
+        this.starts = seed;
         this.known = known;
         this.skipsTicks = skipsTicks;
         start();
@@ -109,6 +115,10 @@ final class RollNode {
         return effects(RoutingEffect.Described.class).getLast().answer().circuits().stream()
                 .flatMap(circuit -> circuit.path().hops().stream())
                 .toList();
+    }
+
+    int storedVanguardSets() {
+        return disk.rows(List.of(Vanguards.TABLE)).size();
     }
 
     List<NodeId> guards() {

@@ -257,6 +257,31 @@ class ServiceCircuitsTest {
         assertThat(middles).hasSizeGreaterThan(3);
     }
 
+    @Test
+    void aStemFromBeforeARelaysFirstAnchorLeavesNoLaterCircuitUnproven() {
+        mesh = new MiniMesh(12, SEED);
+        NodeId guard = use(1, CircuitPurpose.GENERAL).path().hops().getFirst();
+        IntStream.range(1, 12).filter(node -> id(node).equals(guard)).forEach(this::closeCycleAt);
+        mesh.pass(10_000);
+        IntStream.range(1, 12).forEach(this::closeCycleAt);
+
+        ask(id(2).equals(guard) ? 3 : 2, CircuitPurpose.GENERAL);
+        long handle = mesh.lentSets(0).getLast().legs().getFirst().handle();
+        mesh.give(0, new RoutingInput.Describe(MiniMesh.asker(1)));
+        assertThat(mesh.described(0).circuits())
+                .filteredOn(it -> it.handle() == handle)
+                .singleElement()
+                .matches(CircuitDescription::proven);
+    }
+
+    private void closeCycleAt(int node) {
+        long cycle = MiniMesh.CYCLES.cycleAt(mesh.nowMillis()) - 1;
+        mesh.give(
+                node,
+                new RoutingInput.CycleClosed(
+                        cycle, MiniMesh.anchorOf(node, cycle).anchor()));
+    }
+
     private boolean wasBegunAhead(LentCircuit circuit) {
         return mesh.effects(0, RoutingEffect.CreateOrigin.class).stream()
                 .noneMatch(create -> create.handle() == circuit.handle());

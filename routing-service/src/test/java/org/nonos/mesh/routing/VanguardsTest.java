@@ -6,6 +6,8 @@ import static org.nonos.mesh.routing.MiniMesh.id;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.onion.handshake.CircuitHandshake;
 import org.nonos.mesh.onion.handshake.Envelope;
 import org.nonos.mesh.onion.handshake.OnionKeys;
@@ -28,7 +31,9 @@ class VanguardsTest {
 
     private static final long DAY = 86_400_000;
 
-    private final RollNode host = new RollNode(40);
+    private static final int SEED = Integer.getInteger("mesh.seed", 0);
+
+    private final RollNode host = new RollNode(40, true, SEED);
 
     private static RoutingInput visit(String service, NodeId point) {
         return new RoutingInput.AcquireSet(
@@ -67,6 +72,50 @@ class VanguardsTest {
         assertThat(paths).allMatch(path -> path.size() == 4);
     }
 
+    /** Each relay in turn is the adversary, with a twentieth of the weight. It wins once it is the hop behind the guard. */
+    private static double chanceToSeeTheGuard(List<List<NodeId>> paths) {
+        return (double) hops(paths, 1).size() / RollNode.LISTED;
+    }
+
+    @Test
+    @Tag("slow")
+    void aRelayWithFivePercentSeesTheGuardOfOneServiceInFiveAndOfMostWithoutVanguards() {
+        List<List<List<NodeId>>> services =
+                IntStream.range(0, 40).mapToObj(it -> paths("service" + it, 32)).toList();
+        Map<NodeId, Long> wins = services.stream()
+                .flatMap(it -> hops(it, 1).stream())
+                .collect(Collectors.groupingBy(relay -> relay, Collectors.counting()));
+
+        assertThat(services).as("seed %d", SEED).allMatch(it -> chanceToSeeTheGuard(it) <= 0.2);
+        // 8.4 of 40 are expected, with a standard deviation of 2.6.
+        assertThat(wins.values()).as("no relay is favoured, seed %d", SEED).allMatch(it -> it <= 19);
+        assertThat(IntStream.range(0, 10)
+                        .mapToDouble(_ -> chanceToSeeTheGuard(paths("", 32)))
+                        .average()
+                        .orElseThrow())
+                .as("without vanguards, 1 - 0.95^32 = 0.81; seed %d", SEED)
+                .isBetween(0.7, 0.9);
+    }
+
+    @Test
+    void everyLegToAMirrorKeepsTheVanguardsAndHidesThemBehindAFourthHop() {
+        Set<NodeId> kept = secondHops("zone");
+        for (int i = 0; i < 3 * RollNode.LISTED; i++) {
+            List<NodeId> path = host.pathFor(new RoutingInput.AcquireSet(
+                    MiniMesh.asker(1),
+                    List.of(id(1 + i / 3)),
+                    1,
+                    Set.of(),
+                    FareOrder.USUAL,
+                    CircuitPurpose.MIRROR,
+                    "zone",
+                    Optional.empty(),
+                    new TransferLeg(1 + i / 3, i % 3)));
+            assertThat(path).as("seed %d", SEED).hasSizeGreaterThan(3);
+            assertThat(path.get(1)).as("seed %d", SEED).isIn(kept);
+        }
+    }
+
     @Test
     void eachServiceHasItsOwnAndOtherCircuitsHaveNone() {
         assertThat(secondHops("blog")).hasSize(4).isNotEqualTo(secondHops("shop"));
@@ -100,9 +149,11 @@ class VanguardsTest {
     void theyOutlastARestartAndExpireWithinTwelveDays() {
         Set<NodeId> kept = secondHops("blog");
         host.time.passMillis(DAY / 2);
+        assertThat(host.storedVanguardSets()).isOne();
         host.start();
         assertThat(secondHops("blog")).isEqualTo(kept);
         host.time.passMillis(12 * DAY);
+        assertThat(host.storedVanguardSets()).as("sets with a member left").isZero();
         host.start();
         assertThat(secondHops("blog")).hasSize(4).isNotEqualTo(kept);
     }

@@ -11,7 +11,7 @@ public interface PathRequest {
 
     NodeId destination();
 
-    /** The hidden service whose {@link Vanguards} the path uses, or empty. */
+    /** Names the {@link Vanguards} that the path uses: those of a hidden service, or of a zone's owner or follower. Or empty. */
     default String hostedService() {
         return "";
     }

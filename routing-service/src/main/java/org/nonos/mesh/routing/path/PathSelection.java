@@ -77,7 +77,7 @@ public final class PathSelection {
         List<NodeId> kept = guards.inOrder(nowMillis);
         Set<NodeId> secondHops = vanguards.of(request.hostedService(), kept, clocks);
         BiFunction<Relay, PathConstraints, Optional<Path>> find = (last, wanted) -> {
-            PathConstraints constraints = wanted.paying(fare).withSecondHops(secondHops);
+            PathConstraints constraints = wanted.paying(fare);
             PathConstraints most = constraints.avoidingToo(failed);
             PathConstraints careful = most.avoidingToo(suspected);
             Optional<Path> untried = best(Optional.empty(), last, List.of(careful.sparing(busy), careful), nowMillis);
@@ -91,7 +91,8 @@ public final class PathSelection {
                 : new ServicePaths(chooser, purpose, kept, hasFailed, find, nowMillis)::choose;
         Optional<Relay> destination = nodes.hop(request.destination())
                 .filter(last -> purpose.acceptsDistrusted() || PathChooser.canServe(last));
-        return request.choose(kept, wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted)));
+        return request.choose(
+                kept, wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted.withSecondHops(secondHops))));
     }
 
     /** The first two hops of a circuit to a node, or the first three of one to a directory or an introduction point. */

@@ -55,8 +55,9 @@ final class ServicePaths {
             return general.apply(point, constraints);
         }
         // Nobody else picks this point, and it sees few of the client's circuits: the extra hop would only slow the
-        // data.
-        if (purpose == CircuitPurpose.CLIENT_RENDEZVOUS || purpose == CircuitPurpose.MIRROR) {
+        // data. But a mirror is not to see vanguards.
+        if (purpose == CircuitPurpose.CLIENT_RENDEZVOUS
+                || (purpose == CircuitPurpose.MIRROR && constraints.secondHops().isEmpty())) {
             return general.apply(point, constraints).or(() -> endingIn(List.of(point), constraints));
         }
         return endingIn(List.of(point), constraints)

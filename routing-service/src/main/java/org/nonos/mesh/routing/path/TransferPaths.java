@@ -35,20 +35,23 @@ public final class TransferPaths {
         this.chooser = chooser;
     }
 
-    public PathRequest leg(TransferLeg place, NodeId destination) {
+    public PathRequest leg(TransferLeg place, NodeId destination, String vanguards) {
         return new Leg(
                 transfers.computeIfAbsent(place.transfer(), _ -> new BoundedMap<>(MAX_LEGS)),
                 place.number(),
-                destination);
+                destination,
+                vanguards);
     }
 
     private final class Leg implements PathRequest {
         private final Map<Integer, Path> legs;
         private final int number;
         private final NodeId destination;
+        private final String vanguards;
         private boolean tried;
 
-        Leg(Map<Integer, Path> legs, int number, NodeId destination) {
+        Leg(Map<Integer, Path> legs, int number, NodeId destination, String vanguards) {
+            this.vanguards = vanguards;
             this.legs = legs;
             this.number = number;
             this.destination = destination;
@@ -57,6 +60,11 @@ public final class TransferPaths {
         @Override
         public NodeId destination() {
             return destination;
+        }
+
+        @Override
+        public String hostedService() {
+            return vanguards;
         }
 
         @Override

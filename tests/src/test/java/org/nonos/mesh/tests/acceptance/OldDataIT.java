@@ -62,8 +62,12 @@ class OldDataIT {
     static void start(int format) throws IOException {
         mesh = TestMesh.of(2)
                 .settings("--mesh.realm=format-1")
-                .beforeStart(it ->
-                        unpack("/data/format-" + format + ".zip", it.node(1).folder()))
+                .beforeStart(it -> {
+                    unpack("/data/format-" + format + ".zip", it.node(1).folder());
+                    if (format == 3) {
+                        unpack("/data/format-3-zones.zip", it.node(1).folder());
+                    }
+                })
                 .start();
     }
 
@@ -102,6 +106,9 @@ class OldDataIT {
         assertThat(node.client().send(ExposeApi.list()).items())
                 .extracting(ServiceJson::address)
                 .containsExactly(SERVICE);
+        if (format == 3) {
+            assertThat(node.mesh("name", "list").done()).contains("alice");
+        }
     }
 
     @Test

@@ -89,7 +89,7 @@ class FollowCommandTest extends WithFakeZone {
         }
         assertThat(tree(out())).containsExactly("a=2", "m=u", "z=1");
 
-        node.on("POST reads", 502, problem("link-unreachable"));
+        node.on(FOLLOW, 502, problem("link-unreachable"));
         assertFails(follow(), 75, "link-unreachable");
         assertThat(tree(out())).containsExactly("a=2", "m=u", "z=2");
         follow(3);
@@ -99,7 +99,7 @@ class FollowCommandTest extends WithFakeZone {
     @Test
     @Tag("slow")
     void itOutlastsAnUnreachableRoundAndEndsOnWithdrawal() {
-        node.once("POST reads", 502, problem("link-unreachable")).on("POST reads", 410, problem("link-withdrawn"));
+        node.once(FOLLOW, 502, problem("link-unreachable")).on(FOLLOW, 410, problem("link-withdrawn"));
 
         assertFails(
                 mesh("follow", LINK, "-o", out().toString(), "--every", "1s"),
@@ -125,7 +125,7 @@ class FollowCommandTest extends WithFakeZone {
     @Test
     void anotherLinkIsNotFollowedIntoTheSameFolder() throws IOException {
         follow(1, "a=1");
-        node.on("POST reads", 200, "{\"kind\":\"folder\",\"zoneId\":\"other\",\"version\":\"1.1\"}");
+        node.on(FOLLOW, 200, "{\"kind\":\"folder\",\"zoneId\":\"other\",\"version\":\"1.1\"}");
 
         assertFails(follow(), 1, "follows another link");
         assertThat(tree(out())).containsExactly("a=1");
@@ -134,8 +134,8 @@ class FollowCommandTest extends WithFakeZone {
     @Test
     void aWithdrawalDuringTheDownloadIsReportedAsSuch() {
         for (String verb : List.of("get", "follow")) {
-            node.once("POST reads", 201, "{\"readId\":\"r\",\"kind\":\"folder\",\"entries\":1}")
-                    .on("POST reads", 410, problem("link-withdrawn"))
+            node.once(FOLLOW, 201, "{\"readId\":\"r\",\"kind\":\"folder\",\"entries\":1}")
+                    .on(FOLLOW, 410, problem("link-withdrawn"))
                     .on(ARCHIVE, 502, problem("link-unreachable"));
 
             assertFails(mesh(verb, LINK, "-o", out().toString()), 66, "link-withdrawn");

@@ -31,6 +31,15 @@ public final class ReadApi {
         return open(target, stale, whole).query("direct", direct);
     }
 
+    /**
+     * Opens a zone that is read again and again, over circuits with vanguards.
+     *
+     * @param recheck one node's word that nothing has changed since the last such call is enough
+     */
+    public static Call<ReadJson> follow(String target, @Nullable Boolean direct, boolean recheck) {
+        return open(target, false, false, direct).query("follow", true).query("recheck", recheck, false);
+    }
+
     /** The way that the read's files take. */
     public static Call<RouteJson> route(String readId) {
         return Call.get(RouteJson.class, "reads/{id}/route", readId);

@@ -1,5 +1,6 @@
 package org.nonos.mesh.admin.zone;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param force even if the update removes all or nearly all of the zone
  * @param direct true: to invited mirrors without relays, so they see the node; false: over circuits; null: as remembered
  * @param overwrite even if the newest version was written elsewhere
+ * @param mirrors addresses of the only invited mirrors that a new zone uses, or {@link #OPEN_MIRRORS}; empty: as before, else all
  */
 public record ShareOptions(
         @Nullable String name,
@@ -24,7 +26,11 @@ public record ShareOptions(
         boolean background,
         boolean force,
         @Nullable Boolean direct,
-        boolean overwrite) {
+        boolean overwrite,
+        List<String> mirrors) {
+    /** In the place of addresses: use no ticket. */
+    public static final String OPEN_MIRRORS = "open";
+
     public static final ShareOptions DEFAULT = new ShareOptions(null, null, null, false, false, false);
 
     /** Direct only where that is remembered. */
@@ -36,7 +42,7 @@ public record ShareOptions(
             boolean fresh,
             boolean background,
             boolean force) {
-        this(name, seconds, copies, single, fresh, background, force, null, false);
+        this(name, seconds, copies, single, fresh, background, force, null, false, List.of());
     }
 
     /** Without force. */

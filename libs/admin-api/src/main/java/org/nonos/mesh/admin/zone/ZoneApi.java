@@ -37,6 +37,7 @@ public final class ZoneApi {
                 .query("force", options.force(), false)
                 .query("overwrite", options.overwrite(), false)
                 .query("direct", options.direct())
+                .query("mirrors", options.mirrors().isEmpty() ? null : String.join(",", options.mirrors()))
                 .bytes(tar)
                 .timeout(UPLOAD_TIMEOUT);
     }

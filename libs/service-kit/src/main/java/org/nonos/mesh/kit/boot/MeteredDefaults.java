@@ -7,6 +7,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /** Other defaults for a connection whose bytes are paid for. What the operator sets still wins. */
@@ -28,9 +29,13 @@ public final class MeteredDefaults implements EnvironmentPostProcessor, Ordered 
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-        if (environment.getProperty("mesh.connection.metered", Boolean.class, false)) {
+        if (isMetered(environment)) {
             environment.getPropertySources().addLast(new MapPropertySource("metered", DEFAULTS));
         }
+    }
+
+    public static boolean isMetered(Environment environment) {
+        return environment.getProperty("mesh.connection.metered", Boolean.class, false);
     }
 
     /** After the check of names, which knows only those of this process's layers. */

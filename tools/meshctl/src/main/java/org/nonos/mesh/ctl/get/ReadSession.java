@@ -48,6 +48,8 @@ public final class ReadSession implements AutoCloseable {
     private final SlowNotice slow = new SlowNotice();
     private @Nullable Boolean direct;
     private String routeNote = "";
+    private boolean following;
+    private boolean recheck;
     private @Nullable TemporaryNode temporary;
     private @Nullable NodeClient client;
     private @Nullable OnDemandNode running;
@@ -127,6 +129,17 @@ public final class ReadSession implements AutoCloseable {
             return find();
         } finally {
             notice.cancel();
+        }
+    }
+
+    /** @param expectsNoNews one node's word that nothing has changed is enough */
+    public Answer<ReadJson> openFollowed(boolean expectsNoNews) throws IOException, InterruptedException {
+        following = true;
+        recheck = expectsNoNews;
+        try {
+            return open();
+        } finally {
+            recheck = false;
         }
     }
 
@@ -215,7 +228,8 @@ public final class ReadSession implements AutoCloseable {
     }
 
     private Answer<ReadJson> lookUp(String text) {
-        Answer<ReadJson> answer = client().exchange(ReadApi.open(text, stale, whole, direct));
+        Answer<ReadJson> answer = client().exchange(
+                        following ? ReadApi.follow(text, direct, recheck) : ReadApi.open(text, stale, whole, direct));
         String mirror = answer.value().directMirror();
         if (mirror != null) {
             noteRoute("reading directly: the mirror " + PeerText.plain(mirror) + " sees who reads this");

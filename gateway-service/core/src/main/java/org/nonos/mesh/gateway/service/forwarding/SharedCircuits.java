@@ -47,7 +47,7 @@ public final class SharedCircuits {
     /**
      * Streams with equal keys may share a circuit.
      *
-     * @param hostedService the id of this node's hidden service whose vanguards the circuit uses, or empty
+     * @param hostedService names the vanguards that the circuit uses, such as a hidden service's id; or empty
      */
     public record Key(
             NodeId destination, CircuitPurpose purpose, String isolation, String hostedService, TransferLeg leg) {
@@ -308,6 +308,18 @@ public final class SharedCircuits {
         share.idleSinceNanos = System.nanoTime();
         if (share.streams == 0 && share.broken) {
             release(share);
+        }
+    }
+
+    /** The present circuits of this isolation token take no further stream, and end with their last. */
+    public synchronized void retire(String isolation) {
+        for (Share share : List.copyOf(all)) {
+            if (share.key.isolation().equals(isolation)) {
+                share.broken = true;
+                if (share.streams == 0) {
+                    release(share);
+                }
+            }
         }
     }
 

@@ -53,6 +53,7 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
     private final RingSource rings;
     private final ContactDialer dialer;
     private final ScheduledExecutorService timer;
+    private final byte[] vanguardSecret;
     private final CompletableFuture<NodeRoles> roles = new CompletableFuture<>();
     private final Map<Isolation, List<NodeId>> relays = new BoundedMap<>(MAX_SCOPES);
     private final Map<String, Route> routes = new BoundedMap<>(MAX_SCOPES);
@@ -62,7 +63,9 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
             OnionServices hidden,
             RingSource rings,
             ContactDialer dialer,
-            ScheduledExecutorService timer) {
+            ScheduledExecutorService timer,
+            byte[] vanguardSecret) {
+        this.vanguardSecret = vanguardSecret;
         this.circuits = circuits;
         this.hidden = hidden;
         this.rings = rings;
@@ -104,14 +107,19 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
                 || (destination instanceof Destination.Directory directory && dialer.isCutOffFrom(directory.node()))) {
             throw new IOException("the node does not answer");
         }
-        String token = "zone/" + isolation.scope() + "/" + isolation.leg();
+        String token = tokenOf(isolation);
         Set<NodeId> avoid = relaysBefore(isolation);
         long deadline = TimedPipe.deadlineNanos();
         try {
             return new WireConnection(pipe(
                     switch (destination) {
                         case Destination.Directory(NodeId node) ->
-                            circuits.open(node, CircuitPurpose.DIRECTORY, SERVICE, token, avoid, deadline);
+                            circuits.open(
+                                    new SharedCircuits.Key(
+                                            node, CircuitPurpose.DIRECTORY, token, vanguardsOf(isolation)),
+                                    SERVICE,
+                                    avoid,
+                                    deadline);
                         case Destination.Mirror(NodeId node) -> toMirror(node, isolation, token, deadline);
                         case Destination.Owner(ServiceAddress address) ->
                             remember(
@@ -144,12 +152,38 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
             }
         }
         ByteStream stream = circuits.open(
-                new SharedCircuits.Key(mirror, CircuitPurpose.MIRROR, token, "", placeOf(isolation)),
+                new SharedCircuits.Key(
+                        mirror, CircuitPurpose.MIRROR, token, vanguardsOf(isolation), placeOf(isolation)),
                 SERVICE,
                 Set.of(),
                 deadlineNanos);
         Route relayed = direct ? Route.FALLBACK : Route.RELAYED;
         return remember(isolation, stream.carrier().relays().isEmpty() ? Route.DIRECT : relayed, stream);
+    }
+
+    private static String tokenOf(Isolation isolation) {
+        return "zone/" + isolation.scope() + "/" + isolation.leg();
+    }
+
+    /** Keyed, since routing stores a plain hash of it. */
+    private String vanguardsOf(Isolation isolation) {
+        return isolation.vanguards().isEmpty()
+                ? ""
+                : Hashes.domain(
+                                "zone-vanguards",
+                                vanguardSecret,
+                                isolation.vanguards().getBytes(UTF_8))
+                        .hex();
+    }
+
+    @Override
+    public void release(Isolation isolation) {
+        circuits.retire(tokenOf(isolation));
+    }
+
+    @Override
+    public boolean isOffline() {
+        return dialer.isOffline();
     }
 
     private static TransferLeg placeOf(Isolation isolation) {

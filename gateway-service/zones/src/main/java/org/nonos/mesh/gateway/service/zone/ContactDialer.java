@@ -78,6 +78,10 @@ public final class ContactDialer {
                                 && holds(it.getValue().resultNow(), it.getKey()));
     }
 
+    boolean isOffline() {
+        return links.all().isEmpty();
+    }
+
     boolean isHidden() {
         return links.isHidden();
     }

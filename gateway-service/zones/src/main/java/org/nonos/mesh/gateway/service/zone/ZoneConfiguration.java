@@ -22,11 +22,13 @@ import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.kit.boot.MeshProperties;
+import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.nonos.mesh.kit.health.OperatorError;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /** Wires sharing, reading and mirroring. */
 @GatewayFeature
@@ -103,8 +105,10 @@ public class ZoneConfiguration {
             OnionServices hidden,
             RingSource rings,
             ContactDialer dialer,
-            ZoneThreads threads) {
-        return new CircuitNetwork(circuits, hidden, rings, dialer, threads.timer);
+            ZoneThreads threads,
+            IdentityCustody identity) {
+        return new CircuitNetwork(
+                circuits, hidden, rings, dialer, threads.timer, identity.key().deriveSecret("zone-vanguards"));
     }
 
     @Bean
@@ -115,9 +119,14 @@ public class ZoneConfiguration {
             Links links,
             ZoneDisk disk,
             ZoneProperties properties,
-            GatewayOutside outside) {
+            GatewayOutside outside,
+            Environment environment) {
         NodeRoles roles = fromDisk(() -> NodeRoles.open(
-                context, network, new OnionHosting(hidden, network, links), disk.storage(), properties.limits()));
+                context,
+                network,
+                new OnionHosting(hidden, network, links),
+                disk.storage(),
+                properties.limits(MeteredDefaults.isMetered(environment))));
         network.connect(roles);
         outside.connect(network);
         return roles;

@@ -54,8 +54,9 @@ public record ZoneProperties(
         }
     }
 
-    ZoneLimits limits() {
-        return new ZoneLimits(openQuotaBytes, maxHeads, maxSelfHosted, maxReaders, repair, historyBytes, depositKeys);
+    ZoneLimits limits(boolean metered) {
+        return new ZoneLimits(
+                openQuotaBytes, maxHeads, maxSelfHosted, maxReaders, repair, historyBytes, depositKeys, metered);
     }
 
     @Override

@@ -17,11 +17,13 @@ import org.nonos.mesh.gateway.zone.owner.KeyDeposits;
 import org.nonos.mesh.gateway.zone.owner.OwnerStore;
 import org.nonos.mesh.gateway.zone.owner.OwnerUpkeep;
 import org.nonos.mesh.gateway.zone.owner.SelfHosting;
+import org.nonos.mesh.gateway.zone.owner.SettledZones;
 import org.nonos.mesh.gateway.zone.owner.TicketTable;
 import org.nonos.mesh.gateway.zone.owner.WebLinks;
 import org.nonos.mesh.gateway.zone.owner.ZoneHistory;
 import org.nonos.mesh.gateway.zone.owner.ZoneOwner;
 import org.nonos.mesh.gateway.zone.reader.DirectLookup;
+import org.nonos.mesh.gateway.zone.reader.FollowedZones;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.reader.PetnameTable;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
@@ -84,7 +86,8 @@ public record NodeRoles(
                 owned,
                 tickets,
                 new SelfHosting(context, services, owned, limits.maxSelfHosted()),
-                new KeyDeposits(context, network, tickets, storage.keys(), limits.depositKeys()));
+                new KeyDeposits(context, network, tickets, storage.keys(), limits.depositKeys()),
+                new SettledZones(context, tickets, storage.records(), limits.metered()));
         PetnameTable names = new PetnameTable(storage.keys());
         ZoneResolver resolver = new ZoneResolver(
                 context,
@@ -110,7 +113,11 @@ public record NodeRoles(
                 new ZoneOwner(ownerUpkeep),
                 names,
                 resolver,
-                new DirectLookup(context.self(), resolver, tickets.direct()),
+                new DirectLookup(
+                        context.self(),
+                        resolver,
+                        tickets.direct(),
+                        new FollowedZones(context, network, resolver, denied)),
                 new ReadTable(context, network, storage.ownPacks(), storage.cache(), denied));
         if (directory.size() == 0 && mirror.zones().isEmpty() && owned.zones().isEmpty()) {
             context.clock().assume();

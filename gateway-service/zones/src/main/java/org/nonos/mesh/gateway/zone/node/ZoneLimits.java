@@ -8,7 +8,20 @@ public record ZoneLimits(
         int maxReaders,
         boolean repair,
         long historyBytes,
-        boolean depositKeys) {
+        boolean depositKeys,
+        boolean metered) {
+    /** On a connection that is not metered. */
+    public ZoneLimits(
+            long openQuotaBytes,
+            int maxHeads,
+            int maxSelfHosted,
+            int maxReaders,
+            boolean repair,
+            long historyBytes,
+            boolean depositKeys) {
+        this(openQuotaBytes, maxHeads, maxSelfHosted, maxReaders, repair, historyBytes, depositKeys, false);
+    }
+
     /** With the default history and recovery. */
     public ZoneLimits(long openQuotaBytes, int maxHeads, int maxSelfHosted, int maxReaders, boolean repair) {
         this(openQuotaBytes, maxHeads, maxSelfHosted, maxReaders, repair, 2L << 30, true);

@@ -63,7 +63,7 @@ final class HeadWriter {
             HeadAnswers answers = upkeep.heads(zone.hash()).find(zone.head().zone(), ZoneVersion.FIRST, zone.mirrors());
             if (answers.hasQuorum(zone.mirrors())
                     || context.steadyMillis() >= endMillis
-                    || Collections.disjoint(upkeep.tickets.connect(), zone.mirrors())) {
+                    || Collections.disjoint(upkeep.tickets.connect().answered(), zone.mirrors())) {
                 return answers;
             }
             context.executor().newMailbox().take(Intervals.SECOND);

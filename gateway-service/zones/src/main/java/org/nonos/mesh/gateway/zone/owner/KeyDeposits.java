@@ -78,7 +78,7 @@ public final class KeyDeposits {
      */
     boolean deposit(OwnedZone zone, List<NodeId> audited, Isolation isolation) {
         List<NodeId> lacking = zone.holders().stream()
-                .filter(tickets::isInvitedBy)
+                .filter(tickets.invitedFor(zone.hash())::contains)
                 .filter(it ->
                         !audited.contains(it) || !zone.head().version().equals(sent.get(new Sent(it, zone.hash()))))
                 .toList();
@@ -119,9 +119,8 @@ public final class KeyDeposits {
     }
 
     private boolean fetch(Ticket ticket, Consumer<Deposit> found) {
-        try (ZoneConnection connection = network.open(
-                new Destination.Mirror(ticket.mirror()),
-                Isolation.of("ticket", ticket.mirror().key()))) {
+        try (ZoneConnection connection =
+                network.open(new Destination.Mirror(ticket.mirror()), Isolation.ofTicket(ticket.mirror()))) {
             Bytes32 after = Bytes32.ZERO;
             for (int i = 0; i <= MAX_ZONES; i++) {
                 ZoneReply reply = connection.ask(new ZoneRequest.GetKey(ticket.secret(), after));

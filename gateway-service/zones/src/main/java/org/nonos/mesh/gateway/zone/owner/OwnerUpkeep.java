@@ -12,7 +12,6 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.DraftId;
 import org.nonos.mesh.gateway.zone.remote.ChunkFetcher;
 import org.nonos.mesh.gateway.zone.remote.Destination;
-import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
 import org.nonos.mesh.gateway.zone.remote.HeadClient;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
@@ -20,11 +19,15 @@ import org.nonos.mesh.gateway.zone.remote.Route;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.store.Scrubber;
 import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
 
-/** Visits each owned zone after a change, and about hourly. A visit continues whatever a crash has interrupted. */
+/**
+ * Visits each owned zone after a change, and about hourly; most visits to a {@linkplain SettledZones settled} zone send nothing. A visit
+ * continues whatever a crash has interrupted.
+ */
 public final class OwnerUpkeep {
     /** How long an expired plain share is still listed. */
     private static final long LISTED_MILLIS = 7 * Intervals.DAY;
@@ -41,6 +44,7 @@ public final class OwnerUpkeep {
     final SelfHosting hosting;
     final KeyDeposits deposits;
     final Scrubber scrubber;
+    final SettledZones settled;
 
     /** Zones that are due for renewal, deletion or a new date once the clock is confirmed. */
     private final Set<Bytes32> awaitingClock = ConcurrentHashMap.newKeySet();
@@ -60,7 +64,9 @@ public final class OwnerUpkeep {
             OwnerStore store,
             TicketTable tickets,
             SelfHosting hosting,
-            KeyDeposits deposits) {
+            KeyDeposits deposits,
+            SettledZones settled) {
+        this.settled = settled;
         this.context = context;
         this.network = network;
         this.store = store;
@@ -76,7 +82,7 @@ public final class OwnerUpkeep {
     public void start() {
         store.zones()
                 .forEach(zone -> store.find(zone).ifPresent(owned -> {
-                    hosting.review(owned, false);
+                    reviewHosting(owned, false);
                     statuses.begin(zone, ZoneStatus.of(owned, hosting.serves(zone), context.nowMillis(), 0, List.of()));
                 }));
         context.executor().execute(tickets::connect);
@@ -166,11 +172,17 @@ public final class OwnerUpkeep {
         tick();
     }
 
+    /** A service's circuits cost over 100 MB a day, so none stands by for a settled zone. */
+    void reviewHosting(OwnedZone zone, boolean recent) {
+        if (settled.find(zone).isPresent()) {
+            hosting.stop(zone.hash());
+        } else {
+            hosting.review(zone, recent);
+        }
+    }
+
     HeadClient heads(Bytes32 zone) {
-        return new HeadClient(
-                context,
-                network,
-                Isolation.of("own", zone).directTo(tickets.direct().of(zone)));
+        return new HeadClient(context, network, tickets.isolationOf(zone));
     }
 
     private long visit(Bytes32 zone) {
@@ -182,7 +194,8 @@ public final class OwnerUpkeep {
                         && context.confirmedMillis() > found.get().head().expiresAtMillis() + LISTED_MILLIS)) {
             found.ifPresent(_ -> store.remove(zone));
             hosting.stop(zone);
-            tickets.chooseRoute(zone, DirectChoice.CIRCUITS);
+            tickets.forget(zone);
+            settled.remove(zone);
             statuses.remove(zone);
             scrubber.forget(zone);
             delivered.remove(zone);
@@ -197,9 +210,12 @@ public final class OwnerUpkeep {
             }
         });
         try {
-            tickets.connect();
+            Set<NodeId> undialled = tickets.connect().failed();
             boolean confirmed = context.clock().isConfirmed();
-            boolean finished = visit.run(justChanged);
+            boolean finished = visit.run(justChanged, undialled);
+            if (settled.find(store.require(zone)).isPresent()) {
+                network.release(tickets.isolationOf(zone));
+            }
             if (!confirmed && visit.needsClock()) {
                 awaitingClock.add(zone);
             }

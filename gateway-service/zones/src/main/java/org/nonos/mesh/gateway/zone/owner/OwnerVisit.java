@@ -2,11 +2,13 @@ package org.nonos.mesh.gateway.zone.owner;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
@@ -24,11 +26,14 @@ import org.nonos.mesh.zone.ZoneHead;
 final class OwnerVisit {
     private static final long RENEWAL_MILLIS = 7 * Intervals.DAY;
 
-    /** A known holder is audited about once a day. */
+    /** A known holder is audited in one of so many full visits. */
     private static final int VISITS_PER_AUDIT = 32;
 
     /** While an update or a withdrawal is less than a day old and has not arrived. */
     private static final long URGENT_RETRY_MILLIS = 5 * Intervals.MINUTE;
+
+    /** A head that lasts so much longer leaves later spot checks the time to notice a renewal that a mirror has kept to itself. */
+    private static final long AMPLE_LIFE_MILLIS = 14 * Intervals.DAY;
 
     private final OwnerUpkeep owner;
     private final ZoneContext context;
@@ -39,6 +44,12 @@ final class OwnerVisit {
     private OwnedZone owned;
     private int directories;
     private boolean finished = true;
+    private boolean asked = true;
+
+    /** Whether every mirror that answers has the version and the key. */
+    private boolean placed;
+
+    private List<NodeId> absent = List.of();
 
     OwnerVisit(OwnerUpkeep owner, OwnedZone owned, MirrorClient.Progress progress) {
         this.owner = owner;
@@ -53,22 +64,26 @@ final class OwnerVisit {
      * Returns false if another visit should follow soon.
      *
      * @param justChanged the writer has looked the zone up, and somebody waits
+     * @param undialled invited mirrors that could not be dialled just now
      */
-    boolean run(boolean justChanged) {
+    boolean run(boolean justChanged, Set<NodeId> undialled) {
         try {
             if (justChanged) {
+                owner.settled.remove(zone);
                 publish();
             } else if (!owned.name().isEmpty()
                     || context.confirmedMillis() < owned.head().expiresAtMillis()) {
                 owner.scrubber.advance(owned.head());
-                repair(check());
+                if (!staysSettled(undialled)) {
+                    visitFully();
+                }
             }
         } catch (ZoneFailure e) {
             warn(e.sentence());
         }
         owned = owner.store.require(zone);
         owner.store.deleteUnused(zone);
-        owner.hosting.review(owned, justChanged);
+        owner.reviewHosting(owned, justChanged);
         ZoneStatus.State state = status().state();
         if (state == ZoneStatus.State.UNAVAILABLE) {
             warn(
@@ -87,10 +102,72 @@ final class OwnerVisit {
                 && !owner.hosting.services().awaitReachable(zone)) {
             warn("No other node can reach this one yet; the link works once one can.");
         }
-        if (isLive()) {
+        if (isLive() && asked) {
             owner.store.annotate(zone, it -> new ZoneNotes(it.title(), context.nowMillis()));
         }
         return finished;
+    }
+
+    /** Makes the spot check if one is due. */
+    private boolean staysSettled(Set<NodeId> undialled) {
+        Optional<SettledZones.Row> found = owner.settled.find(owned).filter(_ -> isIntact());
+        if (found.isEmpty()) {
+            return false;
+        }
+        SettledZones.Row row = found.get();
+        boolean online = !owner.network.isOffline();
+        if (online && !Collections.disjoint(undialled, owned.holders())) {
+            return false;
+        }
+        boolean mayBeBack = owner.network.ring().isSmall() && !undialled.containsAll(row.absent());
+        boolean renews = isDue(owned.head(), context.confirmedMillis());
+        boolean due = renews || mayBeBack || owner.settled.isDue(zone, row);
+        if (online && due && !passesSpotCheck(row, renews)) {
+            return false;
+        }
+        asked = online && due;
+        finished = online || !due;
+        directories = row.directories();
+        warnings.addAll(Placement.warningsOf(
+                Stream.concat(row.absent().stream(), owned.holders().stream().filter(undialled::contains))
+                        .toList()));
+        return true;
+    }
+
+    private boolean passesSpotCheck(SettledZones.Row row, boolean renews) {
+        SpotCheck check = new SpotCheck(heads, client(), owned.holders(), row);
+        if (row.checksLeft() == 0
+                || (renews && owned.head().expiresAtMillis() - context.nowMillis() < AMPLE_LIFE_MILLIS)
+                || !check.passes()) {
+            return false;
+        }
+        if (renews) {
+            renew();
+            if (!check.delivers(owned.head())) {
+                return false;
+            }
+        }
+        owner.settled.passed(owned, row);
+        return true;
+    }
+
+    private void visitFully() {
+        owner.settled.remove(zone);
+        // Absent mirrors and directories catch up by themselves, so they are awaited only after a change.
+        boolean recent = context.nowMillis() - owned.head().signedAtMillis() < Intervals.HOUR;
+        repair(check());
+        if (placed && isIntact() && (finished || !recent) && warnings.equals(Placement.warningsOf(absent))) {
+            owner.settled.settle(owned, directories, absent);
+            finished = true;
+        }
+    }
+
+    private boolean isIntact() {
+        return isLive()
+                && hasPacks()
+                && !owned.isWaiting()
+                && !context.isMisdated(owned.head())
+                && (!owned.holders().isEmpty() || owned.head().packs().isEmpty());
     }
 
     private void publish() {
@@ -117,8 +194,7 @@ final class OwnerVisit {
             redate();
         }
         if (isDue(owned.head(), context.confirmedMillis())) {
-            resign(owned.head().mirrors(), owned.lifetimeMillis());
-            context.count(ZoneEvent.RENEWED);
+            renew();
         }
         if (isLive()) {
             audit(answers);
@@ -137,6 +213,11 @@ final class OwnerVisit {
                             .toList());
         }
         return answers;
+    }
+
+    private void renew() {
+        resign(owned.head().mirrors(), owned.lifetimeMillis());
+        context.count(ZoneEvent.RENEWED);
     }
 
     /** Nobody accepts the head, and a renewal with the right date would rank below it. */
@@ -203,7 +284,9 @@ final class OwnerVisit {
         warnings.addAll(placement.warnings);
         finished &= !placement.isUnfinished();
         setHolders(placement.holders);
-        finished &= owner.deposits.deposit(owned, holders, heads.isolation());
+        placed = owner.deposits.deposit(owned, holders, heads.isolation()) && !placement.awaitsFetches();
+        finished &= placed;
+        absent = placement.absent();
         // Having reached nobody may be this node's own fault, and is no reason to drop mirrors from the head.
         List<NodeId> named = placement.named();
         long leftMillis = owned.head().expiresAtMillis() - context.nowMillis();

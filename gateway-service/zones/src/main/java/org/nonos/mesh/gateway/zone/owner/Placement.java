@@ -28,6 +28,8 @@ final class Placement {
 
     private static final int MAX_PROBED = 16;
 
+    private static final String ABSENT = "cannot be reached; this node tries again while it runs";
+
     final Set<NodeId> holders;
     final List<String> warnings = new ArrayList<>();
 
@@ -103,7 +105,7 @@ final class Placement {
             case FULL -> warn(node, "is full; withdraw something, or ask its operator for a larger quota");
             case REFUSED -> warn(node, "refuses this zone; its ticket may be revoked");
             case UNREACHABLE -> {
-                warn(node, "cannot be reached; this node tries again while it runs");
+                warn(node, ABSENT);
                 if (tickets.isInvitedBy(node)) {
                     absentFriends.add(node);
                 } else {
@@ -116,8 +118,25 @@ final class Placement {
 
     private void warn(NodeId node, String clause) {
         if (tickets.isInvitedBy(node)) {
-            warnings.add("The mirror " + node.shortName() + " " + clause + ".");
+            warnings.add(sentence(node, clause));
         }
+    }
+
+    private static String sentence(NodeId node, String clause) {
+        return "The mirror " + node.shortName() + " " + clause + ".";
+    }
+
+    static List<String> warningsOf(List<NodeId> absent) {
+        return absent.stream().map(it -> sentence(it, ABSENT)).toList();
+    }
+
+    /** The invited mirrors that did not answer. */
+    List<NodeId> absent() {
+        return List.copyOf(absentFriends);
+    }
+
+    boolean awaitsFetches() {
+        return !fetching.isEmpty();
     }
 
     /** Whether another round should follow soon. */

@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.zone.owner;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
@@ -17,6 +18,7 @@ import org.nonos.mesh.zone.Petname;
  * @param single share the one entry as a file, not as a folder
  * @param fresh neither compress nor reuse packs
  * @param force even if nearly all of the previous version goes
+ * @param mirrors the only invited mirrors that the zone may use
  */
 public record ShareRequest(
         Optional<Petname> name,
@@ -25,7 +27,8 @@ public record ShareRequest(
         boolean single,
         boolean fresh,
         boolean force,
-        DirectChoice direct) {
+        DirectChoice direct,
+        Optional<Set<NodeId>> mirrors) {
     private static final long PLAIN_LIFETIME_MILLIS = 7 * Intervals.DAY;
     private static final int DEFAULT_COPIES = 5;
 
@@ -62,7 +65,7 @@ public record ShareRequest(
             boolean single,
             boolean fresh,
             boolean force) {
-        this(name, lifetimeMillis, copies, single, fresh, force, DirectChoice.REMEMBERED);
+        this(name, lifetimeMillis, copies, single, fresh, force, DirectChoice.REMEMBERED, Optional.empty());
     }
 
     /** @param mirrors chooses so many */

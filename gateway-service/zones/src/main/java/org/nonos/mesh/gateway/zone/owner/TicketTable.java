@@ -61,20 +61,64 @@ public final class TicketTable {
     private final AtomicLong refreshAtMillis = new AtomicLong(Long.MIN_VALUE);
     private final DirectTable direct;
 
+    /** For the zones that do not use all tickets. */
+    private final RowTable<List<NodeId>> chosen;
+
     public TicketTable(ZoneContext context, ZoneNetwork network, RowTable.Source tables) {
         this.context = context;
         this.network = network;
         this.table = tables.open("tickets", FORMAT);
         this.direct = new DirectTable(tables);
+        this.chosen = tables.open(
+                "chosen-mirrors",
+                new RowFormat<>(
+                        (nodes, out) -> Fields.writeList(out, nodes, it -> out.bytes32(it.key())),
+                        in -> Fields.readList(in, HeadSettings.MAX_MIRRORS, () -> new NodeId(in.bytes32()))));
     }
 
     public DirectTable direct() {
         return direct;
     }
 
+    /** Only for a new zone: a mirror that has had a zone knows it, and follows it by itself. */
+    void chooseMirrors(Bytes32 zone, Set<NodeId> mirrors, boolean isNew) {
+        if (!mirrors.stream().allMatch(this::isInvitedBy)) {
+            throw noTicket();
+        }
+        if (!isNew && !mirrors.equals(Set.copyOf(invitedFor(zone)))) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "This zone uses other mirrors, which know it already; leave out --mirror, or share under a new name.");
+        }
+        chosen.put(zone, List.copyOf(mirrors));
+    }
+
+    /** Forgets what was chosen for a zone. */
+    void forget(Bytes32 zone) {
+        direct.choose(zone, Set.of());
+        chosen.remove(zone);
+    }
+
+    /** The mirrors whose tickets the zone uses, in a stable order. */
+    List<NodeId> invitedFor(Bytes32 zone) {
+        Optional<List<NodeId>> only = chosen.get(zone);
+        return table.keys().stream()
+                .sorted()
+                .map(NodeId::new)
+                .filter(node -> only.map(it -> it.contains(node)).orElse(true))
+                .toList();
+    }
+
+    /** An invited mirror knows which zones have one owner, so vanguards for each of those would only multiply its chances. */
+    Isolation isolationOf(Bytes32 zone) {
+        Isolation own = Isolation.of("own", zone).directTo(direct.of(zone));
+        return own.withVanguardsOf(
+                invitedFor(zone).stream().findFirst().map(Isolation::ofTicket).orElse(own));
+    }
+
     /** Only invited mirrors are used directly: they know the ticket's user already, and open ones are strangers. */
     void chooseRoute(Bytes32 zone, DirectChoice choice) {
-        Set<NodeId> invited = table.keys().stream().map(NodeId::new).collect(Collectors.toSet());
+        Set<NodeId> invited = Set.copyOf(invitedFor(zone));
         if (choice == DirectChoice.DIRECT && invited.isEmpty()) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
@@ -133,14 +177,14 @@ public final class TicketTable {
         return failure == null || network.ring().knows(mirror.node());
     }
 
-    /** Enters the meshes of all mirrors; blocks until each has answered or failed. Returns those that were dialled and have answered. */
-    List<NodeId> connect() {
-        List<Contact> dialled = contacts().filter(this::needsDial).toList();
-        Map<NodeId, LinkEnd> failures = network.dial(dialled);
-        return dialled.stream()
-                .map(Contact::node)
-                .filter(it -> !failures.containsKey(it))
-                .toList();
+/** The mirrors that had to be dialled. */
+record Dials(List<NodeId> answered, Set<NodeId> failed) {}
+
+/** Enters the meshes of all mirrors; blocks until each has answered or failed. */
+Dials connect() {
+List<Contact> dialled = contacts().filter(this::needsDial).toList();
+Set<NodeId> failed = network.dial(dialled).keySet();
+return new Dials(dialled.stream().map(Contact::node).filter(it -> !failed.contains(it)).toList(), failed);
     }
 
     /** Where circuits reach a mirror and hide this node from it, a dial would only give the node away. */
@@ -168,12 +212,16 @@ public final class TicketTable {
 
     public synchronized void remove(NodeId mirror) {
         if (!isInvitedBy(mirror)) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.NOT_FOUND,
-                    "This node has no ticket of that mirror; mesh mirror list shows those that it has.");
+            throw noTicket();
         }
         direct.forget(mirror);
         table.remove(mirror.key());
+    }
+
+    private static ZoneFailure noTicket() {
+        return new ZoneFailure(
+                ZoneFailure.Reason.NOT_FOUND,
+                "This node has no ticket of that mirror; mesh mirror list shows those that it has.");
     }
 
     /** Asks the mirrors for their quotas unless it has just done so, and waits briefly for them. */
@@ -193,7 +241,7 @@ public final class TicketTable {
     private Optional<ZoneReply> check(Ticket ticket) {
         return network.ask(
                 new Destination.Mirror(ticket.mirror()),
-                Isolation.of("ticket", ticket.mirror().key()),
+                Isolation.ofTicket(ticket.mirror()),
                 new ZoneRequest.CheckTicket(ticket.secret()));
     }
 
@@ -219,11 +267,10 @@ public final class TicketTable {
 
     /** Invited mirrors, then open ones that have had the zone, then open ones in ring order. Never this node: a head would name it. */
     List<NodeId> candidates(ZoneId zone, Collection<NodeId> earlier) {
-        List<NodeId> open = network.ring().openMirrors(zone, context.nowMillis());
-        return Stream.of(
-                        table.keys().stream().sorted().map(NodeId::new),
-                        earlier.stream().filter(open::contains),
-                        open.stream())
+        List<NodeId> open = network.ring().openMirrors(zone, context.nowMillis()).stream()
+                .filter(node -> !isInvitedBy(node))
+                .toList();
+        return Stream.of(invitedFor(zone.hash()).stream(), earlier.stream().filter(open::contains), open.stream())
                 .flatMap(it -> it)
                 .distinct()
                 .filter(node -> !node.equals(context.self()))

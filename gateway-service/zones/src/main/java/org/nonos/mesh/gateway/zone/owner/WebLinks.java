@@ -45,7 +45,7 @@ public final class WebLinks {
                         invited(),
                         mirror -> owner.network.ask(
                                 new Destination.Mirror(mirror),
-                                Isolation.of("ticket", mirror.key()),
+                                Isolation.ofTicket(mirror),
                                 new ZoneRequest.CheckWeb(owner.tickets.secretFor(mirror))))
                 .address();
     }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
@@ -73,6 +72,9 @@ public final class ZoneOwner {
         Target target = target(request.name());
         Bytes32 zone = target.zone();
         try (var _ = store.lock(zone, target.name())) {
+            request.mirrors()
+                    .ifPresent(it -> upkeep.tickets.chooseMirrors(
+                            zone, it, !store.zones().contains(zone)));
             upkeep.tickets.chooseRoute(zone, request.direct());
             hostIfUnmirrored(target, request);
             Optional<HeadAnswers> found = heads.lookUp(zone);
@@ -112,7 +114,7 @@ public final class ZoneOwner {
         } finally {
             if (!store.zones().contains(zone)) {
                 upkeep.hosting.stop(zone);
-                upkeep.tickets.chooseRoute(zone, DirectChoice.CIRCUITS);
+                upkeep.tickets.forget(zone);
             }
         }
         context.count(ZoneEvent.SHARED);

@@ -12,18 +12,21 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.zone.ZoneLink;
 
 /** Looks zones up for a read that may be direct, and chooses the one mirror that will see the reader. */
-public record DirectLookup(NodeId self, ZoneResolver resolver, DirectTable table) {
+public record DirectLookup(NodeId self, ZoneResolver resolver, DirectTable table, FollowedZones followed) {
 
     /** The role for {@link Isolation}: by timing, a mirror can tell whose lookup came before a direct read. */
     static final String ROLE = "direct-read";
 
     public FoundZone find(ZoneLink link, boolean stale, DirectChoice choice) {
+        return find(link, stale, choice, LookupMode.SINGLE);
+    }
+
+    public FoundZone find(ZoneLink link, boolean stale, DirectChoice choice, LookupMode mode) {
         Set<NodeId> remembered = table.remembered();
         if (choice == DirectChoice.CIRCUITS || (choice == DirectChoice.REMEMBERED && remembered.isEmpty())) {
-            return resolver.find(link, stale);
+            return lookUp(link, stale, ZoneResolver.ROLE, mode);
         }
-        FoundZone found = resolver.find(
-                link, stale, Isolation.of(ROLE, link.address().id().hash()));
+        FoundZone found = lookUp(link, stale, ROLE, mode);
         List<NodeId> contacts = link.contacts().stream().map(Contact::node).toList();
         // Only those that the owner has signed: any peer can claim to hold a zone, and anybody can edit a link.
         return found.head().mirrors().stream()
@@ -33,5 +36,12 @@ public record DirectLookup(NodeId self, ZoneResolver resolver, DirectTable table
                         .thenComparingInt(it -> found.holders().indexOf(new Destination.Mirror(it))))
                 .map(found::directFrom)
                 .orElse(found);
+    }
+
+    private FoundZone lookUp(ZoneLink link, boolean stale, String role, LookupMode mode) {
+        Isolation isolation = Isolation.of(role, link.address().id().hash());
+        return mode == LookupMode.SINGLE
+                ? resolver.find(link, stale, isolation)
+                : followed.find(link, stale, isolation.withVanguards(), mode == LookupMode.RECHECK);
     }
 }

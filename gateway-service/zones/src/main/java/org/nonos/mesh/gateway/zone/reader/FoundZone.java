@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.remote.Destination;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneHead;
@@ -14,13 +15,17 @@ import org.nonos.mesh.zone.ZoneHead;
  * @param confirmed whether an answer of the lookup was as high
  * @param holders best first
  * @param direct the mirror that is read without relays
+ * @param isolation of the lookup; if it has vanguards, so has the read
+ * @param witnesses the other nodes that showed this head
  */
 public record FoundZone(
-        ZoneHead head, ZoneContent content, boolean confirmed, List<Destination> holders, Optional<NodeId> direct) {
-
-    FoundZone(ZoneHead head, ZoneContent content, boolean confirmed, List<Destination> holders) {
-        this(head, content, confirmed, holders, Optional.empty());
-    }
+        ZoneHead head,
+        ZoneContent content,
+        boolean confirmed,
+        List<Destination> holders,
+        Optional<NodeId> direct,
+        Isolation isolation,
+        List<NodeId> witnesses) {
 
     FoundZone directFrom(NodeId mirror) {
         return new FoundZone(
@@ -30,6 +35,8 @@ public record FoundZone(
                 Stream.concat(Stream.of(new Destination.Mirror(mirror)), holders.stream())
                         .distinct()
                         .toList(),
-                Optional.of(mirror));
+                Optional.of(mirror),
+                isolation,
+                witnesses);
     }
 }

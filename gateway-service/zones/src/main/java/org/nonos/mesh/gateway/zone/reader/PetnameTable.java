@@ -23,7 +23,7 @@ public final class PetnameTable {
     private final RowTable<Binding> table;
 
     public PetnameTable(RowTable.Source tables) {
-        this.table = tables.open(
+        this.table = tables.openConcealed(
                 "names",
                 new RowFormat<>(
                         (it, out) -> out.text(it.name().text()).text(it.link().secretText()),

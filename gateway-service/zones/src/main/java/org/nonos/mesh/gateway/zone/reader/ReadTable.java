@@ -27,13 +27,13 @@ import org.nonos.mesh.gateway.zone.store.ChunkCache;
 import org.nonos.mesh.gateway.zone.store.DenyList;
 import org.nonos.mesh.gateway.zone.store.MemoryChunkCache;
 import org.nonos.mesh.gateway.zone.store.PackStore;
+import org.nonos.mesh.gateway.zone.store.ZoneCache;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneException;
 import org.nonos.mesh.zone.ZoneHead;
-import org.nonos.mesh.zone.ZoneId;
 import org.nonos.mesh.zone.ZoneReader;
 
 /** The reads that are open. Each stays with one version, and shares its legs among its downloads. */
@@ -132,11 +132,19 @@ public final class ReadTable {
     }
 
     private ChunkFetcher fetcherOf(FoundZone zone) {
-        ZoneId id = zone.head().zone();
-        Isolation isolation = zone.direct()
-                .map(mirror -> Isolation.of(DirectLookup.ROLE, id.hash()).directTo(Set.of(mirror)))
-                .orElseGet(() -> Isolation.of(ZoneResolver.ROLE, id.hash()));
-        return new ChunkFetcher(context, network, isolation, id, zone.holders());
+        return new ChunkFetcher(
+                context,
+                network,
+                isolationOf(zone).directTo(zone.direct().map(Set::of).orElse(Set.of())),
+                zone.head().zone(),
+                zone.holders());
+    }
+
+    private static Isolation isolationOf(FoundZone zone) {
+        Isolation isolation = Isolation.of(
+                zone.direct().isPresent() ? DirectLookup.ROLE : ZoneResolver.ROLE,
+                zone.head().zone().hash());
+        return zone.isolation().vanguards().isEmpty() ? isolation : isolation.withVanguards();
     }
 
     /**
@@ -151,9 +159,7 @@ public final class ReadTable {
                 .findFirst()
                 .flatMap(node -> network.ask(
                         node,
-                        Isolation.of(
-                                read.zone().direct().isPresent() ? DirectLookup.ROLE : ZoneResolver.ROLE,
-                                head.zone().hash()),
+                        isolationOf(read.zone()).withVanguards(),
                         new ZoneRequest.AwaitHead(head.zone(), head.version())))
                 .filter(reply -> reply instanceof ZoneReply.Done || reply == ZoneReply.Refusal.OUTDATED)
                 .map(ZoneReply.Done.class::isInstance);
@@ -198,7 +204,9 @@ public final class ReadTable {
         try (CachingSource source = new CachingSource(
                 zone.head(),
                 own,
-                zone.direct().isPresent() ? directCache : cache,
+                new ZoneCache(
+                        zone.direct().isPresent() ? directCache : cache,
+                        zone.head().zone().hash()),
                 denied,
                 ahead,
                 zone.head().zone().hash(),

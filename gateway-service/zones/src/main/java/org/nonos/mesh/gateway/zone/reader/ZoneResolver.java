@@ -17,6 +17,7 @@ import org.nonos.mesh.gateway.zone.store.ChunkCache;
 import org.nonos.mesh.gateway.zone.store.DenyList;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.gateway.zone.store.RowTable;
+import org.nonos.mesh.gateway.zone.store.ZoneCache;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -53,7 +54,7 @@ public final class ZoneResolver {
             Function<Petname, Optional<ZoneLink>> names) {
         this.context = context;
         this.network = network;
-        this.highest = tables.open("highest", RowFormat.HEAD);
+        this.highest = tables.openConcealed("highest", RowFormat.HEAD);
         this.denied = denied;
         this.cache = cache;
         this.names = names;
@@ -126,7 +127,11 @@ public final class ZoneResolver {
                 .filter(_ -> head.isLive(context.nowMillis()))
                 .ifPresent(service -> holders.add(
                         answers.holding(head).isEmpty() ? 0 : holders.size(), new Destination.Owner(service)));
-        return new FoundZone(head, content, selector.isConfirmed(), holders);
+        List<NodeId> witnesses = answers.byNode().keySet().stream()
+                .filter(node -> !node.equals(context.self())
+                        && answers.answered(node, it -> it.head().equals(head)))
+                .toList();
+        return new FoundZone(head, content, selector.isConfirmed(), holders, Optional.empty(), isolation, witnesses);
     }
 
     /** The highest head that a lookup has found. */
@@ -144,9 +149,10 @@ public final class ZoneResolver {
                 makeRoom();
             }
             highest.put(zone, head);
-            before.ifPresent(old -> cache.remove(old.packs().stream()
-                    .filter(pack -> !head.packs().contains(pack))
-                    .toList()));
+            before.ifPresent(old -> new ZoneCache(cache, zone)
+                    .remove(old.packs().stream()
+                            .filter(pack -> !head.packs().contains(pack))
+                            .toList()));
         });
         return selector;
     }
@@ -169,6 +175,6 @@ public final class ZoneResolver {
 
     /** Deletes what was read of a zone; its head stays. */
     public void purge(Bytes32 zone) {
-        highest.get(zone).ifPresent(head -> cache.remove(head.packs()));
+        highest.get(zone).ifPresent(head -> new ZoneCache(cache, zone).remove(head.packs()));
     }
 }

@@ -43,6 +43,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
         return lookUp(
                 zone,
                 Optional.empty(),
+                network.ring().directories(zone),
                 mirrors,
                 contacts,
                 it -> it.head().version().compareTo(min) >= 0 && context.accepts(it.head()));
@@ -50,17 +51,22 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
 
     /** Waits for everybody. Nodes that have the same head do not send it. */
     public HeadAnswers survey(ZoneHead known, Collection<NodeId> mirrors) {
-        return lookUp(known.zone(), Optional.of(known), mirrors, List.of(), _ -> false);
+        return sample(known, network.ring().directories(known.zone()), mirrors);
+    }
+
+    /** Like {@link #survey}, with only these directories. */
+    public HeadAnswers sample(ZoneHead known, List<NodeId> directories, Collection<NodeId> mirrors) {
+        return lookUp(known.zone(), Optional.of(known), directories, mirrors, List.of(), _ -> false);
     }
 
     private HeadAnswers lookUp(
             ZoneId zone,
             Optional<ZoneHead> known,
+            List<NodeId> directories,
             Collection<NodeId> knownMirrors,
             List<NodeId> contacts,
             Predicate<HeadAnswers.NodeAnswer> counts) {
-        HeadAnswers answers =
-                new HeadAnswers(context, network.ring().directories(zone), new HashSet<>(), new LinkedHashMap<>());
+        HeadAnswers answers = new HeadAnswers(context, directories, new HashSet<>(), new LinkedHashMap<>());
         Set<NodeId> mirrors = new LinkedHashSet<>(knownMirrors);
         ParallelRequest request = send(
                 new ZoneRequest.GetHead(zone, known.map(ZoneHead::hash).orElse(Bytes32.ZERO)),

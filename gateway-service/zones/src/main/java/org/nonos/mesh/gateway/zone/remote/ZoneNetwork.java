@@ -31,6 +31,14 @@ public interface ZoneNetwork {
         return Route.NONE;
     }
 
+    /** No stream of this isolation will follow soon. An idle circuit costs two cells a minute for each hop. */
+    default void release(Isolation isolation) {}
+
+    /** Whether this node has no link, so that silence says nothing about others. */
+    default boolean isOffline() {
+        return false;
+    }
+
     /** Whether all links run over an overlay. */
     default boolean isHidden() {
         return false;

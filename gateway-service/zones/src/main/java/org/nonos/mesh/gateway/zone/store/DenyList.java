@@ -23,7 +23,7 @@ public final class DenyList {
     private volatile Set<Bytes32> denied;
 
     public DenyList(RowTable.Source tables) {
-        this.table = tables.open("denied", FORMAT);
+        this.table = tables.openConcealed("denied", FORMAT);
         this.denied = table.get(Bytes32.ZERO).orElse(Set.of());
     }
 

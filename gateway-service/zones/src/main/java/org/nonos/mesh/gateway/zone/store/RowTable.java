@@ -11,6 +11,11 @@ public interface RowTable<V> {
     /** Opens tables by name. */
     interface Source {
         <V> RowTable<V> open(String name, RowFormat<V> format);
+
+        /** For keys that others can compute, and that show what the user reads: a disk does not show them either. */
+        default <V> RowTable<V> openConcealed(String name, RowFormat<V> format) {
+            return open(name, format);
+        }
     }
 
     Optional<V> get(Bytes32 key);

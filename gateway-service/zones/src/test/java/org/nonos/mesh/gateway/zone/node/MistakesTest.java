@@ -288,7 +288,9 @@ class MistakesTest extends WithMesh {
         ZoneHead first = owner.owned(link).head();
         owner.share("x", SECOND);
         owner.share("x", SECOND);
+        mirror.online = false;
         mesh.advance(29 * Intervals.DAY);
+        mirror.online = true;
         ChunkId chunk = new ChunkId(first.packs().getFirst(), 0);
         assertThat(reader.network.ask(
                         new Destination.Owner(owner.addressOf(first.zone().hash())),

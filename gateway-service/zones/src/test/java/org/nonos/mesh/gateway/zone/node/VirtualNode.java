@@ -62,6 +62,7 @@ public final class VirtualNode implements HiddenServices {
     final VirtualNetwork network;
     final List<VirtualNetwork.Sent> sent = Collections.synchronizedList(new ArrayList<>());
     DirectChoice choice = DirectChoice.REMEMBERED;
+    Optional<Set<NodeId>> mirrors = Optional.empty();
     public NodeRoles roles;
     ZoneContext context;
     public ZoneStorage storage;
@@ -191,7 +192,8 @@ public final class VirtualNode implements HiddenServices {
                                     false,
                                     false,
                                     false,
-                                    choice),
+                                    choice,
+                                    mirrors),
                             sink -> {
                                 for (Map.Entry<String, byte[]> file : files.entrySet()) {
                                     ZoneEntry.Kind kind =

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
@@ -71,9 +72,14 @@ public final class FollowCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             converter = TypedDuration.class,
             description =
-                    "only look the zone up, with this mean interval (default: a mirror tells of each version at once)")
+                    "only look the zone up, with this mean interval (default: at once while it changes, else within half an hour)")
     @Nullable
     Duration every;
+
+    @Option(
+            names = "--live",
+            description = "have a mirror tell of each version at once, also after a quiet time; about 150 MB a day")
+    boolean live;
 
     @Mixin
     KeepOption job = new KeepOption();
@@ -86,9 +92,13 @@ public final class FollowCommand implements Callable<Integer> {
         if (target.capsuleId().isPresent()) {
             throw new CtlFailure(ExitCode.USAGE, "a capsule has no versions; read it with mesh get");
         }
+        if (live && (once || every != null)) {
+            throw new CtlFailure(
+                    ExitCode.USAGE, "--live waits for each version, so it does not go with --once or --every");
+        }
         job.check(node);
         if (once || job.keep) {
-            follow(target, (folder, session) -> update(folder, session, target));
+            follow(target, (folder, session) -> update(folder, session, target, false));
             if (job.keep) {
                 job.save(node, !node.own().isStopped(), asJob(target));
             }
@@ -112,6 +122,9 @@ public final class FollowCommand implements Callable<Integer> {
         if (every != null) {
             arguments.add("--every=" + every.toSeconds() + "s");
         }
+        if (live) {
+            arguments.add("--live");
+        }
         if (consent.isGiven()) {
             arguments.add("--dial");
         }
@@ -120,11 +133,11 @@ public final class FollowCommand implements Callable<Integer> {
 
     private void repeat(FollowedFolder folder, ReadSession session, ReadTarget target, JobReport report)
             throws IOException, InterruptedException {
-        FollowPause pause = new FollowPause(every);
+        FollowPause pause = new FollowPause(every, live, id -> session.client().send(ReadApi.awaitNews(id)));
         while (true) {
             Optional<ReadJson> read = Optional.empty();
             try {
-                read = Optional.of(update(folder, session, target));
+                read = Optional.of(update(folder, session, target, pause.expectsNoNews()));
                 if (read.get().confirmed()) {
                     report.succeeded(String.valueOf(read.get().version()));
                 } else {
@@ -134,7 +147,8 @@ public final class FollowCommand implements Callable<Integer> {
                 handle(e);
                 report.failed(String.valueOf(e.getMessage()));
             }
-            pause.await(session, read);
+            pause.await(
+                    read.map(it -> new FollowPause.Round(it.readId(), String.valueOf(it.version()), it.confirmed())));
         }
     }
 
@@ -166,9 +180,9 @@ public final class FollowCommand implements Callable<Integer> {
         }
     }
 
-    private ReadJson update(FollowedFolder folder, ReadSession session, ReadTarget target)
+    private ReadJson update(FollowedFolder folder, ReadSession session, ReadTarget target, boolean expectsNoNews)
             throws IOException, InterruptedException {
-        Answer<ReadJson> answer = session.open();
+        Answer<ReadJson> answer = session.openFollowed(expectsNoNews);
         ReadJson read = answer.value();
         if (!GetCommand.hasFiles(read)) {
             throw GetCommand.noFiles(read, target);

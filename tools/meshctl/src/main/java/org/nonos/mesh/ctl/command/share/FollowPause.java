@@ -3,56 +3,122 @@ package org.nonos.mesh.ctl.command.share;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.zone.NewsJson;
-import org.nonos.mesh.admin.zone.ReadApi;
-import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Polling;
-import org.nonos.mesh.ctl.get.ReadSession;
 
-/** The wait between two rounds of a follow. */
+/**
+ * The wait between two rounds of a follow. Waiting at a mirror keeps a circuit busy, so it is done only while the zone changes. After
+ * that the pauses grow with the time for which it has been quiet.
+ */
 final class FollowPause {
-    private static final Duration USUAL = Duration.ofMinutes(15);
+    private static final long ACTIVE_MILLIS = Duration.ofMinutes(10).toMillis();
+    private static final long USUAL_MILLIS = Duration.ofMinutes(20).toMillis();
+    private static final long METERED_MILLIS = Duration.ofHours(1).toMillis();
+    private static final int QUIET_PER_PAUSE = 4;
     private static final long FIRST_RETRY_MILLIS = 5_000;
     private static final long MIN_WAIT_MILLIS = 1_000;
 
-    private final @Nullable Duration every;
-    private final SecureRandom random = new SecureRandom();
-    private long retryMillis = FIRST_RETRY_MILLIS;
+    /** @param confirmed whether another node has shown that version */
+    record Round(String readId, String version, boolean confirmed) {}
 
-    /** The version after which a node has said that there is news. */
-    private String announcedAfter = "";
-
-    /** @param every null: have a mirror say when there is a new version, and look it up at the usual interval too */
-    FollowPause(@Nullable Duration every) {
-        this.every = every;
+    @FunctionalInterface
+    interface Sleeper {
+        void sleep(long millis) throws InterruptedException;
     }
 
-    /** @param read of the last round, unless that has failed */
-    void await(ReadSession session, Optional<ReadJson> read) throws InterruptedException {
+    private final @Nullable Duration every;
+    private final boolean live;
+    private final Function<String, NewsJson> mirror;
+    private final LongSupplier clock;
+    private final Sleeper sleeper;
+    private final SecureRandom random = new SecureRandom();
+    private long retryMillis = FIRST_RETRY_MILLIS;
+    private String version = "";
+    private long changedAtMillis;
+    private boolean metered;
+    private boolean succeeded;
+
+    /** Whether a node has said that there is a later version. */
+    private boolean announced;
+
+    /**
+     * @param every the mean of all pauses; null: they adapt
+     * @param live wait at a mirror however quiet the zone is
+     * @param mirror waits for news of the read with that id
+     */
+    FollowPause(@Nullable Duration every, boolean live, Function<String, NewsJson> mirror) {
+        this(every, live, mirror, new Polling()::elapsedMillis, Thread::sleep);
+    }
+
+    FollowPause(
+            @Nullable Duration every,
+            boolean live,
+            Function<String, NewsJson> mirror,
+            LongSupplier clock,
+            Sleeper sleeper) {
+        this.every = every;
+        this.live = live;
+        this.mirror = mirror;
+        this.clock = clock;
+        this.sleeper = sleeper;
+    }
+
+    /** Whether the next round can do without a full lookup. */
+    boolean expectsNoNews() {
+        return succeeded && !announced;
+    }
+
+    /** @param round the last one, unless it has failed */
+    void await(Optional<Round> round) throws InterruptedException {
+        succeeded = round.filter(Round::confirmed).isPresent();
         if (every != null) {
-            Thread.sleep(jitter(every.toMillis()));
+            sleeper.sleep(jitter(every.toMillis()));
             return;
         }
-        String version = read.map(ReadJson::version).orElse(announcedAfter);
-        // A node that announces versions which no lookup finds must not keep this one busy.
-        if (version.equals(announcedAfter)) {
-            announcedAfter = "";
-            backOff();
-        } else if (!announcedAfter.isEmpty()) {
+        if (round.isPresent() && !round.get().version().equals(version)) {
+            version = round.get().version();
+            changedAtMillis = clock.getAsLong();
             retryMillis = FIRST_RETRY_MILLIS;
-            announcedAfter = "";
+        } else if (announced && succeeded) {
+            // A node that announces versions which no lookup finds must not keep this one busy.
+            backOff();
         }
-        Duration pause = Duration.ofMillis(jitter(USUAL.toMillis()));
-        for (Polling polling = new Polling(); read.isPresent() && !polling.hasLasted(pause); ) {
-            long askedAtMillis = polling.elapsedMillis();
-            NewsJson news = ask(session, read.get());
+        announced = false;
+        if (!succeeded) {
+            backOff();
+        } else if (isActive()) {
+            waitAtMirror(round.orElseThrow().readId());
+        } else {
+            retryMillis = FIRST_RETRY_MILLIS;
+            sleeper.sleep(jitter(metered ? METERED_MILLIS : Math.min(USUAL_MILLIS, quietMillis() / QUIET_PER_PAUSE)));
+        }
+    }
+
+    private long quietMillis() {
+        return clock.getAsLong() - changedAtMillis;
+    }
+
+    private boolean isActive() {
+        return live || (!metered && quietMillis() < ACTIVE_MILLIS);
+    }
+
+    private void waitAtMirror(String readId) throws InterruptedException {
+        long endMillis = clock.getAsLong() + jitter(USUAL_MILLIS);
+        while (isActive() && clock.getAsLong() < endMillis) {
+            long askedAtMillis = clock.getAsLong();
+            NewsJson news = ask(readId);
+            metered = news.metered();
             if (news.newer()) {
-                announcedAfter = version;
+                announced = true;
                 return;
             }
-            if (!news.waited() || polling.elapsedMillis() - askedAtMillis < MIN_WAIT_MILLIS) {
+            if (!news.waited() || clock.getAsLong() - askedAtMillis < MIN_WAIT_MILLIS) {
+                // Only a full lookup finds another mirror to wait at.
+                succeeded = false;
                 backOff();
                 return;
             }
@@ -60,17 +126,17 @@ final class FollowPause {
         }
     }
 
-    private static NewsJson ask(ReadSession session, ReadJson read) {
+    private NewsJson ask(String readId) {
         try {
-            return session.client().send(ReadApi.awaitNews(read.readId()));
+            return mirror.apply(readId);
         } catch (CtlFailure e) {
-            return new NewsJson(false, false);
+            return new NewsJson(false, false, metered);
         }
     }
 
     private void backOff() throws InterruptedException {
-        Thread.sleep(jitter(retryMillis));
-        retryMillis = Math.min(2 * retryMillis, USUAL.toMillis());
+        sleeper.sleep(jitter(retryMillis));
+        retryMillis = Math.min(2 * retryMillis, metered ? METERED_MILLIS : USUAL_MILLIS);
     }
 
     /** A fixed rhythm would let a directory recognise this reader. */

@@ -84,6 +84,12 @@ public final class ShareCommand implements Callable<Integer> {
     Integer copies;
 
     @Option(
+            names = "--mirror",
+            paramLabel = "NODE",
+            description = "of your invited mirrors, use only this one for a new link; repeatable; open: none of them")
+    List<String> mirrors = new ArrayList<>();
+
+    @Option(
             names = "--fresh",
             description = "neither compress nor reuse stored content, so that no deleted file stays readable")
     boolean fresh;
@@ -178,7 +184,8 @@ public final class ShareCommand implements Callable<Integer> {
                 true,
                 first && force,
                 direct.chosen,
-                first && overwrite);
+                first && overwrite,
+                first ? mirrors : List.of());
     }
 
     private ShareSource typed() {

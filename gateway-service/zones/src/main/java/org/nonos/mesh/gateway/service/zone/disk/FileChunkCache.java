@@ -1,8 +1,10 @@
 package org.nonos.mesh.gateway.service.zone.disk;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -10,31 +12,50 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.store.ChunkCache;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 
-/** One unsynced file for each chunk, named {@code PACK-INDEX}. The least recently used pack is evicted first. */
+/**
+ * One unsynced file for each chunk, named {@code PACK.INDEX}. Names and contents are encrypted, since whoever has a link knows its
+ * chunks. The least recently used pack is evicted first.
+ */
 public final class FileChunkCache implements ChunkCache {
-    private static final Pattern NAME = Pattern.compile("([0-9a-f]{64})-(\\d{1,5})");
+    private static final Pattern NAME = Pattern.compile("([0-9a-f]{64})\\.(\\d{1,5})");
+
+    /** Of data format 3. */
+    private static final Pattern UNENCRYPTED_NAME = Pattern.compile("[0-9a-f]{64}-\\d{1,5}");
+
+    private static final int COUNTER_BYTES = 16;
 
     private final ZoneFolder folder;
+    private final byte[] secret;
+    private final NameCipher names;
     private final long capacityBytes;
     private final Map<Bytes32, BitSet> byPack = new LinkedHashMap<>(16, 0.75f, true);
     private long chunks;
 
-    public FileChunkCache(Path path, long capacityBytes) {
+    public FileChunkCache(Path path, byte[] secret, long capacityBytes) {
+        this.secret = secret.clone();
+        this.names = new NameCipher(secret, "cache");
         this.folder = new ZoneFolder(path);
         this.capacityBytes = capacityBytes;
+        folder.recover(UNENCRYPTED_NAME).forEach(name -> folder.delete(name.group()));
         folder.recover(NAME)
-                .forEach(name -> add(new ChunkId(ZoneFolder.hash(name.group(1)), Integer.parseInt(name.group(2)))));
+                .forEach(name -> add(new ChunkId(names.reveal(name.group(1)), Integer.parseInt(name.group(2)))));
     }
 
     @Override
     public Optional<PackChunk> get(ChunkId id) {
         try {
-            return contains(id) ? ChunkSlots.read(folder.resolve(nameOf(id)), 0) : Optional.empty();
+            return contains(id)
+                    ? ChunkSlots.read(folder.resolve(nameOf(id)), 0).map(it -> crypt(id, it))
+                    : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -63,7 +84,7 @@ public final class FileChunkCache implements ChunkCache {
         }
         try (FileChannel file = folder.openToWrite(nameOf(id))) {
             add(id);
-            ChunkSlots.write(file, 0, chunk);
+            ChunkSlots.write(file, 0, crypt(id, chunk));
         } catch (IOException e) {
             // The download goes on; a chunk that was written in part reads as missing.
         }
@@ -94,7 +115,26 @@ public final class FileChunkCache implements ChunkCache {
         return chunks * PackChunk.BYTES;
     }
 
-    private static String nameOf(ChunkId id) {
-        return id.pack().hex() + "-" + id.index();
+    private String nameOf(ChunkId id) {
+        return names.conceal(id.pack()) + "." + id.index();
+    }
+
+    /** AES-CTR, which is its own inverse. A pack's id fixes its content, so a key stream never covers two. */
+    private PackChunk crypt(ChunkId id, PackChunk chunk) {
+        try {
+            Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
+            cipher.init(
+                    Cipher.ENCRYPT_MODE,
+                    new SecretKeySpec(
+                            Hashes.domain("zone-cache-key", secret, id.pack().toArray())
+                                    .toArray(),
+                            "AES"),
+                    new IvParameterSpec(ByteBuffer.allocate(COUNTER_BYTES)
+                            .putInt(id.index())
+                            .array()));
+            return new PackChunk(cipher.doFinal(chunk.bytes()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM has no AES-CTR", e);
+        }
     }
 }

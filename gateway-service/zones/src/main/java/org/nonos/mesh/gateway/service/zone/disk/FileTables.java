@@ -38,6 +38,8 @@ public final class FileTables implements RowTable.Source {
     private static final int KEY_BYTES = 32;
     private static final int CACHED_ROWS = 32;
     private static final Pattern ROW_NAME = Pattern.compile("[0-9a-f]{64}");
+    private static final String CONCEALED = ".row";
+    private static final Pattern CONCEALED_NAME = Pattern.compile("([0-9a-f]{64})" + Pattern.quote(CONCEALED));
 
     private final Path root;
     private final SecretKeySpec secret;
@@ -52,7 +54,12 @@ public final class FileTables implements RowTable.Source {
 
     @Override
     public <V> RowTable<V> open(String name, RowFormat<V> format) {
-        return new FileTable<>(name, format);
+        return new FileTable<>(name, format, Optional.empty());
+    }
+
+    @Override
+    public <V> RowTable<V> openConcealed(String name, RowFormat<V> format) {
+        return new FileTable<>(name, format, Optional.of(new NameCipher(secret.getEncoded(), name)));
     }
 
     /** Whether a row could not be decrypted. It counts as missing, and its file stays. */
@@ -64,14 +71,25 @@ public final class FileTables implements RowTable.Source {
         private final String name;
         private final RowFormat<V> format;
         private final ZoneFolder folder;
+        private final Optional<NameCipher> names;
         private final Set<Bytes32> keys = ConcurrentHashMap.newKeySet();
         private final Map<Bytes32, V> cached = new BoundedMap<>(CACHED_ROWS);
 
-        FileTable(String name, RowFormat<V> format) {
+        FileTable(String name, RowFormat<V> format, Optional<NameCipher> names) {
+            this.names = names;
             this.name = name;
             this.format = format;
             this.folder = new ZoneFolder(root.resolve(name));
             folder.recover(ROW_NAME).forEach(row -> keys.add(ZoneFolder.hash(row.group())));
+            names.ifPresent(cipher -> {
+                // Rows of data format 3. Each rename is atomic, so the next start continues after a crash.
+                keys.forEach(key -> folder.rename(key.hex(), fileOf(key)));
+                folder.recover(CONCEALED_NAME).forEach(row -> keys.add(cipher.reveal(row.group(1))));
+            });
+        }
+
+        private String fileOf(Bytes32 key) {
+            return names.map(it -> it.conceal(key) + CONCEALED).orElseGet(key::hex);
         }
 
         @Override
@@ -83,7 +101,7 @@ public final class FileTables implements RowTable.Source {
         }
 
         private Optional<V> read(Bytes32 key) {
-            Path file = folder.resolve(key.hex());
+            Path file = folder.resolve(fileOf(key));
             try {
                 byte[] stored = Files.readAllBytes(file);
                 if (stored.length < HEADER_BYTES + TAG_BYTES || stored[0] != FORMAT) {
@@ -110,7 +128,7 @@ public final class FileTables implements RowTable.Source {
             try {
                 folder.create();
                 DataFolder.replacePrivateFile(
-                        folder.resolve(key.hex()),
+                        folder.resolve(fileOf(key)),
                         new ByteWriter()
                                 .bytes(header)
                                 .bytes(cipher(Cipher.ENCRYPT_MODE, header, key).doFinal(plain.toArray()))
@@ -124,7 +142,7 @@ public final class FileTables implements RowTable.Source {
             }
             keys.add(key);
             cached.put(key, value);
-            damaged.remove(folder.resolve(key.hex()));
+            damaged.remove(folder.resolve(fileOf(key)));
         }
 
         private Cipher cipher(int mode, byte[] header, Bytes32 key) throws GeneralSecurityException {
@@ -137,10 +155,10 @@ public final class FileTables implements RowTable.Source {
         @Override
         public synchronized void remove(Bytes32 key) {
             if (keys.contains(key)) {
-                folder.delete(key.hex());
+                folder.delete(fileOf(key));
                 keys.remove(key);
                 cached.remove(key);
-                damaged.remove(folder.resolve(key.hex()));
+                damaged.remove(folder.resolve(fileOf(key)));
                 try {
                     DataFolder.syncFolder(folder.path());
                 } catch (IOException e) {

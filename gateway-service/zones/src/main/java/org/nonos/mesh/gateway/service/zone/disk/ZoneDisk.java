@@ -30,7 +30,7 @@ public record ZoneDisk(
                 new FileTables(zones, secret, random),
                 new FilePackStore(zones.resolve("own-packs"), quota, damageSeen),
                 new FilePackStore(zones.resolve("mirrored-packs"), quota, damageSeen),
-                new FileChunkCache(folder.resolve(CACHE), cacheBytes));
+                new FileChunkCache(folder.resolve(CACHE), identity.deriveSecret("zone-cache"), cacheBytes));
     }
 
     public ZoneStorage storage() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
@@ -61,6 +62,14 @@ record ZoneFolder(Path path) {
     void delete(String name) {
         try {
             DurableFiles.delete(resolve(name));
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    void rename(String from, String to) {
+        try {
+            Files.move(resolve(from), resolve(to), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw failure(e);
         }

@@ -82,11 +82,12 @@ class ZoneDiskTest {
 
     @Test
     void theCacheStaysWithinItsSizeAndDoesNotEvictWhatIsBeingRead() {
-        new FileChunkCache(folder, 2L * PackChunk.BYTES).put(new ChunkId(A, 0), CHUNK, List.of(A));
-        FileChunkCache cache = new FileChunkCache(folder, 2L * PackChunk.BYTES);
+        new FileChunkCache(folder, A.toArray(), 2L * PackChunk.BYTES).put(new ChunkId(A, 0), CHUNK, List.of(A));
+        FileChunkCache cache = new FileChunkCache(folder, A.toArray(), 2L * PackChunk.BYTES);
         assertThat(cache.get(new ChunkId(A, 0))).isPresent();
         IntStream.range(0, 3).forEach(index -> cache.put(new ChunkId(B, index), CHUNK, List.of(B)));
-        assertThat(folder.toFile().list()).containsExactlyInAnyOrder(B.hex() + "-0", B.hex() + "-1");
+        assertThat(folder.toFile().list()).hasSize(2);
+        assertThat(List.of(0, 1)).allMatch(index -> cache.contains(new ChunkId(B, index)));
     }
 
     @Test
@@ -107,5 +108,29 @@ class ZoneDiskTest {
         Files.move(away, pack);
         assertThat(store.has(A, B)).isTrue();
         assertThat(store.usedBytes()).isEqualTo(PackChunk.BYTES);
+    }
+
+    @Test
+    void rowsOfFormatThreeGetConcealedNamesAndStayReadable() {
+        FileTables tables = new FileTables(folder, A.toArray(), new SecureRandom());
+        tables.open("t", TEXT).put(A, "old");
+        tables.openConcealed("t", TEXT).put(B, "new");
+
+        assertThat(folder.resolve("t").toFile().list())
+                .hasSize(2)
+                .noneMatch(it -> it.contains(A.hex()) || it.contains(B.hex()));
+        assertThat(tables.openConcealed("t", TEXT).get(A)).contains("old");
+        tables.openConcealed("t", TEXT).remove(A);
+        assertThat(tables.openConcealed("t", TEXT).keys()).containsExactly(B);
+        assertThat(tables.hasDamage()).isFalse();
+    }
+
+    @Test
+    void theCacheOfFormatThreeIsDeleted() throws IOException {
+        Files.write(folder.resolve(A.hex() + "-0"), new byte[ChunkSlots.BYTES]);
+
+        assertThat(new FileChunkCache(folder, A.toArray(), PackChunk.BYTES).usedBytes())
+                .isZero();
+        assertThat(folder).isEmptyDirectory();
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URLDecoder;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -14,12 +15,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.ChangesJson;
+import org.nonos.mesh.admin.zone.ShareOptions;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.SlowUploads;
@@ -30,6 +34,7 @@ import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.owner.ShareAttempt;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneException;
 import org.springframework.http.HttpStatus;
@@ -42,7 +47,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "shares a tar archive made by GNU `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything; overwrite: even if the newest version was written elsewhere; base: the version that the archive keeps files of; direct: true uploads to invited mirrors without relays, so they see this node; false overrides what is remembered. The header Mesh-Title, form-encoded, names the files in this node's list")
+                "shares a tar archive made by GNU `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything; overwrite: even if the newest version was written elsewhere; base: the version that the archive keeps files of; direct: true uploads to invited mirrors without relays, so they see this node; false overrides what is remembered; mirrors: the only invited mirrors that a new zone uses, separated by commas, or `open` for none. The header Mesh-Title, form-encoded, names the files in this node's list")
 record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
 
     /** An update of a large zone holds about 40 MiB. */
@@ -65,6 +70,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
             @RequestParam(defaultValue = "false") boolean overwrite,
             @RequestParam(required = false) @Nullable String base,
             @RequestParam(required = false) @Nullable Boolean direct,
+            @RequestParam(required = false) @Nullable String mirrors,
             ServerHttpRequest request) {
         if (WRITERS.getQueueLength() >= MAX_WAITING) {
             throw CallFailure.busy(MAX_WAITING + " shares are waiting on this node; try again later.");
@@ -82,7 +88,8 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
                         single,
                         fresh,
                         force,
-                        DirectChoice.of(direct)))
+                        DirectChoice.of(direct),
+                        Optional.ofNullable(mirrors).map(ShareFiles::invited)))
                 .flatMap(options -> Mono.fromFuture(CompletableFuture.supplyAsync(
                         () -> write(options, attempt, base, request), ZoneCalls.OWN_THREAD)))
                 .flatMap(written -> ZoneCalls.call(() -> answer(written, background)))
@@ -92,6 +99,13 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
                         ZoneCalls.OWN_THREAD.execute(attempt::cancel);
                     }
                 });
+    }
+
+    private static Set<NodeId> invited(String mirrors) {
+        return Arrays.stream(mirrors.split(",", -1))
+                .filter(it -> !it.equals(ShareOptions.OPEN_MIRRORS))
+                .map(Params::node)
+                .collect(Collectors.toSet());
     }
 
     private record Written(Bytes32 zone, @Nullable ChangesJson changes) {}

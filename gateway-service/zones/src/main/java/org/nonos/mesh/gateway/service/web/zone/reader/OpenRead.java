@@ -10,6 +10,7 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.reader.FoundZone;
+import org.nonos.mesh.gateway.zone.reader.LookupMode;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.zone.Resolution;
 import org.nonos.mesh.zone.ZoneLink;
@@ -20,7 +21,7 @@ import reactor.core.publisher.Mono;
 
 @ApiEndpoint(
         summary =
-                "looks a link or name up, and leaves no public trace. stale: an expired version will do; whole: all of the zone is fetched first, so that no mirror sees which part is read; direct: true reads from one mirror without relays, so it sees this node; false overrides what is remembered")
+                "looks a link or name up, and leaves no public trace. stale: an expired version will do; whole: all of the zone is fetched first, so that no mirror sees which part is read; direct: true reads from one mirror without relays, so it sees this node; false overrides what is remembered; follow: the zone is read again and again, so its circuits use vanguards; recheck: like follow, and one node's word that nothing has changed is enough")
 record OpenRead(NodeRoles roles) {
 
     @PostMapping("/reads")
@@ -28,6 +29,8 @@ record OpenRead(NodeRoles roles) {
             @RequestParam(defaultValue = "false") boolean stale,
             @RequestParam(defaultValue = "false") boolean whole,
             @RequestParam(required = false) @Nullable Boolean direct,
+            @RequestParam(defaultValue = "false") boolean follow,
+            @RequestParam(defaultValue = "false") boolean recheck,
             @RequestBody TargetJson body) {
         if (whole && Boolean.TRUE.equals(direct)) {
             throw CallFailure.badRequest(
@@ -35,7 +38,9 @@ record OpenRead(NodeRoles roles) {
                     "A direct read stays out of the cache, which a whole read needs; leave out one of the two.");
         }
         DirectChoice choice = whole ? DirectChoice.CIRCUITS : DirectChoice.of(direct);
-        Function<ZoneLink, FoundZone> lookup = link -> roles.lookup().find(link, stale, choice);
+        LookupMode full = follow ? LookupMode.FOLLOW : LookupMode.SINGLE;
+        Function<ZoneLink, FoundZone> lookup =
+                link -> roles.lookup().find(link, stale, choice, recheck ? LookupMode.RECHECK : full);
         return ZoneCalls.call(() -> switch (roles.resolver().resolve(ZoneCalls.text(body), lookup)) {
             case Resolution.Zone(ZoneLink link) ->
                 ReadMapper.of(roles.reads().open(lookup.apply(link), link.path(), whole));

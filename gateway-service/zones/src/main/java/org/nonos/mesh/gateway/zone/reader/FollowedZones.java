@@ -1,0 +1,71 @@
+package org.nonos.mesh.gateway.zone.reader;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.remote.HeadClient;
+import org.nonos.mesh.gateway.zone.remote.Isolation;
+import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
+import org.nonos.mesh.gateway.zone.store.DenyList;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneLink;
+
+/** The last full lookup of each followed zone. Its nodes are asked in turn whether it still holds: one circuit in the place of eleven. */
+public final class FollowedZones {
+    private static final int MAX_ZONES = 256;
+
+    /** Bounds how long the nodes of one lookup can hide a version together. */
+    private static final int MAX_RECHECKS = 96;
+
+    private record Known(FoundZone zone, int rechecks) {}
+
+    private final ZoneContext context;
+    private final ZoneNetwork network;
+    private final ZoneResolver resolver;
+    private final DenyList denied;
+    private final Map<Isolation, Known> known = Collections.synchronizedMap(new BoundedMap<>(MAX_ZONES));
+
+    public FollowedZones(ZoneContext context, ZoneNetwork network, ZoneResolver resolver, DenyList denied) {
+        this.context = context;
+        this.network = network;
+        this.resolver = resolver;
+        this.denied = denied;
+    }
+
+    FoundZone find(ZoneLink link, boolean stale, Isolation isolation, boolean recheck) {
+        denied.requireAllowed(link.address().id().hash());
+        Known next = Optional.ofNullable(known.remove(isolation))
+                .filter(it -> recheck
+                        && it.rechecks() < MAX_RECHECKS
+                        && suits(it.zone().head(), link)
+                        && isUnchanged(it))
+                .map(it -> new Known(it.zone(), it.rechecks() + 1))
+                .orElseGet(() -> new Known(resolver.find(link, stale, isolation), 0));
+        if (!next.zone().witnesses().isEmpty()) {
+            known.put(isolation, next);
+        }
+        if (next.rechecks() > 0) {
+            network.release(isolation);
+        }
+        return next.zone();
+    }
+
+    private boolean suits(ZoneHead head, ZoneLink link) {
+        return head.isLive(context.nowMillis())
+                && head.version().compareTo(link.min()) >= 0
+                && head.open(link.address()).isOk()
+                && resolver.stored(head.zone().hash()).equals(Optional.of(head));
+    }
+
+    private boolean isUnchanged(Known last) {
+        FoundZone zone = last.zone();
+        NodeId node = zone.witnesses().get(last.rechecks() % zone.witnesses().size());
+        return new HeadClient(context, network, zone.isolation())
+                .sample(zone.head(), List.of(), List.of(node))
+                .answered(node, it -> it.head().equals(zone.head()));
+    }
+}
