@@ -87,6 +87,10 @@ final class MeshRun {
         return result;
     }
 
+    SimulatedNetwork network() {
+        return network;
+    }
+
     /** For how long it has run. */
     long millis() {
         return time.nowMillis();

@@ -360,7 +360,10 @@ final class NodeProgram {
     }
 
     void routing(RoutingInput input) {
-        routing.tell(input);
+        routing.tell(
+                input instanceof RoutingInput.AcquireSet it
+                        ? node.network().tap().requested(node, it)
+                        : input);
     }
 
     void fees(FeeInput input) {
@@ -461,7 +464,10 @@ final class NodeProgram {
                         it.message().number(),
                         it.message().encode());
             case DiscoveryEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
-            case DiscoveryEffect.Dial it -> node.network().dial(node, it.peer(), it.endpoints());
+            case DiscoveryEffect.Dial it -> {
+                node.network().tap().dialled(node, it.peer());
+                node.network().dial(node, it.peer(), it.endpoints());
+            }
             case DiscoveryEffect.Changed it -> known(it.view());
             case DiscoveryEffect.OwnRecord it -> {
                 CycleAnchor anchor = it.record().facts().anchor();

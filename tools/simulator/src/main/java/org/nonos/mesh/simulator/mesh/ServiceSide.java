@@ -136,6 +136,11 @@ final class ServiceSide {
         client.loop.tell(nodes);
     }
 
+    /** Later visits draw none of these as their rendezvous point. */
+    void excludePoints(Set<NodeId> nodes) {
+        client.loop.tell(new ClientInput.NonRelays(nodes));
+    }
+
     ServiceAddress expose(ExposedService service) {
         IdentityKey key = ServiceKeys.ofService(node.key(), service);
         host.loop.tell(new HostInput.Expose(service, key));

@@ -39,6 +39,7 @@ final class SimulatedNetwork {
     private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
     private final Map<NodeId, Runnable> dormant = new HashMap<>();
     private final Set<NodeId> unplugged = new HashSet<>();
+    private Tap tap = Tap.NONE;
     private ObjLongConsumer<SimulatedNode> circuitObserver = (_, _) -> {};
     private BiPredicate<SimulatedNode, SimulatedNode> reaches = (from, to) -> true;
 
@@ -48,6 +49,14 @@ final class SimulatedNetwork {
         this.random = random;
         this.loss = loss;
         this.gossip = new GossipLog(time);
+    }
+
+    Tap tap() {
+        return tap;
+    }
+
+    void install(Tap next) {
+        tap = next;
     }
 
     GossipLog gossip() {

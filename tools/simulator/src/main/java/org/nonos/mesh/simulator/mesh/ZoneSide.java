@@ -116,8 +116,10 @@ final class ZoneSide implements ZoneNetwork, HiddenServices {
     @Override
     public ZoneConnection open(Destination destination, Isolation isolation) throws IOException {
         return switch (destination) {
-            case Destination.Directory(NodeId id) -> new ZoneStream(node, tasks, id, CircuitPurpose.DIRECTORY);
-            case Destination.Mirror(NodeId id) -> new ZoneStream(node, tasks, id, CircuitPurpose.MIRROR);
+            case Destination.Directory(NodeId id) ->
+                new ZoneStream(node, tasks, id, CircuitPurpose.DIRECTORY, isolation.vanguards());
+            case Destination.Mirror(NodeId id) ->
+                new ZoneStream(node, tasks, id, CircuitPurpose.MIRROR, isolation.vanguards());
             case Destination.Owner _ -> throw new IOException("simulated owners serve nothing");
         };
     }

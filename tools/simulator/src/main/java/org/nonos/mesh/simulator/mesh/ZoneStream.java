@@ -36,14 +36,14 @@ final class ZoneStream implements ZoneConnection, SimulatedStream.Listener {
     private long circuit;
     private boolean closed;
 
-    ZoneStream(SimulatedNode node, Coroutines tasks, NodeId destination, CircuitPurpose purpose) {
+    ZoneStream(SimulatedNode node, Coroutines tasks, NodeId destination, CircuitPurpose purpose, String vanguards) {
         this.node = node;
         this.replies = tasks.newMailbox();
         node.after(
                 0,
                 () -> node.program()
                         .routing(new RoutingInput.AcquireSet(
-                                this::lent, List.of(destination), 1, Set.of(), FareOrder.USUAL, purpose, "")));
+                                this::lent, List.of(destination), 1, Set.of(), FareOrder.USUAL, purpose, vanguards)));
     }
 
     private boolean lent(Decoded<LentSet> answer) {

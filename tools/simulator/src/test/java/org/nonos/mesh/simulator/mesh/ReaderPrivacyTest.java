@@ -4,17 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.mirror.MirrorResponder;
+import org.nonos.mesh.gateway.zone.owner.OwnedZone;
+import org.nonos.mesh.gateway.zone.reader.LookupMode;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
-import org.nonos.mesh.protocol.time.ProofCycles;
-import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.state.api.CapsuleInfo;
@@ -25,16 +33,19 @@ import org.nonos.mesh.state.api.RootsInfo;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferState;
+import org.nonos.mesh.zone.ZoneId;
+import org.nonos.mesh.zone.ZoneLink;
 
-/** Whole nodes: one reads a capsule without listing it, meets a lying holder, and is compared with those that read nothing. */
+/** Whole nodes: one reads a zone, or a capsule without listing it, from a hostile holder, and is compared with those that read nothing. */
 @Tag("slow")
 class ReaderPrivacyTest {
 
-    private static final long SEED = 34;
+    private static final int ZONE_BYTES = 2_500_000;
     /** The read must outlast the 5 s after which circuits report their use. */
     private static final int CAPSULE_BYTES = 24 << 20;
 
-    private final VirtualTime time = new VirtualTime();
+    private TappedMesh mesh;
+    private VirtualTime time;
     private Population population;
     private SimulatedNode publisher;
     private SimulatedNode liar;
@@ -75,21 +86,54 @@ class ReaderPrivacyTest {
             reader.penalise(liar.id(), "planted", 20);
 
             assertThat(traitsOfTheReaderAlone(capsule))
-                    .containsOnly("offers true", "penalises planted of a hostile peer");
+                    .containsOnly("offers true", "lacks: offers false", "penalises planted of a hostile peer");
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {6, 26})
+    void aZonesReaderLooksLikeAnyOtherNodeUntilItServesWhatItHasRead(int nodes) {
+        withLiar(nodes, PlantedFault.NONE, () -> {
+            OwnedZone zone = readZone();
+            assertThat(traitsOfTheReaderAlone(node -> traits(node, zone))).isEmpty();
+
+            mesh.call(reader, roles -> roles.seed(ZoneLink.to(zone.address()), Optional.empty()));
+            reader.program().zones().run(reader.program().zones().roles()::tick);
+            time.passMillis(60_000);
+            assertThat(traitsOfTheReaderAlone(node -> traits(node, zone))).contains("serves a chunk true");
+        });
+    }
+
+    @Test
+    void aPlantedDirectCircuitGivesAZonesReaderAway() {
+        withLiar(6, PlantedFault.NONE, () -> {
+            mesh.purposeOf = (_, request) ->
+                    request.purpose() == CircuitPurpose.MIRROR ? CircuitPurpose.DIRECT : request.purpose();
+            OwnedZone zone = readZone();
+
+            assertThat(traitsOfTheReaderAlone(node -> traits(node, zone))).contains("brings all requests true");
+        });
+    }
+
+    /** The liar is its mirror. Several reads, so that no relay is on all their circuits by chance. */
+    private OwnedZone readZone() {
+        OwnedZone zone = mesh.share(publisher, liar, ZONE_BYTES);
+        for (int i = 0; i < 3; i++) {
+            assertThat(mesh.read(reader, zone, LookupMode.SINGLE)).isEqualTo(ZONE_BYTES);
+        }
+        time.passMillis(300_000);
+        return zone;
+    }
+
     private void inMesh(int nodes, PlantedFault fault, Consumer<Bytes32> test) {
-        Cryptography.STAND_IN.within(() -> {
-            SplittableRandom random = new SplittableRandom(SEED);
-            MeshSettings settings = new MeshSettings(
-                    ProofCycles.ofSeconds(60), 0, fault, Cryptography.STAND_IN, RadiusRule.ALWAYS_ZERO, 4_096);
-            population = new Population(
-                    new RunPlan(nodes, 0, SEED, 0, 0, 0, settings, Scenario.NONE),
-                    time,
-                    new SimulatedNetwork(time, random.split(), 0),
-                    random);
-            time.passMillis(population.join(nodes - 1, Conduct.HONEST));
+        withLiar(nodes, fault, () -> test.accept(publish(CAPSULE_BYTES)));
+    }
+
+    private void withLiar(int nodes, PlantedFault fault, Runnable test) {
+        TappedMesh.run(nodes - 1, 0, fault, started -> {
+            mesh = started;
+            time = mesh.time;
+            population = mesh.population;
             liar = population.join(Conduct.LYING);
             time.passMillis(300_000);
             publisher = population.all().getFirst();
@@ -97,8 +141,7 @@ class ReaderPrivacyTest {
                     .filter(node -> node != publisher && node.isLinked(liar.id()))
                     .findFirst()
                     .orElseThrow();
-            test.accept(publish(CAPSULE_BYTES));
-            return true;
+            test.run();
         });
     }
 
@@ -123,15 +166,53 @@ class ReaderPrivacyTest {
     }
 
     private Set<String> traitsOfTheReaderAlone(Bytes32 capsule) {
-        Set<String> traits = traits(reader, capsule);
-        population.honest(0).stream()
+        return traitsOfTheReaderAlone(node -> {
+            Set<String> traits = traits(node);
+            traits.add("offers " + holders(liar, capsule).contains(node.id()));
+            return traits;
+        });
+    }
+
+    /** What no bystander has, and what it lacks that all of them have. */
+    private Set<String> traitsOfTheReaderAlone(Function<SimulatedNode, Set<String>> traits) {
+        Set<String> own = traits.apply(reader);
+        List<Set<String>> others = population.honest(0).stream()
                 .filter(node -> node != reader && node != publisher)
-                .forEach(node -> traits.removeAll(traits(node, capsule)));
+                .map(traits)
+                .toList();
+        return Stream.concat(
+                        own.stream().filter(trait -> others.stream().noneMatch(it -> it.contains(trait))),
+                        others.getFirst().stream()
+                                .filter(trait ->
+                                        !own.contains(trait) && others.stream().allMatch(it -> it.contains(trait)))
+                                .map(trait -> "lacks: " + trait))
+                .collect(Collectors.toSet());
+    }
+
+    /** The mirror also asks each node for the zone, and notes over which links the reader's requests come. */
+    private Set<String> traits(SimulatedNode node, OwnedZone zone) {
+        ZoneId id = zone.head().zone();
+        MirrorResponder responder = node.program().zones().roles().responder();
+        Set<String> traits = traits(node);
+        traits.add("has the head without being a directory "
+                + (responder.answer(new ZoneRequest.GetHead(id, Bytes32.ZERO)) instanceof ZoneReply.Head
+                        && !publisher.program().zones().ring().directories(id).contains(node.id())));
+        traits.add("serves a chunk "
+                + (responder.answer(new ZoneRequest.GetChunk(
+                                id, new ChunkId(zone.head().packs().getFirst(), 0)))
+                        instanceof ZoneReply.Chunk));
+        traits.add("brings all requests "
+                + mesh.circuits.stream()
+                        .filter(it -> it.origin() == reader && it.purpose() == CircuitPurpose.MIRROR)
+                        .map(it -> it.hops().size() == 1
+                                ? reader.id()
+                                : it.hops().get(it.hops().size() - 2))
+                        .allMatch(node.id()::equals));
         return traits;
     }
 
     /** What the liar can see of a node, or measure. */
-    private Set<String> traits(SimulatedNode node, Bytes32 capsule) {
+    private Set<String> traits(SimulatedNode node) {
         Set<String> traits = new TreeSet<>();
         node.stated()
                 .forEach((key, statement) -> traits.add(
@@ -141,7 +222,7 @@ class ReaderPrivacyTest {
         traits.add(
                 "gossip tier of the liar " + node.program().scoreOf(liar.id()).tier());
         traits.add("rings " + new TreeSet<>(node.program().prover().rings()));
-        traits.add("offers " + holders(liar, capsule).contains(node.id()));
+
         RootsInfo roots = await(answer -> node.program().state().ask(StateInput.AskRoots::new, answer));
         traits.add("state root " + roots.roots().root());
         return traits;
