@@ -50,7 +50,8 @@ class DirectIT {
             assertThat(route(owner, "relayed")).isEqualTo("relayed");
             assertThat(singleHops(owner) + singleHops(reader)).isZero();
 
-            owner.mesh("share", file, "--as", "direct", "--direct").done();
+            owner.mesh("share", file, "--as", "direct", "--direct", "--mirror", mirror)
+                    .done();
             assertThat(reader.mesh("get", link, "--direct", "-o", work.resolve("direct"))
                             .err())
                     .contains(mirror);
@@ -60,6 +61,10 @@ class DirectIT {
             assertThat(singleHops(reader)).isPositive();
             assertThat(reader.mesh("get", link, "--direct", "--whole").refused())
                     .contains("--whole");
+
+            assertThat(owner.mesh("share", file, "--as", "direct", "--mirror", "open")
+                            .refused())
+                    .contains("other mirrors");
 
             reader.mesh("mirror", "direct", mirror).done();
             assertThat(reader.mesh("mirror", "direct").done()).isEqualTo(mirror);

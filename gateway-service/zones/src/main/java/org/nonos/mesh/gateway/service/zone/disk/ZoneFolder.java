@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +68,7 @@ record ZoneFolder(Path path) {
 
     void rename(String from, String to) {
         try {
-            Files.move(resolve(from), resolve(to), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(resolve(from), resolve(to));
         } catch (IOException e) {
             throw failure(e);
         }
