@@ -134,8 +134,9 @@ class FollowCommandTest extends WithFakeZone {
     @Test
     void aWithdrawalDuringTheDownloadIsReportedAsSuch() {
         for (String verb : List.of("get", "follow")) {
-            node.once(FOLLOW, 201, "{\"readId\":\"r\",\"kind\":\"folder\",\"entries\":1}")
-                    .on(FOLLOW, 410, problem("link-withdrawn"))
+            String open = verb.equals("get") ? "POST reads" : FOLLOW;
+            node.once(open, 201, "{\"readId\":\"r\",\"kind\":\"folder\",\"entries\":1}")
+                    .on(open, 410, problem("link-withdrawn"))
                     .on(ARCHIVE, 502, problem("link-unreachable"));
 
             assertFails(mesh(verb, LINK, "-o", out().toString()), 66, "link-withdrawn");

@@ -23,7 +23,8 @@ abstract class WithFakeZone extends WithFakeNode {
 
     static final String ADDRESS = "pjrlwswdkeohln6x3mpbtbkrxsty7l5p5qhxu6fmeruuuwpegrwbpjelphg3etb";
     static final String LINK = "mesh:" + ADDRESS;
-    static final String FOLLOW = "POST reads?follow=true"; static final String ARCHIVE = "GET reads/r/archive";
+    static final String FOLLOW = "POST reads?follow=true";
+    static final String ARCHIVE = "GET reads/r/archive";
 
     @TempDir
     Path work;
@@ -74,7 +75,10 @@ abstract class WithFakeZone extends WithFakeNode {
                 Map.of(),
                 "the mirror has gone");
         String json = JsonMapper.shared().writeValueAsString(read);
-        node.on("POST reads", 201, json).on(FOLLOW, 201, json).on("GET reads/r", 200, json).onBytes(ARCHIVE, tar(entries));
+        node.on("POST reads", 201, json)
+                .on(FOLLOW, 201, json)
+                .on("GET reads/r", 200, json)
+                .onBytes(ARCHIVE, tar(entries));
     }
 
     static String problem(String code) {

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -177,14 +176,19 @@ public final class TicketTable {
         return failure == null || network.ring().knows(mirror.node());
     }
 
-/** The mirrors that had to be dialled. */
-record Dials(List<NodeId> answered, Set<NodeId> failed) {}
+    /** The mirrors that had to be dialled. */
+    record Dials(List<NodeId> answered, Set<NodeId> failed) {}
 
-/** Enters the meshes of all mirrors; blocks until each has answered or failed. */
-Dials connect() {
-List<Contact> dialled = contacts().filter(this::needsDial).toList();
-Set<NodeId> failed = network.dial(dialled).keySet();
-return new Dials(dialled.stream().map(Contact::node).filter(it -> !failed.contains(it)).toList(), failed);
+    /** Enters the meshes of all mirrors; blocks until each has answered or failed. */
+    Dials connect() {
+        List<Contact> dialled = contacts().filter(this::needsDial).toList();
+        Set<NodeId> failed = network.dial(dialled).keySet();
+        return new Dials(
+                dialled.stream()
+                        .map(Contact::node)
+                        .filter(it -> !failed.contains(it))
+                        .toList(),
+                failed);
     }
 
     /** Where circuits reach a mirror and hide this node from it, a dial would only give the node away. */
