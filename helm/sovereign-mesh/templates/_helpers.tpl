@@ -111,7 +111,8 @@ state: 8645
 {{- $_ := set $settings "MESH_GATEWAY_ADVERTISEDENDPOINTS" "${EXTERNAL_$(POD_NAME):}$(POD_IP):40511" -}}
 {{- end -}}
 {{- end -}}
-{{- if and (eq .service "gateway") .root.Values.identity.passphrase.existingSecret -}}
+{{- if eq .service "gateway" -}}
+{{- $_ := set $settings "MESH_GATEWAY_PASSPHRASEOPTIONAL" (toString (empty .root.Values.identity.passphrase.existingSecret)) -}}
 {{- $_ := set $settings "MESH_GATEWAY_PASSPHRASEFILE" "/run/secrets/nonos-mesh/passphrase" -}}
 {{- end -}}
 {{- /* An emptyDir shows the free space of the machine's disk, and its pod is evicted beyond sizeLimit. A quarter is left for records. */ -}}

@@ -130,8 +130,6 @@ spec:
             - name: runtime
               mountPath: /run/nonos-mesh-runtime
               readOnly: true
-            {{- end }}
-            {{- if and (eq $service "gateway") $root.Values.identity.passphrase.existingSecret }}
             - name: passphrase
               mountPath: /run/secrets/nonos-mesh
               readOnly: true
@@ -158,15 +156,15 @@ spec:
             medium: Memory
             sizeLimit: 1Mi
         {{- with .Values.identity.passphrase }}
-        {{- if .existingSecret }}
+        {{- /* Mounted in every revision, so that a rollback can still open a key that was encrypted later. */}}
         - name: passphrase
           secret:
-            secretName: {{ .existingSecret }}
+            secretName: {{ .existingSecret | default (printf "%s-passphrase" (include "mesh.fullname" $)) }}
+            optional: {{ empty .existingSecret }}
             defaultMode: 0440
             items:
               - key: {{ .key }}
                 path: passphrase
-        {{- end }}
         {{- end }}
         {{- if not .Values.persistence.enabled }}
         - name: data

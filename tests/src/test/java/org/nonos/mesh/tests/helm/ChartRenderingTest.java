@@ -210,6 +210,14 @@ class ChartRenderingTest {
     }
 
     @Test
+    void aRevisionWithoutAPassphraseMountsOneThatIsAddedLater() {
+        assertThat(MeshChart.render(MeshChart.values("defaults")).toString())
+                .contains("-passphrase, optional=true", "PASSPHRASEOPTIONAL, value=true");
+        assertThat(MeshChart.render(MeshChart.values("everything")).toString())
+                .contains("-passphrase, optional=false", "PASSPHRASEOPTIONAL, value=false");
+    }
+
+    @Test
     void eachServiceHasItsOwnFolderOnTheNodesVolume() {
         for (Map<String, Object> container : containers("defaults")) {
             Map<String, Object> data = asMaps(container.get("volumeMounts")).stream()

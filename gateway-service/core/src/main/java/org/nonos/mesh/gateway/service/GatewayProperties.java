@@ -5,6 +5,7 @@ import static org.nonos.mesh.gateway.service.feature.SettingChecks.port;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param beaconGroupIpv4 IPv4 multicast group
  * @param beaconGroupIpv6 IPv6 link-local multicast group
  * @param passphraseFile opens the identity key; null: a random passphrase is kept beside the key
+ * @param passphraseOptional whether a missing passphrase file counts as none
  * @param limits bounds of everything
  * @param serviceLimits bounds of the circuits that streams share
  */
@@ -67,6 +69,7 @@ public record GatewayProperties(
         @DefaultValue("239.255.77.78") String beaconGroupIpv4,
         @DefaultValue("ff02::4e4f:4e4f") String beaconGroupIpv6,
         @Nullable Path passphraseFile,
+        @DefaultValue("false") boolean passphraseOptional,
         @NestedConfigurationProperty @DefaultValue GatewayLimits limits,
         @NestedConfigurationProperty @DefaultValue SharedCircuitLimits serviceLimits) {
 
@@ -77,6 +80,9 @@ public record GatewayProperties(
         if (bandwidthCapBytes != 0 && bandwidthCapBytes < LEAST_CAP_BYTES) {
             throw new IllegalArgumentException("mesh.gateway.bandwidth-cap-bytes must be 0 or at least "
                     + LEAST_CAP_BYTES + ", is " + bandwidthCapBytes);
+        }
+        if (passphraseOptional && passphraseFile != null && Files.notExists(passphraseFile)) {
+            passphraseFile = null;
         }
         port("link-port", linkPort, 0);
         port("beacon-port", beaconPort, 1);
