@@ -58,6 +58,9 @@ services:
       # Published on the host's loopback address only, see below; Prometheus asks for it by name.
       MESH_GATEWAY_ADMINADDRESS: 0.0.0.0
       MESH_GATEWAY_ADMINHOSTS: gateway
+      # Sites and SOCKS. Their URLs contain the port, so it is the same on the host.
+      MESH_GATEWAY_SOCKSPORT: ${MESH_SITE_PORT:-40513}
+      MESH_GATEWAY_SOCKSFORHOST: "true"
       MESH_GATEWAY_RUNTIMESOCKET: /run/nonos-mesh-runtime/socket
       MESH_GATEWAY_ADVERTISEDENDPOINTS: ${MESH_ADVERTISED:-}
       MESH_GATEWAY_ZONES_OPENQUOTABYTES: ${MESH_MIRROR_QUOTA:-0}
@@ -70,6 +73,7 @@ services:
       - "${MESH_LINK_PORT:-40511}:40511/tcp"
       - "${MESH_BEACON_PORT:-40512}:40512/udp"
       - "127.0.0.1:${MESH_ADMIN_PORT:-8640}:8640/tcp"
+      - "127.0.0.1:${MESH_SITE_PORT:-40513}:${MESH_SITE_PORT:-40513}/tcp"
     volumes:
       - gateway:/var/lib/nonos-mesh
       - local-token:/run/nonos-mesh

@@ -21,7 +21,7 @@ final class BesideGateway implements AutoCloseable {
     private static final String READER = """
             set -eu
             block() { dd bs=65536 count=1 iflag=fullblock status=none <&3; }
-            exec 3<>/dev/tcp/127.0.0.1/40513
+            exec 3<>/dev/tcp/127.0.0.1/$SOCKS_PORT
             printf '\\x05\\x01\\x00' >&3
             test "$(head -c 2 <&3 | od -An -tx1)" = " 05 00"
             printf "\\x05\\x01\\x00\\x03\\x$(printf %02x ${#1})%s\\x00\\x50" "$1" >&3
@@ -55,7 +55,10 @@ final class BesideGateway implements AutoCloseable {
 
     static BesideGateway reading(NodeCluster node) {
         GenericContainer<?> container = beside(node);
-        container.withCommand("sleep", "infinity").start();
+        container
+                .withEnv("SOCKS_PORT", node.sitePort())
+                .withCommand("sleep", "infinity")
+                .start();
         return new BesideGateway(container);
     }
 

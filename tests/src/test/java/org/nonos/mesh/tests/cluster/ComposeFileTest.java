@@ -38,7 +38,7 @@ class ComposeFileTest {
         }
         assertThat((List<?>) service("gateway").get("ports"))
                 .map(String::valueOf)
-                .filteredOn(port -> port.contains("8640"))
+                .filteredOn(port -> port.contains("8640") || port.contains("40513"))
                 .allMatch(port -> port.startsWith("127.0.0.1:"));
         for (String name : List.of("prometheus", "grafana")) {
             assertThat((List<?>) service(name).get("ports"))

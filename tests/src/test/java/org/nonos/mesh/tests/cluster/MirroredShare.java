@@ -25,8 +25,8 @@ final class MirroredShare {
 
     private MirroredShare() {}
 
-    /** A file that the owner shares comes to lie on the open mirror, and is read there. */
-    static void check(NodeClient owner, NodeClient mirror) throws IOException {
+    /** A file that the owner shares comes to lie on the open mirror, and is read there. Returns its link. */
+    static String check(NodeClient owner, NodeClient mirror) throws IOException {
         byte[] content = new byte[700_000];
         new Random(1).nextBytes(content);
         assertThat(mirror.list(MirrorApi.grants()))
@@ -44,6 +44,7 @@ final class MirroredShare {
         try (InputStream file = mirror.send(ReadApi.content(read)).stream()) {
             assertThat(file).hasBinaryContent(content);
         }
+        return zone.link();
     }
 
     private static byte[] tar(String name, byte[] content) throws IOException {

@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,7 @@ final class NodeCluster implements AutoCloseable {
     static NodeCluster of(String name, String realm, String jointNetwork, boolean optsIn) throws IOException {
         DockerHere.buildImages();
         int adminPort = FreePorts.tcp();
-        Map<String, String> environment = Map.of(
+        Map<String, String> environment = new HashMap<>(Map.of(
                 "MESH_CYCLE_SECONDS",
                 "10",
                 "MESH_BUILD_IMAGE",
@@ -71,7 +72,8 @@ final class NodeCluster implements AutoCloseable {
                 "MESH_ADMIN_PORT",
                 String.valueOf(adminPort),
                 "MESH_JOINT_NETWORK",
-                jointNetwork);
+                jointNetwork));
+        environment.put("MESH_SITE_PORT", String.valueOf(FreePorts.tcp()));
         List<File> files = List.of(
                 DockerHere.REPOSITORY.resolve("docker-compose.yml").toFile(),
                 Path.of("src/test/resources/cluster/joint.yml").toAbsolutePath().toFile());
@@ -151,5 +153,14 @@ final class NodeCluster implements AutoCloseable {
     @Override
     public void close() {
         compose.stop();
+    }
+
+    /** The same inside and on the host. */
+    String sitePort() {
+        return Stream.of(inspect("gateway").getConfig().getEnv())
+                .filter(it -> it.startsWith("MESH_GATEWAY_SOCKSPORT="))
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst(".*=", "");
     }
 }

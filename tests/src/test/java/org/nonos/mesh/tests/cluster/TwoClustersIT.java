@@ -1,5 +1,6 @@
 package org.nonos.mesh.tests.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -41,6 +42,7 @@ import org.nonos.mesh.admin.run.RunJson;
 import org.nonos.mesh.admin.run.RunOptions;
 import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.MirrorJson;
+import org.nonos.mesh.admin.zone.SiteApi;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.demo.DemoProgram;
 import org.nonos.mesh.protocol.discovery.Contact;
@@ -276,8 +278,23 @@ class TwoClustersIT {
 
     @Test
     @Order(9)
-    void whereOneVariableMadeAMirrorASharedFileIsStoredAndRead() throws IOException {
-        MirroredShare.check(blueClient, greenClient);
+    void whereOneVariableMadeAMirrorASharedFileIsStoredAndRead() throws Exception {
+        String url = greenClient
+                .send(SiteApi.open(MirroredShare.check(blueClient, greenClient), false))
+                .url();
+        Process onHost = new ProcessBuilder("curl", "-sSfL", "-m", "120", "--noproxy", "*", url)
+                .redirectErrorStream(true)
+                .start();
+        assertThat(onHost.getInputStream()).asString(UTF_8).contains("a.bin");
+        ExecResult neighbour = green.container("state")
+                .execInContainer(
+                        "bash",
+                        "-c",
+                        "exec 3<>/dev/tcp/gateway/$0; echo connected; printf '\\5\\1\\0' >&3; head -c 2 <&3",
+                        green.sitePort());
+        assertThat(neighbour.getStdout())
+                .as("another container gets no SOCKS reply")
+                .isEqualTo("connected\n");
     }
 
     @Test

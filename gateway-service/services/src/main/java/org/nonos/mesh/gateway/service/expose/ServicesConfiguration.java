@@ -84,6 +84,7 @@ public class ServicesConfiguration {
             Refusals gatewayRefusals) {
         return new SocksServer(
                 properties.socksPort(),
+                properties.socksClients(),
                 properties.serviceLimits(),
                 new MeshReach(gatewaySharedCircuits, gatewayOnionServices, gatewayBondedStreams),
                 localNames,

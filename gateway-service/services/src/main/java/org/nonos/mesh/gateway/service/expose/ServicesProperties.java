@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.feature.ListeningPort;
-import org.nonos.mesh.gateway.service.socks.SocksServer;
+import org.nonos.mesh.gateway.service.socks.SocksClients;
 import org.nonos.mesh.gateway.stream.ServiceLimits;
 import org.nonos.mesh.gateway.stream.StreamLimits;
 import org.nonos.mesh.protocol.backup.BackupRules;
@@ -21,6 +21,7 @@ import org.springframework.core.annotation.Order;
  *
  * @param socksEnabled whether programs of this machine find a SOCKS5 listener on 127.0.0.1
  * @param socksPort its TCP port; 0 takes a free port
+ * @param socksForHost whether the host of this container may use it too
  * @param serviceLimits bounds of exposed services and of the SOCKS listener
  * @param streamLimits bounds of the streams between them
  */
@@ -29,6 +30,7 @@ import org.springframework.core.annotation.Order;
 public record ServicesProperties(
         @DefaultValue("true") boolean socksEnabled,
         @DefaultValue("40513") int socksPort,
+        @DefaultValue("false") boolean socksForHost,
         @NestedConfigurationProperty @DefaultValue ServiceLimits serviceLimits,
         @NestedConfigurationProperty @DefaultValue StreamLimits streamLimits)
         implements FeatureSettings {
@@ -39,12 +41,16 @@ public record ServicesProperties(
 
     @Override
     public List<ListeningPort> listeningPorts() {
-        InetSocketAddress bind = new InetSocketAddress(SocksServer.ADDRESS, socksPort);
+        InetSocketAddress bind = socksClients().listenAt(socksPort);
         return socksEnabled ? List.of(new ListeningPort("", "mesh.gateway.socks-port", bind, false)) : List.of();
     }
 
     @Override
     public BackupRules backupRules() {
         return new BackupRules(Set.of(ExposedServiceStore.FILE), Set.of());
+    }
+
+    SocksClients socksClients() {
+        return socksForHost ? SocksClients.CONTAINER_HOST : SocksClients.THIS_MACHINE;
     }
 }

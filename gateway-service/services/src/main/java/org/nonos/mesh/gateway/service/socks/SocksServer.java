@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * SOCKS5 and SOCKS4a for programs on this machine: CONNECT to names that end in ".mesh", nothing else. It listens on the
- * loopback interface only, asks for no password, and keeps no note of where anyone went. Who asks for something else is
+ * SOCKS5 and SOCKS4a for programs on this machine: CONNECT to names that end in ".mesh", nothing else. It admits
+ * only {@link SocksClients}, asks for no password, and keeps no note of where anyone went. Who asks for something else is
  * told so, in the protocol that it speaks, and in the log. A request for a web page goes to the web server of {@link LocalNames}.
  */
 public final class SocksServer implements AutoCloseable {
@@ -54,6 +54,7 @@ public final class SocksServer implements AutoCloseable {
     private static final long LINGER_MILLIS = 1_000;
 
     private final int port;
+    private final SocksClients clients;
     private final ServiceLimits limits;
     private final Reach reach;
     private final Optional<LocalNames> localNames;
@@ -83,6 +84,7 @@ public final class SocksServer implements AutoCloseable {
      */
     public SocksServer(
             int port,
+            SocksClients clients,
             ServiceLimits limits,
             Reach reach,
             Optional<LocalNames> localNames,
@@ -90,6 +92,7 @@ public final class SocksServer implements AutoCloseable {
             Consumer<String> refusals,
             StrayRequests strays) {
         this.port = port;
+        this.clients = clients;
         this.limits = limits;
         this.reach = reach;
         this.localNames = localNames;
@@ -118,7 +121,7 @@ public final class SocksServer implements AutoCloseable {
                         accept(channel);
                     }
                 })
-                .bind(new InetSocketAddress(ADDRESS, port))
+                .bind(clients.listenAt(port))
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(bound.cause());
@@ -127,6 +130,12 @@ public final class SocksServer implements AutoCloseable {
     }
 
     private void accept(SocketChannel channel) {
+        if (!clients.admits(
+                channel.remoteAddress().getAddress(), channel.localAddress().getAddress())) {
+            refusals.accept("socks-foreign");
+            channel.close();
+            return;
+        }
         if (open.size() >= limits.maxSocksConnections()) {
             refusals.accept("socks-too-many");
             channel.close();
