@@ -10,10 +10,12 @@ from pathlib import Path
 
 JAVA_25 = b"\xca\xfe\xba\xbe\0\0\0\x45"
 JAVA_24 = b"\xca\xfe\xba\xbe\0\0\0\x44"
-NEW_FLAGS = re.compile(rb"(?m)^-XX:.*(AOTAdapterCaching|Tier0ProfileDelayFactor|UseCompactObjectHeaders).*$")
+NEW_FLAGS = re.compile(
+    rb"(?m)^-XX:.*(AOTAdapterCaching|Tier0ProfileDelayFactor|UseCompactObjectHeaders).*$"
+)
 
 
-def adapted(name, content):
+def adapted(name: str, content: bytes) -> bytes:
     if name.endswith("access-options"):
         # The JVM warns again and again that Wine has no processor groups.
         return content + b"-XX:-PrintWarnings\n"
@@ -24,7 +26,7 @@ def adapted(name, content):
     return JAVA_24 + content[len(JAVA_25) :] if content.startswith(JAVA_25) else content
 
 
-def adapt_jar(path):
+def adapt_jar(path: Path) -> None:
     with zipfile.ZipFile(path) as jar:
         if not any(name.startswith("org/nonos/") for name in jar.namelist()):
             return
