@@ -5,10 +5,12 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import org.nonos.mesh.kit.boot.MeshApplication;
+import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.platform.process.Processes;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** Starts a node. Everything it is comes from the six services' auto-configurations. */
 @SpringBootConfiguration
@@ -27,7 +29,9 @@ public class NodeApplication {
         if (List.of(args).contains(SettingsCheck.ARGUMENT)) {
             SettingsCheck.run(args);
         } else {
-            MeshApplication.run(NodeApplication.class, List.of(Layer.values()), args);
+            ConfigurableApplicationContext node =
+                    MeshApplication.run(NodeApplication.class, List.of(Layer.values()), args);
+            JobSupervisor.start(node.getBean(MeshProperties.class).home());
         }
     }
 

@@ -15,6 +15,7 @@ import org.nonos.mesh.ctl.command.network.TrustCommand;
 import org.nonos.mesh.ctl.command.node.BackupCommands;
 import org.nonos.mesh.ctl.command.node.ConfigCommand;
 import org.nonos.mesh.ctl.command.node.DemoCommand;
+import org.nonos.mesh.ctl.command.node.DesktopCommand;
 import org.nonos.mesh.ctl.command.node.DoctorCommand;
 import org.nonos.mesh.ctl.command.node.InitCommand;
 import org.nonos.mesh.ctl.command.node.PageCommand;
@@ -84,6 +85,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     DemoCommand.class,
                     InitCommand.class,
                     UserServiceCommand.class,
+                    DesktopCommand.class,
                     ConfigCommand.class,
                     BackupCommands.Write.class,
                     BackupCommands.Restore.class,

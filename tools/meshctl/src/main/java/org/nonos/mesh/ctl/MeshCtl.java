@@ -71,6 +71,10 @@ public final class MeshCtl {
         if (args.length > 0 && args[0].equals("ssh")) {
             SshCommand.passArguments(line);
         }
+        if (args.length > 0 && args[0].equals("desktop")) {
+            // A web page chooses these arguments.
+            line.setExpandAtFiles(false);
+        }
         line.setExitCodeExceptionMapper(ExitCode::of);
         line.setExecutionExceptionHandler((e, command, parsed) -> {
             PrintWriter err = command.getErr();

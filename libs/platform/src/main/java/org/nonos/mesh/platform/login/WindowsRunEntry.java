@@ -1,13 +1,12 @@
 package org.nonos.mesh.platform.login;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.nonos.mesh.platform.OperatingSystem;
 import org.nonos.mesh.platform.process.Programs;
+import org.nonos.mesh.platform.process.WindowsRegistry;
 
 /** The service on Windows: a value of the user's Run key, which needs no administrator and shows among the startup apps. */
 final class WindowsRunEntry extends SupervisedService {
@@ -42,7 +41,7 @@ final class WindowsRunEntry extends SupervisedService {
                     "the path " + command.getFirst()
                             + " is too long for Windows to run it at login; move it to a shorter one");
         }
-        setValue('"' + line.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
+        setValue(WindowsRegistry.string(line));
         new ProcessBuilder(command)
                 .directory(folder.path().toFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -55,28 +54,16 @@ final class WindowsRunEntry extends SupervisedService {
         setValue("-");
     }
 
-    /** Through a file, since quotes do not survive as arguments. The value "-" deletes. */
+    /** The value "-" deletes. */
     private void setValue(String value) throws IOException, InterruptedException {
-        Path file = folder.path().resolve("change.reg");
         String key = '"' + NAME + "\"=";
-        Files.writeString(
-                file,
-                String.join(
-                        "\r\n",
-                        "\ufeffWindows Registry Editor Version 5.00",
-                        "",
-                        "[" + RUN + "]",
-                        key + value,
-                        "",
-                        "[" + APPROVED + "]",
-                        key + "-",
-                        ""),
-                StandardCharsets.UTF_16LE);
-        try {
-            require(REG, "import", file.toString());
-        } finally {
-            Files.delete(file);
-        }
+        WindowsRegistry.change(
+                command -> new Programs.Result(0, require(command.toArray(String[]::new))),
+                "[" + RUN + "]",
+                key + value,
+                "",
+                "[" + APPROVED + "]",
+                key + "-");
     }
 
     @Override

@@ -28,4 +28,12 @@ public interface Programs {
             process.destroyForcibly();
         }
     }
+
+    /** @throws IOException with its output, if the program fails */
+    default void require(String... command) throws IOException, InterruptedException {
+        Result result = run(List.of(command));
+        if (result.status() != 0) {
+            throw new IOException(command[0] + " failed: " + result.output());
+        }
+    }
 }

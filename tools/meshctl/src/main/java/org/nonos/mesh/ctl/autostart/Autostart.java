@@ -13,6 +13,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.FolderLock;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.client.ProgressTimeout;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.platform.login.Launch;
 import org.nonos.mesh.platform.login.ServiceFailure;
@@ -81,6 +82,7 @@ public final class Autostart {
 
     private void awaitReady(Path data) throws IOException, InterruptedException {
         Polling polling = new Polling();
+        ProgressTimeout progress = ProgressTimeout.ofNode(timeout, data);
         do {
             if (!service.isRunning()) {
                 throw startFailure("the node ended before it was ready");
@@ -88,7 +90,8 @@ public final class Autostart {
             if (ready.test(data)) {
                 return;
             }
-        } while (polling.pauseWithin(timeout));
+            polling.pause();
+        } while (!progress.isOver());
         throw startFailure("the node was not ready within " + timeout.toSeconds() + " s");
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public final class NodeClient implements AutoCloseable {
     public static final String DEFAULT_URL = "http://127.0.0.1:8640";
 
     private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration CPU_SAMPLE = Duration.ofSeconds(2);
 
     /** Null while the node has not written its address. */
     private final @Nullable AdminClient admin;
@@ -108,11 +110,26 @@ public final class NodeClient implements AutoCloseable {
     }
 
     private <T> Answer<T> exchangeOnce(Call<T> call) {
-        try {
-            return admin().exchange(call);
-        } catch (AdminException e) {
-            throw failure(e);
+        Polling polling = new Polling();
+        while (true) {
+            try {
+                return admin().exchange(call);
+            } catch (AdminException e) {
+                if (!(call.isRepeatable() && e.getCause() instanceof HttpTimeoutException && isOnlySlow(polling))) {
+                    throw failure(e);
+                }
+            }
         }
+    }
+
+    /** After a timeout: whether the node is on this machine, and still computes. */
+    private boolean isOnlySlow(Polling waited) {
+        if (data == null || waited.hasLasted(Call.LONG_TIMEOUT)) {
+            return false;
+        }
+        ProgressTimeout sample = ProgressTimeout.ofNode(CPU_SAMPLE, data);
+        Polling.sleep(CPU_SAMPLE.toMillis() + 1);
+        return !sample.isOver();
     }
 
     /** Untyped, like the methods that follow: for tests of the JSON itself. */
@@ -156,12 +173,13 @@ public final class NodeClient implements AutoCloseable {
             try {
                 return call.get();
             } catch (LayerUnavailable late) {
-                if (!late.isBusy() || polling.hasLasted(BUSY_TIMEOUT)) {
+                if (!late.isBusy() || (polling.hasLasted(BUSY_TIMEOUT) && !isOnlySlow(polling))) {
                     throw late;
                 }
                 if (attempt == 2) {
                     String layer = String.valueOf(late.getMessage()).replaceFirst("(; try again)?\\.$", "");
-                    System.err.println(layer + "; trying again for up to " + BUSY_TIMEOUT.toSeconds() + " s");
+                    System.err.println(
+                            layer + "; trying again for up to " + BUSY_TIMEOUT.toSeconds() + " s, or while it works");
                 }
                 Polling.sleep(Math.min(late.retryAfter().toMillis(), BUSY_TIMEOUT.toMillis()));
             }

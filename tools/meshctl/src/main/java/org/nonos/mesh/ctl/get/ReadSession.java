@@ -16,6 +16,7 @@ import org.nonos.mesh.ctl.client.LayerUnavailable;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.NodeRefusal;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.client.ProgressTimeout;
 import org.nonos.mesh.ctl.client.RefusalCode;
 import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.OnDemandNode;
@@ -184,8 +185,10 @@ public final class ReadSession implements AutoCloseable {
         }
         System.err.println("the node has stopped; waiting up to " + RESTART_TIMEOUT.toSeconds() + " s for it");
         Polling polling = new Polling();
+        ProgressTimeout timeout = ProgressTimeout.ofNode(RESTART_TIMEOUT, own.data());
         while (!own.isReady()) {
-            if (!polling.pauseWithin(RESTART_TIMEOUT)) {
+            polling.pause();
+            if (timeout.isOver()) {
                 throw failure;
             }
         }

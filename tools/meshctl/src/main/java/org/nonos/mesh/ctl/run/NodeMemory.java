@@ -12,7 +12,7 @@ public final class NodeMemory {
 
     private static final long MIB = 1 << 20;
 
-    /** What a node takes beside its heap: code, classes, threads, buffers and SQLite's pages; and mesh up itself. */
+    /** What a node takes beside its heap: code, classes, threads, buffers and SQLite's pages; and one command beside it. */
     private static final long BESIDE_HEAP_MIB = 260;
 
     private static final long MOST_HEAP_MIB = 512;

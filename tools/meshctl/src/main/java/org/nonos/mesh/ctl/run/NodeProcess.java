@@ -3,13 +3,17 @@ package org.nonos.mesh.ctl.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.FolderLock;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.client.ProgressTimeout;
 import org.nonos.mesh.platform.process.Processes;
 
 /** A node in a process of its own. */
@@ -35,13 +39,23 @@ public final class NodeProcess {
 
     /** Starts the node whose jar the launcher named in MESH_NODE_JAR, or the system property mesh.node-jar names. */
     public static NodeProcess start(Path data, List<String> arguments, Output output) throws IOException {
-        return start(data, arguments, output, NodeMemory.heapMib(NodeMemory.totalMib()));
+        refuseWhereOneRuns(data);
+        return launch(command(), data, arguments, output);
     }
 
-    /** @param heapMib the most that the node's heap may take, unless a JVM option of the operator's says otherwise */
-    public static NodeProcess start(Path data, List<String> arguments, Output output, long heapMib) throws IOException {
+    /**
+     * The node of {@code mesh up}, not started yet. It writes to this terminal, and runs the kept watches and follows.
+     *
+     * @param heapMib the most that the node's heap may take, unless a JVM option of the operator's says otherwise
+     */
+    public static ProcessBuilder foreground(Path data, List<String> arguments, long heapMib) throws IOException {
         refuseWhereOneRuns(data);
-        return start(program(), heapMib, JvmOptions.of(System.getenv()), data, arguments, output);
+        JvmOptions options = JvmOptions.of(System.getenv());
+        List<String> launcher = OwnCommand.words();
+        for (int i = 0; i < launcher.size(); i++) {
+            options = options.and("-Dnode.launcher." + i + "=" + launcher.get(i));
+        }
+        return builder(program().command(java(), heapMib, options), data, arguments, Output.INHERIT);
     }
 
     /** Starts a node that exits when its standard input closes, and so when this process ends in any way. */
@@ -79,6 +93,10 @@ public final class NodeProcess {
 
     private static NodeProcess launch(List<String> program, Path data, List<String> arguments, Output output)
             throws IOException {
+        return launch(data, builder(program, data, arguments, output));
+    }
+
+    private static ProcessBuilder builder(List<String> program, Path data, List<String> arguments, Output output) {
         NodeFolder.make(data);
         List<String> command = new ArrayList<>(program);
         command.add("--mesh.data-dir=" + data.toAbsolutePath());
@@ -97,10 +115,11 @@ public final class NodeProcess {
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             data.resolve("node.log").toFile()));
         }
-        NodeProcess node = new NodeProcess(data, builder.start());
-        // A JVM's first client takes long to make. Now nobody waits for it; once the node answers, somebody would.
-        new NodeClient(NodeClient.DEFAULT_URL, "").close();
-        return node;
+        return builder;
+    }
+
+    public static NodeProcess launch(Path data, ProcessBuilder builder) throws IOException {
+        return new NodeProcess(data, builder.start());
     }
 
     /** The node would say so itself, but meanwhile the one that runs there would be taken for the new one. */
@@ -115,21 +134,29 @@ public final class NodeProcess {
         }
     }
 
-    private static String java() {
+    static String java() {
         return System.getenv()
                 .getOrDefault(
                         "MESH_JAVA",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString());
     }
 
-    /** Waits until the node says that it is ready; false when it ended or the time is over. */
+    /** Waits until the node says that it is ready; false when it ended, or has made no progress for so long. */
     public boolean awaitReady(long millis) throws InterruptedException {
-        long deadline = System.nanoTime() + millis * 1_000_000;
-        while (process.isAlive() && System.nanoTime() < deadline) {
-            if (isReady()) {
+        ProgressTimeout timeout = ProgressTimeout.of(Duration.ofMillis(millis), process.toHandle());
+        return awaitReady(data, () -> process.isAlive() && !timeout.isOver());
+    }
+
+    /** Waits for the node of a folder, as long as the condition holds. */
+    public static boolean awaitReady(Path data, BooleanSupplier condition) throws InterruptedException {
+        // A JVM's first client takes long to make. Now nobody waits for it; once the node answers, somebody would.
+        new NodeClient(NodeClient.DEFAULT_URL, "").close();
+        for (Polling polling = new Polling(); condition.getAsBoolean(); ) {
+            if (isReady(data)) {
                 return true;
             }
-            Thread.sleep(100);
+            // On a slow machine, frequent questions would delay the start.
+            Thread.sleep(Math.clamp(polling.elapsedMillis() / 50, 100, 2_000));
         }
         return false;
     }
@@ -145,6 +172,10 @@ public final class NodeProcess {
     }
 
     public boolean isReady() {
+        return isReady(data);
+    }
+
+    private static boolean isReady(Path data) {
         Path folder = data.resolve("gateway");
         if (!Files.exists(folder.resolve("admin-token")) || !Files.exists(folder.resolve("admin-url"))) {
             return false;
@@ -166,9 +197,15 @@ public final class NodeProcess {
         return process.waitFor();
     }
 
-    /** False when it still runs after this time. */
+    /** False when it still runs, and has made no progress for this time. */
     boolean waitFor(long millis) throws InterruptedException {
-        return process.waitFor(millis, TimeUnit.MILLISECONDS);
+        ProgressTimeout timeout = ProgressTimeout.of(Duration.ofMillis(millis), process.toHandle());
+        while (!process.waitFor(1, TimeUnit.SECONDS)) {
+            if (timeout.isOver()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** SIGTERM, without waiting. */

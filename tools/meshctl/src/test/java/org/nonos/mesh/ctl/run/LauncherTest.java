@@ -177,4 +177,40 @@ class LauncherTest {
                         .waitFor())
                 .isEqualTo(status);
     }
+
+    /** Has the JDK hand this script over as the node. */
+    private Process up(String node, String argument) throws Exception {
+        Path line = Files.writeString(
+                root.resolve("line"), LauncherPipe.line(new ProcessBuilder("sh", "-c", node, argument)));
+        Files.writeString(root.resolve("jdk/bin/java"), """
+      #!/bin/sh
+      for word; do
+        case $word in
+          -Dlauncher.pipe=*) cat "$LINE" >"${word#*=}" ;;
+          -Dlauncher.node-status=*) echo explained; exit "${word#*=}" ;;
+        esac
+      done
+      """);
+        return start(Map.of("LINE", line.toString()), "ctl", "up");
+    }
+
+    @Test
+    void theNodeGetsArgumentsAndInputUnchangedAndItsFailureIsExplained() throws Exception {
+        String odd = "it's \"$HOME\" `x` \\ *\nsecond";
+        Process up = up("printf '%s\\n' \"$0\"; cat; exit 3", odd);
+        try (var input = up.outputWriter()) {
+            input.write("input\n");
+        }
+        assertThat(up.getInputStream()).hasContent(odd + "\ninput\nexplained\n");
+        assertThat(up.waitFor()).isEqualTo(3);
+    }
+
+    @Test
+    void theLauncherStopsItsNodeBeforeItEnds() throws Exception {
+        Process up = up("trap 'echo stopped; exit' TERM; echo $PPID; for i in $(seq 600); do sleep 0.1; done", "node");
+        assertThat(up.inputReader().readLine()).isEqualTo(String.valueOf(up.pid()));
+        up.toHandle().destroy();
+        assertThat(up.waitFor()).isEqualTo(143);
+        assertThat(up.inputReader().lines()).containsExactly("stopped");
+    }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.node.NodeApi;
 import org.nonos.mesh.admin.peer.InvitedJson;
@@ -16,8 +17,8 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.command.network.JoinOutcome;
-import org.nonos.mesh.ctl.job.JobSupervisor;
 import org.nonos.mesh.ctl.run.FolderSettings;
+import org.nonos.mesh.ctl.run.LauncherPipe;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.run.NodeMemory;
 import org.nonos.mesh.ctl.run.NodeProcess;
@@ -80,26 +81,48 @@ public final class UpCommand implements Callable<Integer> {
     @Mixin
     OverlayOptions overlay = new OverlayOptions();
 
+    /** What follows the greeting. */
+    Runnable whenReady = () -> {};
+
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Optional<Integer> failed = LauncherPipe.nodeStatus();
+        if (failed.isPresent()) {
+            return explain(failed.get());
+        }
         NodeMemory.tooLittle(NodeMemory.totalMib()).ifPresent(note -> System.err.println("note: " + note));
-        NodeProcess process = NodeProcess.start(data, arguments(), NodeProcess.Output.INHERIT, heapMib());
+        ProcessBuilder node = NodeProcess.foreground(data, arguments(), heapMib());
+        Optional<LauncherPipe> launcher = LauncherPipe.find();
+        if (launcher.isEmpty()) {
+            return supervise(NodeProcess.launch(data, node));
+        }
+        launcher.get().start(node);
+        greetWhenReady(() -> true);
+        return ExitCode.OK;
+    }
+
+    private int supervise(NodeProcess process) throws InterruptedException {
         AtomicBoolean asked = new AtomicBoolean();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             asked.set(true);
             process.stop();
         }));
-        if (process.awaitReady(120_000)) {
-            FolderSettings.remember(data, arguments());
-            Optional.ofNullable(System.getenv("SOVEREIGN_MESH_LAUNCHER"))
-                    .ifPresent(launcher -> JobSupervisor.start(data, launcher));
-            greet();
-        }
+        greetWhenReady(process::isAlive);
         int status = process.waitFor();
-        if (!asked.get()) {
-            NodeMemory.want(status).ifPresent(why -> System.err.println("error: " + why));
-        }
+        return asked.get() ? status : explain(status);
+    }
+
+    private static int explain(int status) {
+        NodeMemory.want(status).ifPresent(why -> System.err.println("error: " + why));
         return status;
+    }
+
+    private void greetWhenReady(BooleanSupplier alive) throws InterruptedException {
+        if (NodeProcess.awaitReady(data, alive)) {
+            FolderSettings.remember(data, arguments());
+            greet();
+            whenReady.run();
+        }
     }
 
     private List<String> arguments() {

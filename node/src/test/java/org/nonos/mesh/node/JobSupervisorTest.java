@@ -1,4 +1,4 @@
-package org.nonos.mesh.ctl.job;
+package org.nonos.mesh.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 class JobSupervisorTest {
     @TempDir
@@ -24,15 +26,21 @@ class JobSupervisorTest {
 
     @Test
     void aKeptJobIsStartedAgainUntilItIsForgotten() throws IOException {
-        JobFolder folder = new JobFolder(data);
-        Job job = new Job(
-                "follow",
-                "copy",
-                List.of("-c", "echo $$ $(cat) $0 >> \"${1#--data=}/log\"; exec sleep 60"),
-                "the link");
-        folder.save(job);
+        Path job = Files.createDirectory(data.resolve("jobs")).resolve("0123abcd.json");
+        JsonMapper.shared()
+                .writeValue(
+                        job,
+                        Map.of(
+                                "kind",
+                                "follow",
+                                "subject",
+                                "copy",
+                                "arguments",
+                                List.of("echo $$ $(cat) $0 >> \"${1#--data=}/log\"; exec sleep 60"),
+                                "input",
+                                "the link"));
         Files.writeString(data.resolve("jobs/00000000.json"), "{}");
-        try (JobSupervisor supervisor = new JobSupervisor(data, "sh")) {
+        try (JobSupervisor supervisor = new JobSupervisor(data, List.of("sh", "-c"))) {
             supervisor.tick(0);
             started(1).destroyForcibly();
             await().until(() -> {
@@ -40,7 +48,7 @@ class JobSupervisorTest {
                 return Files.readAllLines(data.resolve("log")).size() > 1;
             });
             ProcessHandle second = started(2);
-            folder.remove(job.id());
+            Files.delete(job);
             supervisor.tick(12_000);
             await().until(() -> !second.isAlive());
         }
