@@ -14,8 +14,11 @@ jobs:
   compatibility:
     uses: ./.github/workflows/compatibility.yml
 
+  platforms:
+    uses: ./.github/workflows/platforms.yml
+
   packages:
-    needs: [tests, compatibility]
+    needs: [tests, compatibility, platforms]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
@@ -28,7 +31,12 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - run: .ci/release "$GITHUB_REF_NAME"
+      - uses: actions/download-artifact@v5
+        with:
+          pattern: packages-*
+          merge-multiple: true
+          path: target/packages
+      - run: PACKAGES=target/packages .ci/release "$GITHUB_REF_NAME"
       - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md." target/release/*
         env:
           GH_TOKEN: ${{ github.token }}

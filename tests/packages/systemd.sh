@@ -11,7 +11,7 @@ IMAGE
   ) || return
 
   # A unit's restrictions are mounts, for which systemd needs SYS_ADMIN. It gets the container's own control groups, and no network.
-  docker run -d --rm --network none --cgroupns private --cap-add SYS_ADMIN --security-opt apparmor=unconfined \
+  docker run -d --rm --stop-signal SIGRTMIN+3 --network none --cgroupns private --cap-add SYS_ADMIN --security-opt apparmor=unconfined \
     --hostname localhost --tmpfs /run --tmpfs /opt/java -e container=docker -v "$1:/packages:ro" "$image" sh -c '
       groups=/sys/fs/cgroup
       [ -f $groups/cgroup.controllers ] || groups=$groups/systemd

@@ -89,7 +89,7 @@ public final class ChildProcesses implements RunnerPipe.Origin {
 
     /** Leaves an ahead-of-time cache (JEP 514) and V8 beside the runner's jar. From 25.0.4 the JVM passes over a cache that does not fit its jars. */
     void recordCache() throws IOException, InterruptedException {
-        if (V8Library.isSupported()) {
+        if (V8Library.isSupported() && !V8Library.isIn(installation())) {
             V8Library.unpack(installation());
         }
         Process process = java(List.of("-XX:AOTCacheOutput=" + cache()), Rehearsal.class)

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import org.nonos.mesh.platform.file.DurableFiles;
 
@@ -24,10 +25,15 @@ final class JarRewriter {
 
     /** @throws SecurityException when an entry of a signed jar does not match its digest */
     static void rewrite(Path jar, Predicate<JarEntry> keep, Change change) throws IOException {
+        rewrite(jar, keep, change, Deflater.DEFAULT_COMPRESSION);
+    }
+
+    static void rewrite(Path jar, Predicate<JarEntry> keep, Change change, int compressionLevel) throws IOException {
         Path copy = jar.resolveSibling(jar.getFileName() + ".rewritten");
         try {
             try (JarFile in = new JarFile(jar.toFile(), true);
                     JarOutputStream out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
+                out.setLevel(compressionLevel);
                 for (JarEntry entry : in.stream().filter(keep).toList()) {
                     // With the times of the original, two copies of a jar stay alike, and a package holds them once.
                     ZipEntry same = new ZipEntry(entry.getName());

@@ -1,5 +1,6 @@
 package org.nonos.mesh.ctl.run;
 
+import org.nonos.mesh.platform.process.ShellWords;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -54,6 +55,6 @@ public record LauncherPipe(Path pipe) {
     }
 
     private static String quote(String word) {
-        return "'" + word.replace("'", "'\\''").replace("\n", "'\"$newline\"'") + "'";
+        return ShellWords.quote(word).replace("\n", "'\"$newline\"'");
     }
 }
