@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgressTimeout {
     /** An idle node that is polled uses less than this part of a processor. */
-    private static final int IDLE_DIVISOR = 10;
+    private static final int IDLE_DIVISOR = 50;
 
     /** For an endless loop. */
     private static final Duration MAX_WAIT = Duration.ofHours(1);

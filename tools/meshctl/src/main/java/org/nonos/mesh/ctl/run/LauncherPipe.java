@@ -1,6 +1,5 @@
 package org.nonos.mesh.ctl.run;
 
-import org.nonos.mesh.platform.process.ShellWords;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.platform.process.ShellWords;
 
 /** Lets the script {@code mesh} run the node of {@code mesh up}, so that this JVM can end. Its {@code run_node} is the other side. */
 public record LauncherPipe(Path pipe) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgressTimeoutTest {
     @ParameterizedTest
-    @CsvSource({"0,0,120", "3,9999,120", "25,600,720", "100,9999,3600"})
+    @CsvSource({"0,0,120", "1,9999,120", "5,600,720", "100,9999,3600"})
     void lastsWhileTheProcessComputes(int cpuPercent, int busySeconds, int overAtSeconds) {
         AtomicLong seconds = new AtomicLong();
         ProgressTimeout timeout = new ProgressTimeout(
