@@ -117,8 +117,8 @@ start() {
   disown
 }
 
-# All that runs in a namespace was started here.
-stop() { ip netns pids "$prefix-$1" | xargs -r kill -9; }
+# All that runs in a namespace was started here. The JVM with which mesh up greets may have ended meanwhile.
+stop() { ip netns pids "$prefix-$1" | xargs -r kill -9 || true; }
 
 remove_lab() {
   local host
