@@ -140,12 +140,11 @@ public final class Autostart {
     /** Probing the folder's lock instead could take it from a node that is just starting. */
     private static boolean isReady(Path data) {
         try (NodeClient client = NodeClient.ofDataFolder(data, "")) {
-            if (!client.ready()) {
-                return false;
-            }
+
             // Another node may listen at the address of an earlier run; it refuses this folder's token.
             client.send(NodeApi.status());
-            return true;
+            // Second, since a JVM's first request can outlast the probe's timeout on a slow machine.
+            return client.ready();
         } catch (CtlFailure e) {
             return false;
         }
