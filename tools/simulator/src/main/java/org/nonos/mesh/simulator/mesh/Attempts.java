@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.nonos.mesh.simulation.VirtualTime;
 
 /** Accounts for every planned fetch, or every planned visit: each has exactly one outcome. */
@@ -24,7 +25,7 @@ final class Attempts {
     enum Outcome {
         SUCCEEDED,
         FAILED,
-        /** Its node died, or the run ended, before the deadline. */
+        /** Its node or the only holder died, or the run ended, before the deadline. */
         ABANDONED,
         /** Never begun. */
         SKIPPED
@@ -49,6 +50,13 @@ final class Attempts {
         Attempt attempt = new Attempt(node, time);
         open.add(attempt);
         node.after(1_000 * DEADLINE_MILLIS, () -> attempt.fail(name + " not done within 30 s"));
+        return attempt;
+    }
+
+    /** One that is abandoned if the holder stops, or a partition hides it, before it fails. */
+    Attempt begin(SimulatedNode node, SimulatedNode holder, VirtualTime time) {
+        Attempt attempt = begin(node, time);
+        attempt.abandonUnless(() -> holder.isAlive() && node.reaches(holder));
         return attempt;
     }
 
@@ -91,6 +99,7 @@ final class Attempts {
         private final SimulatedNode node;
         private final VirtualTime time;
         private final long beganMillis;
+        private BooleanSupplier possible = () -> true;
 
         private Attempt(SimulatedNode node, VirtualTime time) {
             this.node = node;
@@ -105,9 +114,20 @@ final class Attempts {
             }
         }
 
+        /** @param holderRuns asked when it fails */
+        void abandonUnless(BooleanSupplier holderRuns) {
+            possible = holderRuns;
+        }
+
+        void abandon() {
+            end(Outcome.ABANDONED);
+        }
+
         void fail(String why) {
-            if (end(Outcome.FAILED)) {
-                result.look(invariant, false, () -> node + " in hour " + beganMillis / 3_600_000);
+            if (!possible.getAsBoolean()) {
+                abandon();
+            } else if (end(Outcome.FAILED)) {
+                result.look(invariant, false, () -> node + " in minute " + beganMillis / 60_000);
                 result.refused(why);
             }
         }

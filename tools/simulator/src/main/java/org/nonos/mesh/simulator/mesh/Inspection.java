@@ -15,6 +15,8 @@ import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.Reply;
+import org.nonos.mesh.state.api.StateInput;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.trust.TrustScore;
 
 /** Looks into the honest nodes of a mesh for what must hold between them. */
@@ -43,6 +45,19 @@ final class Inspection {
                 node.penalties().forEach(result::refused);
             }
         }
+    }
+
+    void takeCensus() {
+        List<SimulatedNode> running = population.honest(0);
+        NodeProgram first = running.getFirst().program();
+        result.censuses()
+                .add(new RunResult.Census(
+                        time.nowMillis() / 60_000,
+                        (int) running.stream()
+                                .filter(running.getFirst()::reaches)
+                                .count(),
+                        first.records().size() + 1,
+                        first.routingFacts().nodesKnown()));
     }
 
     /** From now on, middle hops are counted. */
@@ -174,6 +189,13 @@ final class Inspection {
     }
 
     private void findAgain(Operators.Holding it) {
+        it.node()
+                .program()
+                .state()
+                .<List<ReceiptFacts>>ask(
+                        ask -> new StateInput.AskRequiredReceipts(it.capsule(), ask),
+                        receipts ->
+                                result.look(Invariant.KEPT, !receipts.isEmpty(), () -> it.node() + " lost a receipt"));
         it.node()
                 .program()
                 .state()

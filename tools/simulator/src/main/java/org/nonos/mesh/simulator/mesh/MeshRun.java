@@ -27,6 +27,9 @@ final class MeshRun {
     private final Inspection inspection;
     private final Visitors visitors;
     private final ZoneUsers zoneUsers;
+    private final Households households;
+    private final LaptopUsers laptopUsers;
+    private final Guests guests;
     private final SplittableRandom attackerRandom;
     private final List<SimulatedNode> newcomers = new ArrayList<>();
     private int partitions;
@@ -43,6 +46,9 @@ final class MeshRun {
         this.visitors = new Visitors(population, time, random.split(), result.visits());
         this.zoneUsers = new ZoneUsers(population, time, random.split(), result.reads());
         this.attackerRandom = random.split();
+        this.households = new Households(population, network, time, random.split());
+        this.laptopUsers = new LaptopUsers(population, households, time, random.split(), result);
+        this.guests = new Guests(plan.settings(), network, laptopUsers, time, random.split(), result);
         network.observeCircuits((origin, handle) ->
                 inspection.checkAnchors(origin, handle, plan.settings().cycles().lengthMillis()));
         // These are expected once the run gives occasion for them.
@@ -52,6 +58,9 @@ final class MeshRun {
                         Invariant.HEALED,
                         Invariant.VISITED,
                         Invariant.READ,
+                        Invariant.SHARED,
+                        Invariant.WITHDRAWN,
+                        Invariant.TRACELESS,
                         Invariant.HONEST_HOP,
                         Invariant.LISTED,
                         Invariant.RINGED))
@@ -72,9 +81,8 @@ final class MeshRun {
         } while (time.nowMillis() < plan.millis() && goesOn.test(time.nowMillis() / HOUR_MILLIS));
         inspection.sumTrust(List.copyOf(network.nodes()));
         time.passMillis(ANSWER_MILLIS);
-        result.fetches().abandonOpen();
-        result.visits().abandonOpen();
-        result.reads().abandonOpen();
+        result.attempts().forEach(Attempts::abandonOpen);
+        guests.searchForTraces(population.all());
         newcomers.stream().filter(SimulatedNode::isAlive).forEach(inspection::checkAdmission);
         population.all().stream()
                 .filter(SimulatedNode::isAlive)
@@ -127,7 +135,7 @@ final class MeshRun {
             case Scenario.Host(int count) -> visitors.host(count);
             case Scenario.Visit(int count, long withinMillis) -> {
                 result.expect(Invariant.VISITED);
-                spread(count, withinMillis, visitors::visit);
+                spread(count, withinMillis, () -> visitors.visit(households::areTogether));
             }
             case Scenario.Join(int count, Conduct conduct) -> population.join(count, conduct);
             case Scenario.SetClocks(double share, long byMillis) ->
@@ -141,6 +149,23 @@ final class MeshRun {
                 result.expect(Invariant.READ);
                 spread(count, withinMillis, zoneUsers::read);
             }
+            case Scenario.Laptops laptops -> households.addLaptops(laptops, visitors::host);
+            case Scenario.Use(int count, long withinMillis) -> use(count, withinMillis);
+            case Scenario.AdmitGuests(int count, long withinMillis) -> {
+                result.expect(Invariant.TRACELESS);
+                spread(count, withinMillis, guests::arrive);
+            }
+            case Scenario.Retire(int servers) -> households.retire(servers);
+            case Scenario.SecondMesh(int servers) -> households.foundSecondMesh(servers);
+            case Scenario.Meet() -> {
+                households.meet();
+                healed();
+            }
+            case Scenario.Part() -> {
+                households.part();
+                operators.expectNothingFor(SETTLING_MILLIS);
+            }
+            case Scenario.Count() -> inspection.takeCensus();
             case Scenario.Newcomer() -> {
                 List.of(Invariant.LISTED, Invariant.RINGED).forEach(result::expect);
                 newcomers.add(population.join(Conduct.HONEST, true));
@@ -152,6 +177,16 @@ final class MeshRun {
                 time.afterMillis(flood.withinMillis(), inspection::flooded);
             }
         }
+    }
+
+    private void use(int count, long withinMillis) {
+        List.of(Invariant.SHARED, Invariant.READ, Invariant.VISITED).forEach(result::expect);
+        spread(count, withinMillis, () -> {
+            laptopUsers.share();
+            laptopUsers.read();
+            visitors.visit(households::areTogether);
+        });
+        spread(count / 4, withinMillis, laptopUsers::readWithdrawn);
     }
 
     private void spread(int count, long withinMillis, Runnable act) {
@@ -167,10 +202,14 @@ final class MeshRun {
         time.afterMillis(forMillis, () -> {
             if (number == partitions) {
                 network.heal();
-                operators.expectNothingFor(SETTLING_MILLIS);
-                List<Operators.Holding> before = operators.acknowledged();
-                time.afterMillis(SETTLING_MILLIS, () -> inspection.compareCatalogues(before, SETTLING_MILLIS));
+                healed();
             }
         });
+    }
+
+    private void healed() {
+        operators.expectNothingFor(SETTLING_MILLIS);
+        List<Operators.Holding> before = operators.acknowledged();
+        time.afterMillis(SETTLING_MILLIS, () -> inspection.compareCatalogues(before, SETTLING_MILLIS));
     }
 }

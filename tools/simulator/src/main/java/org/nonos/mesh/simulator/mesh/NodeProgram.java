@@ -2,6 +2,7 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.rendezvous.ServiceRequest;
 import org.nonos.mesh.routing.RoutingCore;
 import org.nonos.mesh.routing.RoutingEffect;
+import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.routing.path.GuardPolicy;
@@ -74,6 +76,7 @@ import org.nonos.mesh.trust.TrustSettings;
 import org.nonos.mesh.trust.fee.FeeInput;
 import org.nonos.mesh.trust.ring.KeyCheck;
 import org.nonos.mesh.trust.ring.RingSettings;
+import org.nonos.mesh.zone.ZoneLink;
 
 /**
  * One run of a node's program: the six layers' cores, wired as their shells wire them. It is long because it is the
@@ -106,6 +109,8 @@ final class NodeProgram {
     private final Set<NodeId> reachable = new LinkedHashSet<>();
     private @Nullable ServiceSide services;
     private @Nullable ZoneSide zones;
+    private final Set<NodeId> records = new HashSet<>();
+    private RoutingFacts routingFacts = RoutingFacts.NONE;
     private boolean reachableChanged;
     private Storers storers = Storers.NONE;
 
@@ -200,13 +205,13 @@ final class NodeProgram {
     private DiscoveryCore discoveryCore() {
         DiscoverySettings wanted = new DiscoverySettings(
                 MeshSettings.REALM,
-                Capability.bits(Capability.all()),
+                Capability.bits(node.isGuest() ? Set.of(Capability.GOSSIP, Capability.GUEST) : Capability.all()),
                 10,
                 10,
                 List.of(),
                 false,
                 List.of(),
-                TARGET_LINKS,
+                node.isGuest() ? ZoneLink.MAX_CONTACTS : TARGET_LINKS,
                 BeaconTiming.DEFAULTS,
                 settings.discoveryLimits());
         DiscoveryMemory memory = DiscoveryMemory.read(
@@ -403,6 +408,15 @@ final class NodeProgram {
         return state;
     }
 
+    /** The nodes that discovery knows. */
+    Set<NodeId> records() {
+        return records;
+    }
+
+    RoutingFacts routingFacts() {
+        return routingFacts;
+    }
+
     Storers storers() {
         return storers;
     }
@@ -481,6 +495,7 @@ final class NodeProgram {
             case DiscoveryEffect.Removed(NodeId gone) -> {
                 routing.tell(new RoutingInput.RecordGone(gone));
                 setReachable(gone, false);
+                records.remove(gone);
                 trust.tell(new TrustInput.KeyGone(gone));
             }
             case DiscoveryEffect.Wake it ->
@@ -495,6 +510,7 @@ final class NodeProgram {
 
     private void known(NodeView view) {
         NodeId id = view.nodeId();
+        records.add(id);
         Bytes32 onionKey = view.facts().onionKey();
         OnionKemKey kemKey = view.onionKemKey();
         byte[] both = new byte[0];
@@ -603,6 +619,7 @@ final class NodeProgram {
                 gossip.tell(new GossipInput.StorersChanged(now));
                 state.tell(new StateInput.StorersChanged(now));
             }
+            case RoutingEffect.Facts(RoutingFacts facts) -> routingFacts = facts;
             case RoutingEffect.Acquired it -> it.deliver();
             case RoutingEffect.AcquiredSet it -> it.deliver();
             case RoutingEffect.Described it -> it.deliver();

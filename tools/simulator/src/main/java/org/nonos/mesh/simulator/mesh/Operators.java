@@ -153,6 +153,8 @@ final class Operators {
     private void fetch(SimulatedNode reader, Bytes32 capsule) {
         Holding wanted = new Holding(capsule, reader, time.nowMillis());
         Attempts.Attempt attempt = result.fetches().begin(reader, time);
+        attempt.abandonUnless(() -> acknowledged.stream()
+                .anyMatch(it -> it.capsule().equals(capsule) && it.node().isAlive() && reader.reaches(it.node())));
         boolean keptElsewhere = !reader.program().keeps(capsule);
         reader.program().state().fetch(capsule, answer -> {
             if (keptElsewhere) {

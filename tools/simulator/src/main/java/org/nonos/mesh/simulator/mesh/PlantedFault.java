@@ -9,6 +9,8 @@ import org.nonos.mesh.state.catalogue.Tables;
 /** A fault that the simulator must find: what a layer would do that has a mistake in it. */
 enum PlantedFault {
     NONE,
+    /** Readers from outside run ordinary nodes, as those of an earlier release do. */
+    UNMARKED_GUESTS,
 
     /** No address is ever checked, so every key counts. */
     UNCHECKED_ADDRESSES,

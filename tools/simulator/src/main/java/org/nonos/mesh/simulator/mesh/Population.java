@@ -66,13 +66,19 @@ final class Population {
     }
 
     SimulatedNode join(Conduct conduct, boolean dialled) {
+        SimulatedNode node = add(conduct, dialled);
+        invite(node);
+        return node;
+    }
+
+    /** A running node that knows nobody. */
+    SimulatedNode add(Conduct conduct, boolean dialled) {
         SimulatedNode.Traits traits = new SimulatedNode.Traits(
                 nodes.size(), dialled, random.nextLong(-CLOCK_SPREAD_MILLIS, CLOCK_SPREAD_MILLIS), conduct);
         SimulatedNode node = new SimulatedNode(traits, random.split(), time, network);
         nodes.add(node);
         network.add(node);
         start(node);
-        invite(node);
         return node;
     }
 

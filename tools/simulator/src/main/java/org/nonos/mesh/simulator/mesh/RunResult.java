@@ -30,6 +30,9 @@ final class RunResult {
     private final Attempts fetches = new Attempts("fetches", Invariant.FETCHED, this);
     private final Attempts visits = new Attempts("visits", Invariant.VISITED, this);
     private final Attempts reads = new Attempts("zone reads", Invariant.READ, this);
+    private final Attempts shares = new Attempts("shares", Invariant.SHARED, this);
+    private final Attempts guestReads = new Attempts("reads by guests", Invariant.READ, this);
+    private final List<Census> censuses = new ArrayList<>();
     private long nodeMillis = 1;
     private int published;
     private final TrustShares trust = new TrustShares();
@@ -53,6 +56,25 @@ final class RunResult {
 
     Attempts fetches() {
         return fetches;
+    }
+
+    /** What the first node makes of the mesh's size, itself included. */
+    record Census(long minute, int running, int records, int counted) {}
+
+    List<Census> censuses() {
+        return censuses;
+    }
+
+    List<Attempts> attempts() {
+        return List.of(fetches, visits, reads, shares, guestReads);
+    }
+
+    Attempts shares() {
+        return shares;
+    }
+
+    Attempts guestReads() {
+        return guestReads;
     }
 
     Attempts reads() {
@@ -143,9 +165,13 @@ final class RunResult {
             rows.add(times("asked for by place", lookupMillis));
         }
         rows.add(times("fetched", fetchMillis));
-        rows.addAll(fetches.rows());
-        rows.addAll(visits.rows());
-        rows.addAll(reads.rows());
+        attempts().forEach(it -> rows.addAll(it.rows()));
+        censuses.forEach(it -> rows.add(row(
+                "nodes in minute " + it.minute() + ": running; the first has records of, counts",
+                "%d; %d, %d",
+                it.running(),
+                it.records(),
+                it.counted())));
         rows.addAll(gossip.rows(nodeMillis));
         rows.add(row("links of a node: fewest, median, most", "%d, %d, %d", links.at(0), links.at(0.5), links.at(1)));
         rows.add(row("sent by a node: median, most", "%d, %d B/s", bytesPerSecond.at(0.5), bytesPerSecond.at(1)));

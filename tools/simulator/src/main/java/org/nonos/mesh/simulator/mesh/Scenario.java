@@ -49,6 +49,23 @@ record Scenario(List<Happening> happenings) {
 
     record Newcomer() implements Action {}
 
+    /** @param awakeMillis the mean; they sleep twice as long */
+    record Laptops(int count, long awakeMillis) implements Action {}
+
+    record Use(int count, long withinMillis) implements Action {}
+
+    record AdmitGuests(int count, long withinMillis) implements Action {}
+
+    record Retire(int servers) implements Action {}
+
+    record SecondMesh(int servers) implements Action {}
+
+    record Meet() implements Action {}
+
+    record Part() implements Action {}
+
+    record Count() implements Action {}
+
     record Share(int count, int kilobytes) implements Action {
         /** Three chunks. */
         static final int DEFAULT_KILOBYTES = 150;
@@ -87,6 +104,14 @@ record Scenario(List<Happening> happenings) {
             case PUBLISH -> new Publish(words.count());
             case FETCH -> new Fetch(words.count(), words.hasMore() ? words.millis() : 0);
             case FLOOD -> new Flood(words.count(), Math.max(1, words.count()), words.millis());
+            case LAPTOPS -> new Laptops(words.count(), words.millis());
+            case USE -> new Use(words.count(), words.millis());
+            case GUESTS -> new AdmitGuests(words.count(), words.millis());
+            case RETIRE -> new Retire(words.count());
+            case SECOND -> new SecondMesh(words.count());
+            case MEET -> new Meet();
+            case PART -> new Part();
+            case COUNT -> new Count();
             case NEWCOMER -> new Newcomer();
             case SHARE -> new Share(words.count(), words.hasMore() ? words.count() : Share.DEFAULT_KILOBYTES);
             case READ -> new Read(words.count(), words.millis());
@@ -116,6 +141,14 @@ record Scenario(List<Happening> happenings) {
         FLOOD,
         NEWCOMER,
         SHARE,
-        READ
+        READ,
+        LAPTOPS,
+        USE,
+        GUESTS,
+        RETIRE,
+        SECOND,
+        MEET,
+        PART,
+        COUNT
     }
 }

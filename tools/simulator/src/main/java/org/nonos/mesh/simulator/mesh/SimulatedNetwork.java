@@ -71,6 +71,11 @@ final class SimulatedNetwork {
         nodes.put(node.id(), node);
     }
 
+    void remove(SimulatedNode node) {
+        node.kill();
+        nodes.remove(node.id());
+    }
+
     /** It passes address checks as it is, and starts when it is dialled. */
     void addDormant(SimulatedNode node, Runnable start) {
         add(node);

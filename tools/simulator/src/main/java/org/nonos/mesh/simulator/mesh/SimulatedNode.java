@@ -56,6 +56,7 @@ final class SimulatedNode {
     private @Nullable SimulatedProcess process;
     private PenaltyTable bans = noBans();
     private long startedMillis;
+    private boolean guest;
     private long earlierRunsMillis;
 
     /** What makes one node differ from others. */
@@ -180,6 +181,20 @@ final class SimulatedNode {
 
     Conduct conduct() {
         return conduct;
+    }
+
+    /** Before its start. */
+    void becomeGuest() {
+        guest = true;
+    }
+
+    boolean isGuest() {
+        return guest;
+    }
+
+    /** As for the contact in a ticket or a link. */
+    void dial(SimulatedNode contact) {
+        network.dial(this, contact.id(), List.of(contact.endpoint()));
     }
 
     boolean isHonest() {

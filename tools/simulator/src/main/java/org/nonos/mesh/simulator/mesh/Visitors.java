@@ -3,6 +3,7 @@ package org.nonos.mesh.simulator.mesh;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.rendezvous.ExposedService;
@@ -33,20 +34,19 @@ final class Visitors {
     void host(int count) {
         List<SimulatedNode> running = population.honest(0);
         for (int i = 0; i < count && !running.isEmpty(); i++) {
-            SimulatedNode host = running.get(sites.size() % running.size());
-            ExposedService service = new ExposedService(
-                    HexFormat.of().toHexDigits(random.nextLong()),
-                    false,
-                    ServiceSide.PORT,
-                    ServiceSide.PORT,
-                    List.of());
-            host.exposed().add(service);
-            sites.add(new Site(host, host.program().services().expose(service), time.nowMillis()));
+            host(running.get(sites.size() % running.size()));
         }
     }
 
+    void host(SimulatedNode host) {
+        ExposedService service = new ExposedService(
+                HexFormat.of().toHexDigits(random.nextLong()), false, ServiceSide.PORT, ServiceSide.PORT, List.of());
+        host.exposed().add(service);
+        sites.add(new Site(host, host.program().services().expose(service), time.nowMillis()));
+    }
+
     /** A first visit: it shares nothing with the others. */
-    void visit() {
+    void visit(BiPredicate<SimulatedNode, SimulatedNode> together) {
         attempts.plan();
         List<SimulatedNode> running = population.honest(READY_MILLIS);
         List<Site> ready = sites.stream()
@@ -57,8 +57,12 @@ final class Visitors {
             return;
         }
         Site site = ready.get(random.nextInt(ready.size()));
-        List<SimulatedNode> near = running.stream().filter(site.host()::reaches).toList();
+        List<SimulatedNode> near = running.stream()
+                .filter(node -> together.test(site.host(), node))
+                .toList();
         SimulatedNode visitor = near.get(random.nextInt(near.size()));
-        visitor.program().services().visit(site.address(), "visit" + attempts.planned(), attempts.begin(visitor, time));
+        visitor.program()
+                .services()
+                .visit(site.address(), "visit" + attempts.planned(), attempts.begin(visitor, site.host(), time));
     }
 }

@@ -107,14 +107,14 @@ final class ZoneUsers {
         SimulatedNode reader = running.get(random.nextInt(running.size()));
         Attempts.Attempt attempt = attempts.begin(reader, time);
         ZoneSide side = reader.program().zones();
-        side.run(() -> read(side.roles(), zone).ifPresentOrElse(attempt::fail, attempt::succeed));
+        side.run(() -> read(side.roles(), Objects.requireNonNull(zone.link().get()), zone.content())
+                .ifPresentOrElse(attempt::fail, attempt::succeed));
     }
 
     /** Returns why it has failed. */
-    private static Optional<String> read(NodeRoles reader, Shared zone) {
+    static Optional<String> read(NodeRoles reader, String linkText, byte[] shared) {
         try {
-            ZoneLink link =
-                    reader.resolver().linkOf(Objects.requireNonNull(zone.link().get()));
+            ZoneLink link = reader.resolver().linkOf(linkText);
             ReadTable.Read read = reader.reads().open(reader.resolver().find(link, false), "", false);
             ByteArrayOutputStream file = new ByteArrayOutputStream();
             reader.reads()
@@ -123,7 +123,7 @@ final class ZoneUsers {
                             files -> read.selection()
                                     .orElseThrow()
                                     .copy(files, 0, 0, (_, _, content) -> content.transferTo(file)));
-            return Arrays.equals(file.toByteArray(), zone.content())
+            return Arrays.equals(file.toByteArray(), shared)
                     ? Optional.empty()
                     : Optional.of("the file differs from the shared one");
         } catch (ZoneFailure e) {

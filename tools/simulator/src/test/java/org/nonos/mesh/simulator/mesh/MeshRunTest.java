@@ -61,6 +61,9 @@ class MeshRunTest {
                 Invariant.FOUND,
                 Invariant.VISITED,
                 Invariant.READ,
+                Invariant.SHARED,
+                Invariant.WITHDRAWN,
+                Invariant.TRACELESS,
                 Invariant.HONEST_HOP,
                 Invariant.LISTED,
                 Invariant.RINGED))) {
