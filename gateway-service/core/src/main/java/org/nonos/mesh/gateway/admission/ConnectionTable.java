@@ -43,7 +43,7 @@ public final class ConnectionTable {
                 && publicNetwork(address).map(perNetwork::get).orElse(0) >= NETWORK_LINKS_WHEN_BUSY) {
             refusal = "too-many-links-from-subnet";
         }
-        if (refusal.isEmpty() && !handshakes.take(1, nowMillis)) {
+        if (refusal.isEmpty() && !takeHandshake(nowMillis)) {
             refusal = "handshake-rate";
         }
         if (refusal.isEmpty()) {
@@ -67,6 +67,11 @@ public final class ConnectionTable {
                 .ifPresent(network -> perNetwork.computeIfPresent(network, (k, n) -> n > 1 ? n - 1 : null));
         perAddress.computeIfPresent(HexFormat.of().formatHex(address), (k, n) -> n > 1 ? n - 1 : null);
         perSubnet.computeIfPresent(subnet(address), (k, n) -> n > 1 ? n - 1 : null);
+    }
+
+    /** Whether a further connection of a peer is within the rate of handshakes. */
+    public boolean takeHandshake(long nowMillis) {
+        return handshakes.take(1, nowMillis);
     }
 
     public int total() {
@@ -102,7 +107,7 @@ public final class ConnectionTable {
         return Endpoint.decode(endpoint).asOptional().flatMap(Endpoint::publicNetwork);
     }
 
-    private static String subnet(byte[] address) {
+    static String subnet(byte[] address) {
         int prefixBytes = address.length == 4 ? 3 : Math.min(6, address.length);
         return address.length + ":" + HexFormat.of().formatHex(Arrays.copyOf(address, prefixBytes));
     }

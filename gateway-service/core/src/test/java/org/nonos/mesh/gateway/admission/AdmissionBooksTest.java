@@ -95,4 +95,15 @@ class AdmissionBooksTest {
         assertThat(table.total()).isEqualTo(224);
         assertThat(table.admitOutbound(new byte[] {10, 1, 0, 1})).isEmpty();
     }
+
+    @Test
+    void referralsAreLimitedInAllAndForEachSubnet() {
+        ReferralBudget budget = new ReferralBudget(GatewayLimits.defaults());
+        assertThat(IntStream.range(0, 9).filter(i -> budget.admit(new byte[] {11, 0, 0, (byte) i}, 0)))
+                .hasSize(2);
+        assertThat(IntStream.range(0, 99).filter(i -> budget.admit(new byte[] {12, 0, (byte) i, 1}, 0)))
+                .hasSize(14);
+        budget.release();
+        assertThat(budget.admit(new byte[] {11, 0, 0, 1}, 61_000)).isTrue();
+    }
 }

@@ -7,6 +7,7 @@ import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.CarrierBudget;
 import org.nonos.mesh.gateway.admission.ConnectionTable;
 import org.nonos.mesh.gateway.admission.PenaltyTable;
+import org.nonos.mesh.gateway.admission.ReferralBudget;
 import org.nonos.mesh.protocol.identity.NodeId;
 
 /** The books of admission behind one lock: event loops and layers ask it, none of them per cell. */
@@ -16,10 +17,12 @@ public final class Admission {
     private final ConnectionTable connections;
     private final PenaltyTable penalties;
     private final CarrierBudget carried;
+    private final ReferralBudget referrals;
     private Set<NodeId> bannedByOperator = Set.of();
 
     public Admission(GatewayLimits limits, LongSupplier clock) {
         this.clock = clock;
+        this.referrals = new ReferralBudget(limits);
         this.carried = new CarrierBudget(clock.getAsLong());
         this.connections = new ConnectionTable(limits, clock.getAsLong());
         this.penalties = new PenaltyTable(limits.penaltyLimit(), limits.banSeconds() * 1000L, limits.maxRemembered());
@@ -27,6 +30,14 @@ public final class Admission {
 
     synchronized String admitInbound(InetAddress address) {
         return connections.admitInbound(address.getAddress(), clock.getAsLong());
+    }
+
+    synchronized boolean admitReferral(InetAddress address) {
+        return connections.takeHandshake(clock.getAsLong()) && referrals.admit(address.getAddress(), clock.getAsLong());
+    }
+
+    synchronized void releaseReferral() {
+        referrals.release();
     }
 
     synchronized String admitOutbound(InetAddress address) {

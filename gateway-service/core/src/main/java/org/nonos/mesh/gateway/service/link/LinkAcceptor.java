@@ -118,6 +118,11 @@ final class LinkAcceptor {
         String refusal = table.isClosed()
                 ? LinkEnd.SHUTTING_DOWN.code()
                 : node.admission().admitInbound(address);
+        if (refusal.equals(LinkEnd.TOO_MANY_LINKS.code()) && node.admission().admitReferral(address)) {
+            node.refused(refusal);
+            sockets.assemble(channel, node.admission()::releaseReferral, LinkHandler.forReferral(node, table, dialer));
+            return;
+        }
         if (!admits(channel, refusal)) {
             return;
         }

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.gateway.admission.ReferralBudget;
 import org.nonos.mesh.gateway.forwarding.ForwardingCore;
 import org.nonos.mesh.gateway.identity.IdentityHandshake;
 import org.nonos.mesh.gateway.link.LinkClaim;
@@ -69,6 +70,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private Consumer<Frame> expected = _ -> {};
 
     private long heardAtMillis;
+    private boolean referral;
 
     LinkHandler(LinkNode node, LinkTable table, LinkDialer dialer, Opening opening) {
         this.node = node;
@@ -81,6 +83,13 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         this.bytes = new TokenBucket(limits.bytesPerSecond(), limits.bytesPerSecond(), now);
         this.heardAtMillis = now;
         this.share = node.hello().newShare();
+    }
+
+    /** For a peer that only gets to hear of others. */
+    static LinkHandler forReferral(LinkNode node, LinkTable table, LinkDialer dialer) {
+        LinkHandler handler = new LinkHandler(node, table, dialer, Opening.ACCEPTED);
+        handler.referral = true;
+        return handler;
     }
 
     @Override
@@ -200,7 +209,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         NettyLink standing = link;
         if (isGreeting()) {
             refuse(context, LinkEnd.NO_HELLO);
-        } else if (stage == Stage.UP && standing != null && standing.isUp()) {
+        } else if (stage == Stage.UP && standing != null && standing.isUp() && !referral) {
             count(standing, wireBytes, cell.length);
             cells.add(cell);
             if (cells.size() >= MOST_CELLS_TOGETHER) {
@@ -322,6 +331,13 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         dialer.reached(proven);
         if (stands) {
             standing.startPinging(() -> heardAtMillis);
+            if (referral) {
+                context.executor()
+                        .schedule(
+                                () -> standing.close(LinkEnd.TOO_MANY_LINKS),
+                                ReferralBudget.LINK_MILLIS,
+                                TimeUnit.MILLISECONDS);
+            }
         } else {
             standing.close(LinkEnd.DUPLICATE_LINK);
         }

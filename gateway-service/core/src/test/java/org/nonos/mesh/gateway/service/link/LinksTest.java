@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.nonos.mesh.gateway.service.link.TestNode.await;
 
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.GatewayLimits;
+import org.nonos.mesh.onion.cell.Cell;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Frame;
 import org.nonos.mesh.protocol.layer.Layer;
@@ -74,6 +76,24 @@ class LinksTest {
             await("the known one", () -> b.frames.size() == 1);
             assertThat(b.refusals).containsEntry("unknown-layer", 1).containsEntry("unknown-message", 1);
             assertThat(b.linkedTo(a)).isTrue();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aFullNodeGreetsANewcomerTakesNoCellAndHangsUp() {
+        try (TestNode full = new TestNode(1);
+                TestNode newcomer = new TestNode(2)) {
+            for (int i = 0; i < GatewayLimits.defaults().maxLinks(); i++) {
+                assertThat(full.links.admission().admitOutbound(InetAddress.ofLiteral("127.1." + i + ".1")))
+                        .isEmpty();
+            }
+            newcomer.onLinkUp = link -> link.sendCells(new byte[][] {new byte[Cell.CELL_BYTES]}, 1);
+            full.onLinkUp = link -> link.send(new Frame(Layer.DISCOVERY, 1, new byte[1]));
+            newcomer.dial(full);
+            await("greeted", () -> newcomer.frames.size() == 1);
+            await("hung up", () -> full.log.contains("down " + newcomer.id() + " too-many-links"));
+            assertThat(full.cells).isEmpty();
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.identity.HybridIdentity;
 import org.nonos.mesh.gateway.identity.TestIdentities;
@@ -30,6 +31,7 @@ final class TestNode implements AutoCloseable, LinkListener {
     final List<Frame> frames = new CopyOnWriteArrayList<>();
     final List<byte[]> cells = Collections.synchronizedList(new ArrayList<>());
     volatile boolean takeCells = true;
+    volatile Consumer<Link> onLinkUp = _ -> {};
     /** Runs on the thread of the link that brought the frame. */
     volatile Runnable onFrame = () -> {};
 
@@ -97,6 +99,7 @@ final class TestNode implements AutoCloseable, LinkListener {
     @Override
     public void linkUp(Link link) {
         log.add("up " + link.peer());
+        onLinkUp.accept(link);
     }
 
     @Override
