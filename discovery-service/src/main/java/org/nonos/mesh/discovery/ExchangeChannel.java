@@ -314,7 +314,7 @@ final class ExchangeChannel implements DiscoveryChannel {
         }
         List<NodeId> some = audience.choose(RUMOUR_PEERS, List.of(from, node.id), now.steadyMillis());
         if (!some.isEmpty()) {
-            out.add(new SendFrame(some, exchange.single(node)));
+            out.add(new SendFrame(some, exchange.news(node)));
         }
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -14,6 +15,8 @@ import org.nonos.mesh.discovery.ExchangeMessage.RecordRequest;
 import org.nonos.mesh.discovery.ExchangeMessage.RecordVersion;
 import org.nonos.mesh.discovery.ExchangeMessage.Records;
 import org.nonos.mesh.discovery.ExchangeMessage.Summary;
+import org.nonos.mesh.protocol.bound.NewestMap;
+import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -25,6 +28,10 @@ final class RecordExchange {
     /** With a greeting, less than a peer checks in one go. */
     static final int MAX_ANSWERED_RECORDS = 4 * ExchangeMessage.MAX_RECORDS;
 
+    private static final long REQUEST_MILLIS = 1_000;
+    private static final int MAX_OPEN_REQUESTS = 64;
+
+    private final Map<RecordVersion, Long> requestedAtMillis = new NewestMap<>(MAX_OPEN_REQUESTS);
     private final RecordTable table;
     private final RandomGenerator random;
 
@@ -41,12 +48,21 @@ final class RecordExchange {
             return new Records(items);
         }
         // The peer dials these, and draws its first guards from them.
-        Stream.concat(onePerNetwork(nowMillis), held(nowMillis))
+        Stream.concat(table.verified().isEmpty() ? publicPeers(nowMillis) : onePerNetwork(nowMillis), held(nowMillis))
                 .distinct()
                 .filter(node -> !node.id.equals(peer))
                 .limit(SAMPLE_RECORDS)
                 .forEach(node -> add(items, node));
         return new Records(items);
+    }
+
+    /** Among many laptops, a random sample may have nobody who can be dialled. */
+    private Stream<KnownNode> publicPeers(long nowMillis) {
+        List<KnownNode> peers = new ArrayList<>(table.all());
+        peers.removeIf(node -> !node.isLinked()
+                || !isHeld(node, nowMillis)
+                || node.observed().stream().noneMatch(Endpoint::isPublic));
+        return some(peers, SAMPLE_RECORDS / 2).stream();
     }
 
     private Stream<KnownNode> onePerNetwork(long nowMillis) {
@@ -98,7 +114,7 @@ final class RecordExchange {
                 offered.remove(ours);
             }
             boolean lack = ours == null ? hasRoom : ours.recordSequence() < line.sequence();
-            if (lack && !line.node().equals(self)) {
+            if (lack && !line.node().equals(self) && (theirs.lines().size() > 1 || mayRequest(line, nowMillis))) {
                 lacking.add(line.node());
             }
         }
@@ -135,6 +151,16 @@ final class RecordExchange {
         return messages(items);
     }
 
+    /** Not while another peer's answer may be on its way. */
+    private boolean mayRequest(RecordVersion news, long nowMillis) {
+        Long last = requestedAtMillis.get(news);
+        if (last != null && Math.abs(nowMillis - last) < REQUEST_MILLIS) {
+            return false;
+        }
+        requestedAtMillis.put(news, nowMillis);
+        return true;
+    }
+
     private static List<Records> messages(List<Item> items) {
         List<Records> messages = new ArrayList<>();
         for (int from = 0; from < items.size(); from += ExchangeMessage.MAX_RECORDS) {
@@ -143,7 +169,11 @@ final class RecordExchange {
         return messages;
     }
 
-    Records single(KnownNode node) {
+    /** A large mesh has much news, and a peer hears each from several sides: it is named there, and sent on request. */
+    ExchangeMessage news(KnownNode node) {
+        if (table.isLargeMesh()) {
+            return new Summary(false, List.of(new RecordVersion(node.id, node.recordSequence())));
+        }
         List<Item> items = new ArrayList<>();
         add(items, node);
         return new Records(items);
