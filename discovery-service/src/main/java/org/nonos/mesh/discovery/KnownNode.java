@@ -166,7 +166,7 @@ final class KnownNode {
     }
 
     boolean isGuest() {
-        return Capability.GUEST.in(facts().capabilities());
+        return sequence() >= 0 && Capability.GUEST.in(facts().capabilities());
     }
 
     /** Others would dial it and draw it for their circuits in vain, and learn its address for nothing. */

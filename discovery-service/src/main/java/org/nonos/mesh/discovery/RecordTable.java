@@ -5,10 +5,12 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +38,7 @@ final class RecordTable {
     private final List<KnownNode> urn = new ArrayList<>();
 
     private final Map<String, Integer> byBucket = new HashMap<>();
+    private final Set<NodeId> guests = new HashSet<>();
     private int heardByBeacon;
     private boolean large;
     private VerifiedNodes verified = VerifiedNodes.NONE;
@@ -122,7 +125,10 @@ final class RecordTable {
     private void add(KnownNode node) {
         nodes.put(node.id, node);
         urn.add(node);
-        large |= nodes.size() + 1 >= LARGE_MESH_NODES;
+        if (node.isGuest()) {
+            guests.add(node.id);
+        }
+        large |= nodes.size() - guests.size() + 1 >= LARGE_MESH_NODES;
         byBucket.merge(node.bucket, 1, Integer::sum);
     }
 
@@ -130,7 +136,8 @@ final class RecordTable {
         KnownNode gone = nodes.remove(id);
         if (gone != null) {
             urn.remove(gone);
-            large &= nodes.size() + 1 >= SMALL_AGAIN_NODES;
+            guests.remove(id);
+            large &= nodes.size() - guests.size() + 1 >= SMALL_AGAIN_NODES;
             heardByBeacon -= gone.heardByBeacon() ? 1 : 0;
             byBucket.computeIfPresent(gone.bucket, (bucket, count) -> count == 1 ? null : count - 1);
         }

@@ -108,6 +108,7 @@ final class SelfStatement {
 
     /** True when how to use this node has changed, not only its anchor or evidence. */
     boolean advertise(DiscoveryInput.Advertise facts) {
+
         Bytes32 newOnionKey = facts.onionKey() == null ? onionKey : facts.onionKey();
         OnionKemKey newKemKey = facts.onionKemKey() == null ? onionKemKey : facts.onionKemKey();
         boolean changed = !Objects.equals(newOnionKey, onionKey) || !Objects.equals(newKemKey, onionKemKey);
@@ -160,17 +161,22 @@ final class SelfStatement {
         }
     }
 
+    /** Its record then has no address and no proof key, so that even earlier releases put it into no ring. */
+    private boolean isGuest() {
+        return Capability.GUEST.in(settings.capabilities());
+    }
+
     NodeFacts facts() {
-        return facts(anchor);
+        return facts(anchor, isGuest() ? List.of() : endpoints);
     }
 
     /** With the record's anchor: circuits that are bound to any other one would be refused here. */
     NodeFacts beaconFacts() {
         NodeRecord r = record;
-        return facts(r == null ? null : r.facts().anchor());
+        return facts(r == null ? null : r.facts().anchor(), endpoints);
     }
 
-    private NodeFacts facts(@Nullable CycleAnchor told) {
+    private NodeFacts facts(@Nullable CycleAnchor told, List<Endpoint> listening) {
         NodeId id = Objects.requireNonNull(self, "not attached yet");
         return new NodeFacts(
                 id,
@@ -179,7 +185,7 @@ final class SelfStatement {
                         | Capability.bits(Set.of(Capability.DIALS, Capability.UNDATED_HANDSHAKES))
                         | new ZoneRoles(Capability.STORE.in(settings.capabilities()), openMirror).capabilityBits()
                         | Fares.capabilityBits(lowestFare),
-                endpoints,
+                listening,
                 capacity.storageClass(),
                 capacity.bandwidthClass(),
                 onionKey,
@@ -262,7 +268,7 @@ final class SelfStatement {
         inTheWorks = true;
         lagging = false;
         stale = false;
-        out.add(new DiscoveryEffect.SignRecord(facts(), stamp, proofKey, onionKemKey, score));
+        out.add(new DiscoveryEffect.SignRecord(facts(), stamp, isGuest() ? null : proofKey, onionKemKey, score));
     }
 
     void renewed(NodeRecord signed) {
@@ -278,7 +284,7 @@ final class SelfStatement {
     /** Where peers have dialled this node: the hosts are what they say, the ports are its own. */
     List<Endpoint> reachedAt(List<String> hosts) {
         List<Endpoint> reached = new ArrayList<>();
-        for (String host : hosts) {
+        for (String host : isGuest() ? List.<String>of() : hosts) {
             List<Endpoint> same = endpoints.stream()
                     .filter(endpoint -> host.equals(endpoint.host()) || host.equals("[" + endpoint.host() + "]"))
                     .toList();

@@ -41,6 +41,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     private final Scores scores;
     private final VouchedScores vouched;
     private final Witness witness;
+    private final GuestFilter guests;
     private final PrivateTally tally;
     private final EvidenceIntake intake;
     private final EvidencePublisher publisher;
@@ -73,6 +74,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             long wallMillis) {
         this.calendar = new Calendar(settings.cycles(), limits.futureCycles());
         this.observations = new OwnObservations(limits.maxObserved(), settings.halfLifeMillis());
+        this.guests = new GuestFilter(self, observations);
         this.evidence = new EvidenceSet(limits);
         this.tally = new PrivateTally(settings, limits.maxObserved());
         Pace pace = new Pace(this::meshSize, settings.reconcileMillis());
@@ -134,7 +136,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
         long idleMillis = Math.min(
                 rings.idleMillis(now),
                 Math.min(
-                        publisher.idleMillis(now),
+                        guests.isSelfGuest() ? Long.MAX_VALUE : publisher.idleMillis(now),
                         Math.min(scores.idleMillis(now.wallMillis()), tally.idleMillis(now.wallMillis()))));
         return Math.clamp(nextMillis, now.steadyMillis(), now.steadyMillis() + Math.max(0, idleMillis))
                 - now.steadyMillis();
@@ -142,7 +144,9 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
 
     /** Discovery tells a proof key for each node; without the curve library none is kept, and issuers are counted. */
     private int meshSize() {
-        return Math.max(reconciler.linked().size() + 1, rings.knownKeys() > 0 ? rings.knownKeys() : evidence.issuers());
+        return Math.max(
+                (int) guests.countMembers(reconciler.linked()) + 1,
+                rings.knownKeys() > 0 ? rings.knownKeys() : evidence.issuers());
     }
 
     private void take(TrustInput input, Clocks now, Step out) {
@@ -152,11 +156,11 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
                 rings.identified(node, out::ring);
             }
             case TrustInput.Observed(List<Observation> seen, Ask<Integer> ask) -> {
-                witness.observe(seen, now.wallMillis(), out);
+                witness.observe(guests.filter(seen), now.wallMillis(), out);
                 out.add(new TrustEffect.Reply<>(ask, seen.size()));
             }
             case TrustInput.ObservedPrivately(List<Observation> seen, Ask<Integer> ask) -> {
-                seen.stream()
+                guests.filter(seen).stream()
                         .filter(one -> !self.is(one.subject()))
                         .forEach(one -> tally.observe(one, now.wallMillis(), out));
                 out.add(new TrustEffect.Reply<>(ask, seen.size()));
@@ -189,6 +193,7 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
             }
             case TrustInput.KeyTold(NodeId node, ProofKey key) -> rings.keyTold(node, key, now, out::ring);
             case TrustInput.ScoreClaimed(NodeId node, VouchedScore score) -> vouched.claimed(node, score);
+            case TrustInput.CapabilitiesTold(NodeId node, long bits) -> guests.told(node, bits);
             case TrustInput.KeyGone(NodeId node) -> rings.keyGone(node);
             case TrustInput.RingIn(byte[] payload) -> rings.offered(payload, null, now, out::ring);
             case TrustInput.RingSigned(RingStatement statement, byte[] signature) ->
@@ -225,13 +230,15 @@ public final class TrustCore implements LayerCore<TrustInput, TrustEffect> {
     }
 
     private void tick(Clocks now, Step out) {
-        witness.observe(probes.tick(now.steadyMillis()), now.wallMillis(), out);
+        witness.observe(guests.filter(probes.tick(now.steadyMillis())), now.wallMillis(), out);
         reconciler.tick(now.steadyMillis(), out);
         ringExchange.tick(now.steadyMillis(), out);
         keyExchange.tick(now.steadyMillis(), out);
         NodeId me = self.id();
         if (me != null) {
-            publisher.tick(me, now, out);
+            if (!guests.isSelfGuest()) {
+                publisher.tick(me, now, out);
+            }
             scores.weighOthers(me, now, out);
         }
         scores.refreshSome(now.wallMillis(), out);

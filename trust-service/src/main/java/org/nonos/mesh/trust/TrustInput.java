@@ -57,6 +57,9 @@ public sealed interface TrustInput extends TrustLayerInput {
     /** Discovery tells the proof key of a node, or of this one; nobody has checked it. */
     record KeyTold(NodeId node, ProofKey key) implements TrustInput {}
 
+    /** The {@code Capability} bits in the record of a node, or of this one. */
+    record CapabilitiesTold(NodeId node, long bits) implements TrustInput {}
+
     /** Discovery has forgotten the node. */
     record KeyGone(NodeId node) implements TrustInput {}
 

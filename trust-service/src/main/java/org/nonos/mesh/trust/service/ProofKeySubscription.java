@@ -9,6 +9,7 @@ import org.nonos.mesh.local.discovery.NodeRecordView;
 import org.nonos.mesh.local.discovery.RecordChange;
 import org.nonos.mesh.local.routing.StorersView;
 import org.nonos.mesh.local.shared.Empty;
+import org.nonos.mesh.protocol.discovery.NodeRecord;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.discovery.VouchedScore;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -54,6 +55,10 @@ final class ProofKeySubscription {
         NodeRecordView view = change.getRecord();
         if (NodeId.decode(view.getNodeId().toByteArray()) instanceof Decoded.Ok<NodeId>(NodeId node)) {
             core.accept(new TrustInput.ScoreClaimed(node, VouchedScore.of(view.getVouchedScore())));
+            NodeRecord.peek(view.getSignedRecord().toByteArray())
+                    .asOptional()
+                    .ifPresent(record -> core.accept(new TrustInput.CapabilitiesTold(
+                            node, record.claim().facts().capabilities())));
             if (change.getRemoved()) {
                 core.accept(new TrustInput.KeyGone(node));
             } else if (view.getProofCommitment().size() == ProofKey.COMMITMENT_BYTES

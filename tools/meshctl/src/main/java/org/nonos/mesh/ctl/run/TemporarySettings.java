@@ -45,6 +45,7 @@ record TemporarySettings(List<String> lines, List<String> arguments, boolean loo
                 "--mesh.gateway.admin-port=0",
                 "--mesh.gateway.socks-port=0",
                 "--mesh.gateway.port-mapping=false",
+                "--mesh.gateway.pinnable=false",
                 "--mesh.discovery.capabilities=gossip,guest",
                 "--mesh.discovery.target-links=" + ZoneLink.MAX_CONTACTS,
                 "--" + DialPolicy.SETTING + "=always"));

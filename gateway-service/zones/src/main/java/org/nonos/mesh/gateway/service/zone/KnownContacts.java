@@ -45,6 +45,9 @@ public record KnownContacts(
     public List<Contact> peers() {
         return links.all().stream()
                 .filter(link -> !link.punched())
+                // A guest asks not to be pinned.
+                .filter(link ->
+                        !link.inbound() || identity.expectedKey(link.peer()).isPresent())
                 .sorted(Comparator.comparing((Link link) -> !isProven(link))
                         .thenComparingLong(Link::establishedAtMillis))
                 .flatMap(link ->
