@@ -14,7 +14,7 @@ final class UploadFailures {
     private static final int MAX_DIRECTORIES = 64;
     private static final int SUBSTITUTE_FROM = 2;
     private static final long FIRST_BACKOFF_MICROS = 500_000;
-    private static final int MAX_DOUBLINGS = 8;
+    private static final int MAX_DOUBLINGS = 12;
 
     private final Map<NodeId, Integer> counts = new BoundedMap<>(MAX_DIRECTORIES);
     private final Map<NodeId, Long> retryAtMicros = new BoundedMap<>(MAX_DIRECTORIES);
