@@ -25,7 +25,7 @@ final class CircuitRefusals {
         if (destination.equals(self) && purpose == CircuitPurpose.GENERAL) {
             return refused("destination-self", "the destination is this node itself; no circuit is needed");
         }
-        if (node.isEmpty()) {
+        if (node.isEmpty() || (node.get().isGuest() && purpose == CircuitPurpose.GENERAL)) {
             return refused("destination-unknown", "no record of " + destination.shortName() + " is known yet");
         }
         return node.get().verdict() == TrustLevel.DISTRUSTED && !purpose.acceptsDistrusted()

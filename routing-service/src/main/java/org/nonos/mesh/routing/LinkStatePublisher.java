@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -70,6 +71,9 @@ final class LinkStatePublisher {
     void linksChanged(long steadyMillis) {
         if (!linksChanged) {
             linksChanged = true;
+            if (steadyMillis - apartMillis > earliestMillis) {
+                apartMillis = GATHER_MILLIS;
+            }
             earliestMillis = Math.max(earliestMillis, steadyMillis + GATHER_MILLIS);
         }
     }
@@ -120,21 +124,32 @@ final class LinkStatePublisher {
         nextMillis = steadyMillis + limits.linkStateMillis();
         expiresAtMillis = nowMillis + limits.linkStateLifeMillis();
         lastSequence = Math.max(nowMillis, lastSequence + 1);
-        listed = nodes.linked().stream().map(Relay::id).collect(Collectors.toUnmodifiableSet());
+        listed = members().map(Relay::id).collect(Collectors.toUnmodifiableSet());
         out.add(new RoutingEffect.SignLinkState(
                 lastSequence, cycles.cycleAt(nowMillis), expiresAtMillis, edges(nowMillis)));
     }
 
+    private Stream<Relay> members() {
+        return nodes.linked().stream().filter(peer -> !peer.isGuest());
+    }
+
     private boolean matters(long nowMillis) {
-        List<NodeId> fresh = nodes.linked().stream()
-                .map(Relay::id)
-                .filter(peer -> !listed.contains(peer))
-                .toList();
-        int kept = nodes.linked().size() - fresh.size();
+        List<NodeId> fresh =
+                members().map(Relay::id).filter(peer -> !listed.contains(peer)).toList();
+        int kept = (int) members().count() - fresh.size();
         int changes = fresh.size() + listed.size() - kept;
         return changes > 0 && 4 * changes >= listed.size()
+                || listed.stream().anyMatch(this::hasLeftWithoutEntry)
                 || fresh.stream()
                         .anyMatch(peer -> topology.neighbours(peer, nowMillis).size() < ENOUGH_EDGES);
+    }
+
+    /** Among few relays, only its peers' lists tell others that such a node is gone. */
+    private boolean hasLeftWithoutEntry(NodeId peer) {
+        return nodes.hasFewRelays()
+                && nodes.find(peer)
+                        .filter(node -> node.isHop() && !node.linked() && !node.isListed())
+                        .isPresent();
     }
 
     void signed(boolean done, long steadyMillis) {
@@ -144,11 +159,14 @@ final class LinkStatePublisher {
         }
     }
 
-    /** The fastest links first, where there are more than a list may name. */
+    /** Peers on the roll first, then the fastest, where there are more than a list may name. */
     private List<LinkState.Edge> edges(long nowMillis) {
-        return nodes.linked().stream()
+        return members()
                 .map(node -> history.edge(node.id(), nowMillis))
-                .sorted(Comparator.comparingLong(LinkState.Edge::bytesPerSecond).reversed())
+                .sorted(Comparator.comparing((LinkState.Edge edge) ->
+                                nodes.find(edge.peer()).filter(Relay::isListed).isPresent())
+                        .thenComparingLong(LinkState.Edge::bytesPerSecond)
+                        .reversed())
                 .limit(LinkState.MAX_EDGES)
                 .toList();
     }

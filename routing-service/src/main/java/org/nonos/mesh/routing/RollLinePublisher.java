@@ -103,9 +103,8 @@ final class RollLinePublisher {
         boolean signing = signingSinceMillis != Long.MIN_VALUE && steadyMillis - signingSinceMillis < SIGNER_MILLIS;
         long upMillis = steadyMillis - beganAtMillis;
         // The first lines of a mesh that grows fast would else end together, and all doors with them.
-        boolean tooYoung = roll.effectiveSize() >= MANY_LINES
-                && upMillis < LEAST_UP_MILLIS
-                && signingSinceMillis == Long.MIN_VALUE;
+        boolean tooYoung =
+                roll.presumedSize() >= MANY_LINES && upMillis < LEAST_UP_MILLIS && signingSinceMillis == Long.MIN_VALUE;
         if (endpoint == null || keys == null || signing || tooYoung) {
             return;
         }

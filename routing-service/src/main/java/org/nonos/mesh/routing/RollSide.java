@@ -97,7 +97,10 @@ final class RollSide {
 
     private void announce(RollLine proven, Clocks clocks) {
         witnesses.proven(proven, clocks.steadyMillis());
-        recommendations.add(proven);
+        // What a newcomer proves first, its peers have proven long ago.
+        if (nodes.hasChecked() || proven.node().equals(self)) {
+            recommendations.add(proven);
+        }
     }
 
     /** Guards last for months, so after a start their draw waits a little for the first checks. */

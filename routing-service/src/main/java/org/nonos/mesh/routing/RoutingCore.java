@@ -13,6 +13,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Question;
 import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.fee.FeeStance;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -37,6 +38,7 @@ import org.nonos.mesh.routing.path.Weights;
 import org.nonos.mesh.routing.topology.DoorTable;
 import org.nonos.mesh.routing.topology.FirstSeen;
 import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.Presence;
 import org.nonos.mesh.routing.topology.ProvenAddresses;
 import org.nonos.mesh.routing.topology.Roll;
 import org.nonos.mesh.routing.topology.Seniority;
@@ -66,6 +68,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private final LinkStatePublisher publisher;
     private final LinkStateNeed linkStateNeed;
     private final RollSide rollSide;
+    private final Presence presence;
+    private final RelayProbes probes;
     private final RelayDialler dialler;
     private final PeerRecords records;
     private final OwnDoors doors;
@@ -113,6 +117,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         Roll roll = new Roll(realm, nodes, limits.maxNodes());
         this.storers = new StorerNews(roll, radiusRule);
         this.dialler = new RelayDialler(nodes);
+        this.presence = new Presence(nodes, roll, topology, policy.smallMeshNodes());
+        this.probes = new RelayProbes(nodes, dialler, random);
         this.records = new PeerRecords(nodes, dialler, limits);
         this.rollSide = new RollSide(self, roll, nodes, records, dialler, random);
         this.weights = new Weights(policy, nodes, topology);
@@ -210,13 +216,13 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
                     RoutingInput.AskMarket _,
                     RoutingInput.AskZoneNodes _,
                     RoutingInput.Describe _ -> false;
-            case RoutingInput.LinkStateIn _ -> isSmall();
+            case RoutingInput.LinkStateIn _ -> nodes.hasFewRelays();
             default -> true;
         };
     }
 
     private boolean isSmall() {
-        return nodes.hops() + 1 < policy.smallMeshNodes();
+        return nodes.isSmallerThan(policy.smallMeshNodes());
     }
 
     private void take(RoutingInput input, Clocks clocks, Effects<RoutingEffect> out) {
@@ -256,7 +262,10 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             case RoutingInput.OwnRecord(byte[] record) -> rollSide.ownRecord(record);
             case RoutingInput.OriginDialled dialled -> circuits.dialled(dialled, clocks, out);
             case RoutingInput.Hidden(boolean hidden) -> nodes.hidden(hidden);
-            case RoutingInput.DialFailed(NodeId peer) -> dialler.failed(peer, clocks.steadyMillis(), out);
+            case RoutingInput.DialFailed(NodeId peer) -> {
+                dialler.failed(peer, clocks.steadyMillis(), out);
+                probes.dialFailed(peer, clocks.steadyMillis(), out);
+            }
             case RoutingInput.LinkUp up -> {
                 nodes.linkUp(up.peer(), up.remoteAddress());
                 guards.linked(up.peer());
@@ -305,7 +314,8 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
             }
             case RoutingInput.AskMarket(var ask) -> out.add(new RoutingEffect.Market(ask, market.offers(nowMillis)));
             case RoutingInput.AskZoneNodes(var ask) ->
-                out.add(new RoutingEffect.ZoneNodesListed(ask, ZoneNodes.list(nodes, seen, isSmall(), nowMillis)));
+                out.add(new RoutingEffect.ZoneNodesListed(
+                        ask, ZoneNodes.list(nodes, seen, nodes.hops() + 1 < policy.smallMeshNodes(), nowMillis)));
             case RoutingInput.Acquire acquire ->
                 circuits.acquire(
                         PathRequest.single(acquire.destination(), acquire.avoid()),
@@ -328,6 +338,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     private void tick(Clocks clocks, Effects<RoutingEffect> out) {
         topology.dropExpired(clocks.wallMillis());
         rollSide.tick(clocks, out);
+        presence.update(clocks);
         rollSide.checkAddresses(RollUse.of(nodes, policy), clocks, out);
         int guardsBefore = guards.size();
         boolean delayed = !isSmall() && rollSide.delaysGuards(clocks.steadyMillis());
@@ -338,7 +349,7 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
         keepGuards(clocks.wallMillis(), out);
         // Guards are drawn one a tick, and all before any door: a door is public, and should be none of them.
         boolean drawing = delayed || guards.size() != guardsBefore;
-        long reachDueAtMillis = stayReachable(!drawing, clocks, out);
+        long reachDueAtMillis = nodes.own().isGuest() ? Long.MAX_VALUE : stayReachable(!drawing, clocks, out);
         storers.tick(RollUse.of(nodes, policy), nodes.checksAreComplete(), clocks.steadyMillis(), out);
         seniority.tick(storers.told().verified(), clocks).ifPresent(it -> storers.established(it, out));
         neighbours.tick(storers.told(), clocks.steadyMillis(), out);
@@ -385,11 +396,18 @@ public final class RoutingCore implements LayerCore<RoutingInput, RoutingEffect>
     }
 
     private void record(RoutingInput.RecordSeen record, long nowMillis) {
+        boolean guest = Capability.GUEST.in(record.capabilities());
+
         if (record.onionKey().length != OnionKeys.PUBLIC_BYTES) {
+            nodes.guest(record.node(), guest);
             nodes.recordGone(record.node());
         } else {
             nodes.record(record.node(), record.onionKey(), record.endpoints());
             nodes.capabilities(record.node(), record.capabilities());
+            nodes.guest(record.node(), guest);
+            if (guest) {
+                return;
+            }
             // Half of the table is reserved for verified nodes, or a flood would keep all newcomers from ageing.
             if (seen.hasRoomForStranger(record.node())
                     || nodes.find(record.node())

@@ -51,7 +51,7 @@ final class RoutingReport {
     /** @param onionKeyReady whether this node can be a hop */
     RoutingFacts facts(boolean onionKeyReady, Clocks clocks) {
         long nowMillis = clocks.wallMillis();
-        int nodesKnown = nodes.hops() + 1;
+        int nodesKnown = nodes.meshSize();
         Optional<Path> weakest = pool.circuits()
                 .map(circuit -> circuit.path)
                 .filter(path -> !path.isDirect())

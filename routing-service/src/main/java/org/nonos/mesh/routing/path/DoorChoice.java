@@ -25,7 +25,7 @@ public final class DoorChoice {
     }
 
     public static boolean serves(Relay node) {
-        return node.isListedRelay() && PathChooser.canServe(node);
+        return node.isListedRelay() && node.isPresent() && PathChooser.canServe(node);
     }
 
     /** Never a guard, for doors are public. If possible one that all can dial, that is linked, and in another network. */

@@ -49,7 +49,7 @@ final class GuardCandidates {
 
     private List<Relay> worthy(long nowMillis) {
         List<Relay> hops = nodes.all().stream()
-                .filter(node -> !node.lacksVerification())
+                .filter(node -> node.isPresent() && !node.lacksVerification())
                 .filter(node -> node.hasOnionKey() && node.relays() && node.verdict() != TrustLevel.DISTRUSTED)
                 .toList();
         List<Relay> proven = atLeast(hops, policy.leastTrust(), policy.leastAgeDays() * DAY_HOURS, nowMillis);

@@ -143,11 +143,11 @@ public final class PathChooser {
 
     /** Those that can be hops, ourselves included. */
     int nodesKnown() {
-        return nodes.hops() + 1;
+        return nodes.meshSize();
     }
 
     boolean isSmallMesh() {
-        return nodesKnown() < policy.smallMeshNodes();
+        return nodes.isSmallerThan(policy.smallMeshNodes());
     }
 
     static boolean canServe(Relay node) {
@@ -155,7 +155,7 @@ public final class PathChooser {
     }
 
     boolean canRelay(Relay node) {
-        return canServe(node) && node.relays() && !node.id().equals(self);
+        return canServe(node) && node.relays() && node.isPresent() && !node.id().equals(self);
     }
 
     Optional<Relay> find(NodeId id) {

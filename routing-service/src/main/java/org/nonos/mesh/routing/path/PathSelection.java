@@ -171,9 +171,10 @@ public final class PathSelection {
 
     /** There are nodes enough for a full path, and the map is not complete yet. */
     public boolean awaitsLinkStates(long nowMillis) {
-        return nodes.hops() >= Path.FULL_HOPS
+        return nodes.meshSize() > Path.FULL_HOPS
                 && nodes.all().stream()
-                        .anyMatch(node -> node.hasOnionKey() && !topology.hasFresh(node.id(), nowMillis));
+                        .anyMatch(node ->
+                                node.hasOnionKey() && node.isPresent() && !topology.hasFresh(node.id(), nowMillis));
     }
 
     /** Which circuits that stand do for a request. */

@@ -1,6 +1,7 @@
 package org.nonos.mesh.routing.path;
 
 import org.nonos.mesh.routing.topology.Nodes;
+import org.nonos.mesh.routing.topology.Presence;
 
 /** What the roll is to a node's paths. */
 public enum RollUse {
@@ -11,7 +12,7 @@ public enum RollUse {
     /** Edges serve only where the roll gives no path. */
     FIRST;
 
-    private static final int LEAST_RELAYS = 8;
+    private static final int LEAST_RELAYS = Presence.ENOUGH_RELAYS;
 
     public static RollUse of(Nodes nodes, PathPolicy policy) {
         int known = nodes.hops() + 1;
@@ -20,7 +21,10 @@ public enum RollUse {
                 || 2 * nodes.listedRelays() < LEAST_RELAYS) {
             return NONE;
         }
-        return nodes.rollServes() && known >= policy.smallMeshNodes() && nodes.listedRelays() >= LEAST_RELAYS
+        return nodes.rollServes()
+                        && !nodes.hasFewRelays()
+                        && known >= policy.smallMeshNodes()
+                        && nodes.listedRelays() >= LEAST_RELAYS
                 ? FIRST
                 : FALLBACK;
     }

@@ -70,7 +70,7 @@ public final class Weights {
         observedHops = nodes.hops();
         for (Relay node : topology.size() == 0 ? nodes.linked() : nodes.all()) {
             long seen = Math.max(topology.observedBytesPerSecond(node.id(), nowMillis), node.bytesPerSecond());
-            if (node.isHop() && seen > policy.floorBytesPerSecond()) {
+            if (node.isHop() && !node.isGuest() && seen > policy.floorBytesPerSecond()) {
                 observed.put(node.id(), seen);
             }
         }
@@ -128,9 +128,12 @@ public final class Weights {
         return slow.getOrDefault(node, 1.0);
     }
 
+    /** With the factor 0 for guests and absent nodes. */
     public Map<NodeId, Double> slowRelays(long nowMillis) {
         refresh(nowMillis);
-        return slow;
+        Map<NodeId, Double> factors = new HashMap<>(slow);
+        nodes.unfitAsPoints().forEach(node -> factors.put(node, 0.0));
+        return factors;
     }
 
     Branches branches() {

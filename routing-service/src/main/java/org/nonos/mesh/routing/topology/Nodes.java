@@ -4,11 +4,15 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.discovery.Capability;
 import org.nonos.mesh.protocol.discovery.CycleAnchor;
@@ -55,6 +59,14 @@ public final class Nodes {
     private int localLinks;
     private boolean hidden;
     private boolean rollIsWhole;
+    private final Set<NodeId> absent = new HashSet<>();
+    private final Set<NodeId> absentView = Collections.unmodifiableSet(absent);
+    private Set<NodeId> absentListed = Set.of();
+    private final Set<NodeId> guests = new HashSet<>();
+    private long absenceChanges;
+    private int absentNetworks;
+    private boolean fewRelays;
+    private boolean fewHubs;
 
     public Nodes(NodeId self, int limit) {
         this.self = self;
@@ -87,7 +99,7 @@ public final class Nodes {
         return Collections.unmodifiableCollection(linked.values());
     }
 
-    /** Nodes that can be hops. */
+    /** Nodes that can be hops, without guests. */
     public int hops() {
         return hops;
     }
@@ -101,7 +113,85 @@ public final class Nodes {
         return linked.size() > localLinks;
     }
 
+    // Presence
+
+    /** Those hops of which there is no sign; a view. */
+    public Set<NodeId> absent() {
+        return absentView;
+    }
+
+    /** The hops that are there, and this node. */
+    public int meshSize() {
+        return hops - absent.size() + 1;
+    }
+
+    /** Whether the mesh has fewer nodes than that, or too few of them can carry paths. */
+    public boolean isSmallerThan(int smallMeshNodes) {
+        return fewHubs || meshSize() < smallMeshNodes;
+    }
+
+    /** Whether the roll is too short, without the entries that have not held up, for paths to do without edges. */
+    public boolean hasFewRelays() {
+        return fewRelays;
+    }
+
+    void presence(Set<NodeId> nowAbsent, boolean lacksRelays, boolean lacksHubs) {
+        Set<NodeId> listedNow = nowAbsent.stream()
+                .filter(id -> find(id).filter(Relay::isListed).isPresent())
+                .collect(Collectors.toSet());
+        absenceChanges += listedNow.equals(absentListed) ? 0 : 1;
+        absentListed = listedNow;
+        absent.clear();
+        absent.addAll(nowAbsent);
+        absentNetworks = listedNow.isEmpty()
+                ? 0
+                : verifiedByNetwork.size()
+                        - (int) verified.values().stream()
+                                .filter(Relay::isPresent)
+                                .map(node -> node.lineSubnet)
+                                .distinct()
+                                .count();
+        fewRelays = lacksRelays;
+        fewHubs = lacksHubs;
+    }
+
+    /** Returns whether that is news of a node on the roll. Without any link, it is this node that is away. */
+    public boolean dialFailed(NodeId id) {
+        Relay node = byId.get(id);
+        if (node == null || !node.isListed() || node.linked || node.unanswering || linked.isEmpty()) {
+            return false;
+        }
+        version++;
+        node.unanswering = true;
+        return true;
+    }
+
+    /** Grows when a node on the roll is found absent, or is back. */
+    long absenceChanges() {
+        return absenceChanges;
+    }
+
+    public void guest(NodeId id, boolean guest) {
+        find(id).filter(node -> node.guest != guest).ifPresent(node -> {
+            version++;
+            count(node, -1);
+            node.guest = guest;
+            count(node, 1);
+        });
+    }
+
+    /** Who is no point or directory of hidden services. A node whose only peers are guests needs them as introduction points. */
+    public Stream<NodeId> unfitAsPoints() {
+        boolean alone = linked.values().stream().allMatch(Relay::isGuest);
+        return Stream.concat(absent.stream(), guests.stream().filter(guest -> !alone || !linked.containsKey(guest)));
+    }
+
     // Address checks
+
+    /** Whether the checks that follow a start are over. */
+    public boolean hasChecked() {
+        return firstChecksDone && canCheck();
+    }
 
     /** Whether this node can check public addresses just now. */
     public boolean canCheck() {
@@ -124,14 +214,20 @@ public final class Nodes {
     }
 
     public int verifiedNetworks() {
-        return verifiedByNetwork.size();
+        return Math.max(0, verifiedByNetwork.size() - absentNetworks);
     }
 
     /** The verified nodes that fit, or else all that fit; ascending by id. */
     public List<Relay> preferringVerified(Predicate<Relay> fits) {
-        List<Relay> found =
-                checksCount() ? verified.values().stream().filter(fits).toList() : List.of();
-        return found.isEmpty() ? all().stream().filter(fits).toList() : found;
+        List<Relay> found = checksCount()
+                ? verified.values().stream()
+                        .filter(Relay::isPresent)
+                        .filter(fits)
+                        .toList()
+                : List.of();
+        return found.isEmpty()
+                ? all().stream().filter(Relay::isPresent).filter(fits).toList()
+                : found;
     }
 
     // This node
@@ -152,6 +248,7 @@ public final class Nodes {
     /** @param bits of {@link Capability}, from its record */
     public void ownCapabilities(long bits) {
         own.capabilities = bits;
+        own.guest = Capability.GUEST.in(bits);
     }
 
     public void ownRelaying(boolean relays) {
@@ -208,6 +305,7 @@ public final class Nodes {
                 node.lineScope = AddressScope.of(line.endpoint());
                 node.lineSubnet = Subnet.ofEndpoint(line.endpoint().text()).orElse(null);
             }
+            node.unanswering &= line.equals(node.line);
             node.line = line;
             node.verifiedSinceMillis = verifiedSinceMillis;
             count(node, 1);
@@ -327,6 +425,11 @@ public final class Nodes {
         Relay node = place(id, true);
         if (node != null) {
             count(node, -1);
+            if (linked.isEmpty()) {
+                byId.values().forEach(other -> other.unanswering = false);
+            }
+            node.unanswering = false;
+            absent.remove(id);
             linked.put(id, node);
             node.linked = true;
             node.publicLinkAddress = Endpoint.parse(remoteAddress)
@@ -423,7 +526,15 @@ public final class Nodes {
             verifiedByNetwork.merge(
                     node.lineSubnet, by, (before, added) -> before + added == 0 ? null : before + added);
         }
-        hops += node.isHop() ? by : 0;
+        if (!node.isHop() || node.guest) {
+            absent.remove(node.id());
+        }
+        if (by > 0 && node.guest && node.isHop()) {
+            guests.add(node.id());
+        } else {
+            guests.remove(node.id());
+        }
+        hops += node.isHop() && !node.guest ? by : 0;
         listed += node.isListed() ? by : 0;
         listedRelays += node.isListedRelay() ? by : 0;
         notDialling += node.hasOnionKey() && !node.dials ? by : 0;

@@ -47,6 +47,9 @@ public final class Relay {
     int lowestFare;
     long capabilities;
     boolean linkIsLocal;
+    boolean guest;
+    boolean unanswering;
+    long knownSinceMillis = Long.MAX_VALUE;
     boolean recordIsLocal;
 
     List<String> endpoints = List.of();
@@ -86,6 +89,20 @@ public final class Relay {
     /** Its onion key is known, or where to ask for it. */
     public boolean isHop() {
         return onionKey != null || line != null;
+    }
+
+    /** False for a guest, and where {@link Presence} finds no sign of it. */
+    public boolean isPresent() {
+        return !guest && !nodes.absent().contains(id);
+    }
+
+    /** Whether a dial has failed since its last link and its last roll entry. */
+    public boolean isUnanswering() {
+        return unanswering;
+    }
+
+    public boolean isGuest() {
+        return guest;
     }
 
     /** Its line on the roll. */

@@ -330,18 +330,24 @@ public final class Roll {
     public List<Storers.Storer> storers(boolean verifiedOnly) {
         return byNode.values().stream()
                 .filter(entry -> entry.verified || !verifiedOnly)
+                .filter(entry -> !nodes.absent().contains(entry.line.node()))
                 .map(Entry::storer)
                 .toList();
     }
 
     /** Grows when a node comes, goes or moves. */
     public long storerChanges(boolean verifiedOnly) {
-        return verifiedOnly ? verifiedChanges : storerChanges;
+        return (verifiedOnly ? verifiedChanges : storerChanges) + nodes.absenceChanges();
     }
 
     /** Its size as far as generating keys cannot inflate it. */
     public int effectiveSize() {
         return nodes.checksCount() ? nodes.verifiedNetworks() : size();
+    }
+
+    /** Likewise, but entries count until the first checks are done: a newcomer takes a minute to verify a long roll. */
+    public int presumedSize() {
+        return nodes.checksAreComplete() ? effectiveSize() : size();
     }
 
     public int size() {

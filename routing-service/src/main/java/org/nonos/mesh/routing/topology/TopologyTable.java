@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.LinkState;
@@ -115,6 +116,12 @@ public final class TopologyTable {
     public boolean hasFresh(NodeId issuer, long nowMillis) {
         Entry entry = byIssuer.get(issuer);
         return entry != null && entry.fresh(nowMillis);
+    }
+
+    /** The peers in a node's valid list, whatever they say. */
+    Set<NodeId> named(NodeId issuer, long nowMillis) {
+        Entry entry = byIssuer.get(issuer);
+        return entry != null && entry.fresh(nowMillis) ? entry.edges.keySet() : Set.of();
     }
 
     /** Whether both ends sign the edge now. */

@@ -16,11 +16,14 @@ import org.nonos.mesh.protocol.topology.ZoneRoles;
  * neither trust nor this node's own links have a part in that.
  */
 public final class ZoneNodes {
+    private static final int ENOUGH_LISTED = 3;
+
     private ZoneNodes() {}
 
     /** Ascending by id; only verified nodes once there are enough of those. */
     public static List<ZoneNode> list(Nodes nodes, FirstSeen seen, boolean smallMesh, long nowMillis) {
         boolean verifiedOnly = !smallMesh
+                && !nodes.hasFewRelays()
                 && nodes.checksAreComplete()
                 && nodes.all().stream()
                                 .filter(node ->
@@ -31,7 +34,8 @@ public final class ZoneNodes {
                 .filter(node -> node.isVerified() || !verifiedOnly)
                 .sorted(Comparator.comparing(Relay::id))
                 .toList();
-        Set<NodeId> directories = directories(all, smallMesh);
+        Set<NodeId> directories =
+                directories(all.stream().filter(Relay::isPresent).toList(), smallMesh);
         List<ZoneNode> found = new ArrayList<>();
         for (Relay node : all) {
             ZoneRoles roles = new ZoneRoles(
@@ -52,7 +56,8 @@ public final class ZoneNodes {
                     .filter(node -> node.line != null && node.line.zoneRoles().directory())
                     .forEach(node -> chosen.add(node.id()));
         }
-        int wanted = chosen.isEmpty() ? all.size() : DescriptorRing.DIRECTORIES;
+        // A node without an entry may be a laptop, and heads would move whenever it sleeps or wakes.
+        int wanted = chosen.isEmpty() ? all.size() : chosen.size() < ENOUGH_LISTED ? DescriptorRing.DIRECTORIES : 0;
         for (Relay node : all) {
             if (chosen.size() < wanted && node.zoneRoles().directory()) {
                 chosen.add(node.id());

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.admin.peer.PeerApi;
 
 /** Somebody without a node gets a folder from a lone node of another realm. */
 class GetIT {
@@ -51,6 +52,12 @@ class GetIT {
             assertThat(scratch).isNotEmptyDirectory();
 
             Typed.other(newcomer("get", link, "second").toArray()).done();
+            assertThat(mesh.node(1).client().send(PeerApi.pins()).items()).isEmpty();
+            await("nothing is left of the two guests")
+                    .atMost(TestMesh.LIMIT)
+                    .until(() ->
+                            mesh.node(1).client().list(PeerApi.list()).findAny().isEmpty());
+            assertThat(TestMesh.fullStatus(mesh.node(1).client()).anonymity()).contains("1 node known");
         }
         Typed.other("diff", "-r", folder, work.resolve("first")).done();
         Typed.other("diff", "-r", folder, work.resolve("second")).done();

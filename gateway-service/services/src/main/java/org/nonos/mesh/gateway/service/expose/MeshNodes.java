@@ -26,7 +26,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.rendezvous.ClientInput;
 
-/** The nodes of which discovery holds a whole onion key: those that a circuit can reach. */
+/** The nodes of which discovery holds a whole onion key, unless routing finds them absent: those that a circuit can reach. */
 final class MeshNodes {
 
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -58,16 +58,17 @@ final class MeshNodes {
                         .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS);
                 List<NodeRecordView> records =
                         discovery.records(RecordsRequest.getDefaultInstance()).getRecordsList();
+                Map<NodeId, Double> factors = slowRelays();
                 List<NodeId> others = records.stream()
                         .filter(record -> !record.getOnionKemKey().isEmpty())
                         .map(NodeRecordView::getNodeId)
                         .flatMap(id -> NodeId.decode(id.toByteArray()).asOptional().stream())
-                        .filter(id -> !id.equals(self))
+                        .filter(id -> !id.equals(self) && factors.getOrDefault(id, 1.0) > 0)
                         .toList();
                 told.accept(others);
                 client.accept(new ClientInput.NonRelays(
                         nonRelaysAmong(Stream.concat(records.stream(), ownRecord(discovery).stream()))));
-                client.accept(new ClientInput.SlowRelays(slowRelays()));
+                client.accept(new ClientInput.SlowRelays(factors));
             } catch (StatusRuntimeException e) {
                 // Discovery or routing is away: its last word stands.
             }
