@@ -16,7 +16,10 @@ public final class ValueTable implements SharedValues.Table {
 
     private record Entry(byte[] bytes, Function<byte[], ?> maker, Object value) {}
 
-    private final @Nullable Entry[] entries = new Entry[PLACES];
+    private static final int PAGE_PLACES = 1 << 10;
+
+    /** Allocated page by page, since each coroutine has a table and hardly uses it. */
+    private final @Nullable Entry[] @Nullable [] pages = new Entry[PLACES / PAGE_PLACES][];
 
     private ValueTable() {}
 
@@ -30,11 +33,16 @@ public final class ValueTable implements SharedValues.Table {
     @SuppressWarnings("unchecked")
     public <T> T of(byte[] bytes, Function<byte[], T> maker) {
         int place = (int) FastHash.of(maker.hashCode(), bytes) & (PLACES - 1);
-        Entry entry = entries[place];
+        @Nullable Entry[] page = pages[place / PAGE_PLACES];
+        if (page == null) {
+            page = new Entry[PAGE_PLACES];
+            pages[place / PAGE_PLACES] = page;
+        }
+        Entry entry = page[place % PAGE_PLACES];
         if (entry == null || !entry.maker.equals(maker) || !Arrays.equals(entry.bytes, bytes)) {
             byte[] kept = bytes.clone();
             entry = new Entry(kept, maker, maker.apply(kept));
-            entries[place] = entry;
+            page[place % PAGE_PLACES] = entry;
         }
         return (T) entry.value;
     }

@@ -111,7 +111,7 @@ final class NodeProgram {
     private @Nullable ZoneSide zones;
     private final Set<NodeId> records = new HashSet<>();
     private RoutingFacts routingFacts = RoutingFacts.NONE;
-    private boolean reachableChanged;
+    private List<NodeId> toldReachable = List.of();
     private Storers storers = Storers.NONE;
 
     NodeProgram(SimulatedNode node, MeshSettings settings, SimulatedProcess process) {
@@ -169,6 +169,7 @@ final class NodeProgram {
             services = new ServiceSide(node, process);
             services.knowVerified(storers.verified());
             services.know(reachable);
+            pollReachable();
         }
         return services;
     }
@@ -188,14 +189,25 @@ final class NodeProgram {
     }
 
     private void setReachable(NodeId id, boolean hasOnionKey) {
-        boolean changed = hasOnionKey ? reachable.add(id) : reachable.remove(id);
-        if (changed && services != null && !reachableChanged) {
-            reachableChanged = true;
-            process.after(REACHABLE_MICROS, () -> {
-                reachableChanged = false;
-                services().know(reachable);
-            });
+        if (hasOnionKey) {
+            reachable.add(id);
+        } else {
+            reachable.remove(id);
         }
+    }
+
+    private void pollReachable() {
+        routing.tell(new RoutingInput.AskSlowRelays(factors -> {
+            List<NodeId> present = reachable.stream()
+                    .filter(id -> factors.getOrDefault(id, 1.0) > 0)
+                    .toList();
+            if (!present.equals(toldReachable)) {
+                toldReachable = present;
+                services().know(present);
+            }
+            return true;
+        }));
+        process.after(REACHABLE_MICROS, this::pollReachable);
     }
 
     private <I, E> SimulatedLoop<I, E> loop(Layer layer, LayerCore<I, E> core, Consumer<E> carryOut) {
@@ -489,8 +501,12 @@ final class NodeProgram {
                     routing.tell(new RoutingInput.OwnAnchor(anchor));
                 }
                 routing.tell(new RoutingInput.OwnRecord(it.record().encode()));
-                routing.tell(new RoutingInput.Reached(it.reachedAt(), true));
-                trust.tell(new TrustInput.KeyTold(node.id(), prover.proofKey()));
+                routing.tell(new RoutingInput.Reached(it.reachedAt(), !node.isGuest()));
+                trust.tell(new TrustInput.CapabilitiesTold(
+                        node.id(), it.record().facts().capabilities()));
+                if (!node.isGuest()) {
+                    trust.tell(new TrustInput.KeyTold(node.id(), prover.proofKey()));
+                }
             }
             case DiscoveryEffect.Removed(NodeId gone) -> {
                 routing.tell(new RoutingInput.RecordGone(gone));
@@ -531,6 +547,7 @@ final class NodeProgram {
             routing.tell(new RoutingInput.AnchorSeen(
                     id, new CycleAnchor(anchor.cycle(), anchor.anchor(), view.previousAnchor())));
         }
+        trust.tell(new TrustInput.CapabilitiesTold(id, view.facts().capabilities()));
         trust.tell(new TrustInput.ScoreClaimed(id, view.score()));
         if (view.proofKey() != null) {
             trust.tell(new TrustInput.KeyTold(id, view.proofKey()));
@@ -620,6 +637,7 @@ final class NodeProgram {
                 state.tell(new StateInput.StorersChanged(now));
             }
             case RoutingEffect.Facts(RoutingFacts facts) -> routingFacts = facts;
+            case RoutingEffect.SlowRelaysListed it -> it.deliver();
             case RoutingEffect.Acquired it -> it.deliver();
             case RoutingEffect.AcquiredSet it -> it.deliver();
             case RoutingEffect.Described it -> it.deliver();

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.SharedCircuitLimits;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -38,7 +39,7 @@ final class ServiceCircuits {
         if (standing.isPresent()) {
             standing.get().add(stream);
         } else if (makeRoom()) {
-            Share share = new Share(route);
+            Share share = new Share(route, wanted.purpose());
             shares.add(share);
             share.add(stream);
             node.program()
@@ -69,11 +70,13 @@ final class ServiceCircuits {
     private final class Share implements Ask<Decoded<LentSet>> {
 
         private final StreamRoute route;
+        private final CircuitPurpose purpose;
         private final List<ServiceStream> streams = new ArrayList<>();
         private @Nullable LentCircuit circuit;
         private int uses;
 
-        Share(StreamRoute route) {
+        Share(StreamRoute route, CircuitPurpose purpose) {
+            this.purpose = purpose;
             this.route = route;
         }
 
@@ -92,6 +95,13 @@ final class ServiceCircuits {
 
         @Override
         public boolean answer(Decoded<LentSet> lent) {
+            if (!lent.isOk()
+                    && lent.refusalCode().equals("destination-self")
+                    && purpose != CircuitPurpose.SERVICE_INTRODUCTION) {
+                shares.remove(this);
+                List.copyOf(streams).forEach(node.program().services()::acceptLocally);
+                return true;
+            }
             circuit = lent.asOptional().map(set -> set.legs().getFirst()).orElse(null);
             if (streams.isEmpty()) {
                 release();

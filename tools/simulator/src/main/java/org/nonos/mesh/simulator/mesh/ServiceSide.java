@@ -50,6 +50,9 @@ final class ServiceSide {
     private final SimulatedNode node;
     private final SimulatedProcess process;
     private final ServiceCircuits circuits;
+    /** Far from the numbers that the plane gives. */
+    private long lastLocalStream = Long.MIN_VALUE;
+
     private final Role<RelayInput, RelayEffect> relay;
     private final Role<HostInput, HostEffect> host;
     private final Role<ClientInput, ClientEffect> client;
@@ -183,6 +186,12 @@ final class ServiceSide {
             relay.loop.tell(new RelayInput.Accepted(number));
         });
         return stream;
+    }
+
+    void acceptLocally(ServiceStream opened) {
+        long number = ++lastLocalStream;
+        opened.attachLocally(relay.add(number));
+        relay.loop.tell(new RelayInput.Accepted(number));
     }
 
     private void relayed(RelayEffect effect) {

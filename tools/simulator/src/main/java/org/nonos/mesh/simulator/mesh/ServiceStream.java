@@ -22,6 +22,7 @@ final class ServiceStream implements SimulatedStream.Listener {
     private @Nullable SimulatedStream stream;
     private @Nullable Consumer<byte[]> diverted;
     private @Nullable String end;
+    private @Nullable ServiceStream localEnd;
     private boolean expecting;
     private boolean skipsAnswer;
 
@@ -37,8 +38,17 @@ final class ServiceStream implements SimulatedStream.Listener {
         assumeOk();
     }
 
+    /** To another core of the same node, without a circuit. */
+    void attachLocally(ServiceStream other) {
+        localEnd = other;
+        other.localEnd = this;
+        unsent.forEach(other::message);
+        unsent.clear();
+        assumeOk();
+    }
+
     private void assumeOk() {
-        if (skipsAnswer && stream != null) {
+        if (skipsAnswer && (stream != null || localEnd != null)) {
             arrived.add(new byte[] {ServiceRequest.Answer.OK.wireByte()});
         }
         deliver();
@@ -63,13 +73,18 @@ final class ServiceStream implements SimulatedStream.Listener {
                 if (stream != null) {
                     stream.end(it.reason());
                 }
+                if (localEnd != null) {
+                    localEnd.ended("broken off");
+                }
                 ended("broken off");
             }
         }
     }
 
     void send(byte[] message) {
-        if (stream == null) {
+        if (localEnd != null) {
+            localEnd.message(message);
+        } else if (stream == null) {
             unsent.add(message);
         } else {
             stream.send(message);
@@ -77,6 +92,9 @@ final class ServiceStream implements SimulatedStream.Listener {
     }
 
     void finish() {
+        if (localEnd != null) {
+            localEnd.ended("finished");
+        }
         if (stream != null) {
             stream.finish();
         }

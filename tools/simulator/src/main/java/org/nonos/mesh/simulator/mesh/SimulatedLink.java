@@ -22,6 +22,7 @@ final class SimulatedLink {
     private @Nullable SimulatedLink other;
     private long capBytesPerSecond;
     private boolean full;
+    private boolean dropsCells;
 
     /** Until what was sent last has left the sender's line. */
     private long queuedMicros;
@@ -54,6 +55,10 @@ final class SimulatedLink {
         capBytesPerSecond = bytesPerSecond;
     }
 
+    void dropCells() {
+        dropsCells = true;
+    }
+
     boolean wantsCells() {
         return !full;
     }
@@ -63,7 +68,7 @@ final class SimulatedLink {
         for (byte[] cell : cells) {
             bytes += cell.length;
         }
-        send(bytes, Layer.GATEWAY, 0, () -> to.cellsIn(from.id(), cells));
+        send(bytes, Layer.GATEWAY, 0, () -> to.cellsIn(from.id(), dropsCells ? new byte[0][] : cells));
         long busyMicros = Math.max(queuedMicros, capBytesPerSecond > 0 ? 1_000_000L * bytes / capBytesPerSecond : 0);
         if (busyMicros > 0) {
             full = true;

@@ -12,6 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
+import org.nonos.mesh.gateway.admission.ReferralBudget;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
@@ -176,7 +177,13 @@ final class SimulatedNetwork {
     }
 
     private void connected(SimulatedNode from, SimulatedNode to) {
-        if (!to.isAlive() || !reaches.test(from, to) || !to.admits(from) || !from.admits(to)) {
+        boolean referred = to.isFull();
+        if (!to.isAlive()
+                || !reaches.test(from, to)
+                || !to.admits(from)
+                || !from.admits(to)
+                || from.isFull()
+                || (referred && !to.refers(from))) {
             from.dialFailed(to.id(), LinkEnd.UNREACHABLE);
             return;
         }
@@ -192,6 +199,10 @@ final class SimulatedNetwork {
 
         to.linkUp(back, false, secret);
         from.linkUp(there, true, secret);
+        if (referred) {
+            there.dropCells();
+            to.after(1_000 * ReferralBudget.LINK_MILLIS, () -> back.close(LinkEnd.TOO_MANY_LINKS));
+        }
     }
 
     /** The process of a node has ended: its peers see that. */

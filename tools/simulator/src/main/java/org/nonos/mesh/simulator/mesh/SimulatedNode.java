@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.PenaltyTable;
+import org.nonos.mesh.gateway.admission.ReferralBudget;
 import org.nonos.mesh.gateway.zone.node.ZoneStorage;
 import org.nonos.mesh.onion.handshake.OnionKeyPeriod;
 import org.nonos.mesh.onion.handshake.OnionKeys;
@@ -57,6 +59,8 @@ final class SimulatedNode {
     private PenaltyTable bans = noBans();
     private long startedMillis;
     private boolean guest;
+    private int maxLinks = LIMITS.maxLinks();
+    private final ReferralBudget referrals = new ReferralBudget(LIMITS);
     private long earlierRunsMillis;
 
     /** What makes one node differ from others. */
@@ -237,7 +241,27 @@ final class SimulatedNode {
     }
 
     boolean admits(SimulatedNode peer) {
-        return links.size() < LIMITS.maxLinks() && !bans.isBanned(peer.id(), time.nowMillis());
+        return !bans.isBanned(peer.id(), time.nowMillis());
+    }
+
+    void limitLinks(int max) {
+        maxLinks = max;
+    }
+
+    boolean isFull() {
+        return links.size() >= maxLinks;
+    }
+
+    /** Whether it greets the peer although it is full. */
+    boolean refers(SimulatedNode peer) {
+        boolean admitted = referrals.admit(
+                InetAddress.ofLiteral(peer.endpoint.substring(0, peer.endpoint.indexOf(':')))
+                        .getAddress(),
+                time.nowMillis());
+        if (admitted) {
+            time.afterMillis(ReferralBudget.LINK_MILLIS, referrals::release);
+        }
+        return admitted;
     }
 
     private static PenaltyTable noBans() {
