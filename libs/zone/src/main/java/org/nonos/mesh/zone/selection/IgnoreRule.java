@@ -11,6 +11,12 @@ import org.eclipse.jgit.ignore.FastIgnoreRule;
 final class IgnoreRule {
     private static final Pattern TRAILING_COMMENT = Pattern.compile("\\s#");
 
+    /** JGit backtracks at each star, so a line of them, even in a comment, would never finish. */
+    private static final int MAX_STARS = 8;
+
+    /** An escaped character, a whole component of two stars, or any other run of stars. */
+    private static final Pattern STARS = Pattern.compile("(\\\\.|(?<=^|^!|/)\\*\\*(?=/|\\s*$))|(\\*)\\*+");
+
     private record Correction(String text, FastIgnoreRule pattern) {}
 
     final Exclusion exclusion;
@@ -25,6 +31,9 @@ final class IgnoreRule {
         this.exclusion = exclusion;
         this.place = place;
         this.line = line;
+        if (!line.startsWith("#") && hasTooManyStars(line)) {
+            throw failure("has more than " + MAX_STARS + " wildcards; use fewer");
+        }
         this.pattern = parse(composed(line));
         if (!line.isBlank()
                 && !line.startsWith("#")
@@ -52,10 +61,15 @@ final class IgnoreRule {
     /** JGit throws for some malformed patterns, and returns an empty rule for the others. */
     private static FastIgnoreRule parse(String text) {
         try {
-            return new FastIgnoreRule(text);
+            return new FastIgnoreRule(
+                    hasTooManyStars(text) ? "" : STARS.matcher(text).replaceAll("$1$2"));
         } catch (IndexOutOfBoundsException e) {
             return new FastIgnoreRule("");
         }
+    }
+
+    private static boolean hasTooManyStars(String text) {
+        return text.split("\\*+", -1).length - 1 > MAX_STARS;
     }
 
     boolean matches(String path, boolean folder) {

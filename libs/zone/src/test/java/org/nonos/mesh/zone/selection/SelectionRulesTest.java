@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -64,5 +65,18 @@ class SelectionRulesTest {
     void anIgnoreFileIsBounded() {
         assertThat(judge(" ".repeat(1 << 20), "a")).isEmpty();
         assertThatThrownBy(() -> judge(" ".repeat((1 << 20) + 1), "a")).hasMessageContaining("more than 1 MiB");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void linesOfStarsDoNotBacktrack() throws PatternException {
+        String stars = "*".repeat(70);
+        SelectionRules rules = SelectionRules.of(List.of(), false)
+                .enter("", "", ("#" + stars + "#\n" + stars + ".log\n**/a/**/b").getBytes(UTF_8));
+        assertThat(rules.exclusion("#a long name", "#a long name", false)).isEmpty();
+        assertThat(rules.exclusion("a.log", "a.log", false)).isPresent();
+        assertThat(rules.exclusion("x/y/a/b", "x/y/a/b", false)).isPresent();
+        assertThatThrownBy(() -> SelectionRules.of(List.of("*?".repeat(9)), false))
+                .hasMessageContaining("more than 8 wildcards");
     }
 }
