@@ -100,7 +100,8 @@ class PaidDownloadTest {
     }
 
     private void assertBalancesAddUp() {
-        time.passMillis(60_000);
+        // Between two cycles: the open circuit pays for the cells that begin each, and the cheque follows 5 s later.
+        time.passMillis(90_000);
         assertThat(population.all().stream()
                         .mapToLong(node -> statement(node).balance())
                         .sum())
