@@ -48,7 +48,7 @@ class LaptopTrafficIT {
     private record Plan(int node, int circuits, int rechecks, long probeBytes, long maxBytes) {}
 
     private static final Plan USUAL = new Plan(SERVERS + 1, 70, 72, 2_000_000, 50_000_000);
-    private static final Plan METERED = new Plan(SERVERS + 2, 26, 24, 0, 10_000_000);
+    private static final Plan METERED = new Plan(SERVERS + 2, 26, 8, 0, 10_000_000);
 
     @TempDir
     Path work;

@@ -17,7 +17,7 @@ import org.nonos.mesh.ctl.client.Polling;
 final class FollowPause {
     private static final long ACTIVE_MILLIS = Duration.ofMinutes(10).toMillis();
     private static final long USUAL_MILLIS = Duration.ofMinutes(20).toMillis();
-    private static final long METERED_MILLIS = Duration.ofHours(1).toMillis();
+    private static final long METERED_MILLIS = Duration.ofHours(3).toMillis();
     private static final int QUIET_PER_PAUSE = 4;
     private static final long FIRST_RETRY_MILLIS = 5_000;
     private static final long MIN_WAIT_MILLIS = 1_000;

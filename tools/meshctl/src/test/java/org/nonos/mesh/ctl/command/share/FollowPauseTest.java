@@ -42,7 +42,7 @@ class FollowPauseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 72, 24", "true, 24, 1"})
+    @CsvSource({"false, 72, 24", "true, 8, 1"})
     void aQuietZoneIsOnlyRechecked(boolean metered, int rounds, int waitsAtFirst) throws InterruptedException {
         FollowPause pause = pause(false, new NewsJson(false, true, metered));
 
