@@ -21,8 +21,6 @@ def adapted(name: str, content: bytes) -> bytes:
         return content + b"-XX:-PrintWarnings\n"
     if name.endswith("-options"):
         return NEW_FLAGS.sub(b"", content)
-    if name.endswith("/ChildProcesses.class"):
-        content = content.replace(b"-XX:-AOTAdapterCaching", b"-Dno.AOTAdapterCaching")
     if name.endswith("/zone/Compression.class"):
         content = content.replace(b"\x01\0\x05close", b"\x01\0\x03end")
     return JAVA_24 + content[len(JAVA_25) :] if content.startswith(JAVA_25) else content

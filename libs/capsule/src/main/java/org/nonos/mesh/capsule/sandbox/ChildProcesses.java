@@ -38,6 +38,8 @@ public final class ChildProcesses implements RunnerPipe.Origin {
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:+UseSerialGC",
             "-XX:-UsePerfData",
+            // Only the JVM for Linux knows the flag for containers.
+            "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:-UseContainerSupport",
             "-XX:+DisableAttachMechanism",
             "-XX:-DontCompileHugeMethods",
