@@ -2,7 +2,6 @@ package org.nonos.mesh.ctl.autostart;
 
 import java.util.List;
 import org.nonos.mesh.platform.process.Programs;
-import org.nonos.mesh.state.intake.RecordIntake.Result;
 
 /** Answers systemctl and journalctl for one unit. tests/packages/user-service has the real ones. */
 final class FakeSystemd implements Programs {
