@@ -36,6 +36,7 @@ final class MeshNodes {
     private final LocalChannels channels;
     private final Consumer<List<NodeId>> told;
     private final Consumer<ClientInput> client;
+    private Map<NodeId, Double> factors = Map.of();
     private volatile long freshUntilNanos = System.nanoTime();
 
     /**
@@ -58,7 +59,7 @@ final class MeshNodes {
                         .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS);
                 List<NodeRecordView> records =
                         discovery.records(RecordsRequest.getDefaultInstance()).getRecordsList();
-                Map<NodeId, Double> factors = slowRelays();
+                updateFactors();
                 List<NodeId> others = records.stream()
                         .filter(record -> !record.getOnionKemKey().isEmpty())
                         .map(NodeRecordView::getNodeId)
@@ -70,19 +71,23 @@ final class MeshNodes {
                         nonRelaysAmong(Stream.concat(records.stream(), ownRecord(discovery).stream()))));
                 client.accept(new ClientInput.SlowRelays(factors));
             } catch (StatusRuntimeException e) {
-                // Discovery or routing is away: its last word stands.
+                // Discovery is away: its last word stands.
             }
             freshUntilNanos = System.nanoTime() + FRESH_NANOS;
         }
     }
 
-    private Map<NodeId, Double> slowRelays() {
-        return RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
-                .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS)
-                .slowRelays(Empty.getDefaultInstance())
-                .getRelaysList()
-                .stream()
-                .collect(Collectors.toMap(it -> NodeId.of(it.getNodeId().toByteArray()), SlowRelayView::getFactor));
+    private void updateFactors() {
+        try {
+            factors = RoutingGrpc.newBlockingStub(channels.to(Layer.ROUTING))
+                    .withDeadlineAfter(ASK_SECONDS, TimeUnit.SECONDS)
+                    .slowRelays(Empty.getDefaultInstance())
+                    .getRelaysList()
+                    .stream()
+                    .collect(Collectors.toMap(it -> NodeId.of(it.getNodeId().toByteArray()), SlowRelayView::getFactor));
+        } catch (StatusRuntimeException e) {
+            // Routing is away: its last word stands, and new records still count.
+        }
     }
 
     private static Set<NodeId> nonRelaysAmong(Stream<NodeRecordView> records) {
