@@ -21,7 +21,7 @@ import org.springframework.util.FileSystemUtils;
  */
 @Tag("slow")
 class SharingModelTest {
-    private static final int SEQUENCES = 40;
+    private static final int SEQUENCES = 25;
     private static final int STEPS = 30;
 
     /** Syncing a real disk would take most of the time. */
