@@ -79,7 +79,7 @@ final class RoutingReport {
 
     private static String prospect(int nodesKnown) {
         return nodesKnown <= PathChooser.FEW_NODES
-                ? "reduced anonymity: " + nodesKnown + (nodesKnown == 1 ? " node known" : " nodes known")
+                ? "reduced anonymity: " + PathChooser.known(nodesKnown)
                 : "no circuit yet";
     }
 }

@@ -122,7 +122,7 @@ public final class PathChooser {
 
     private Path full(List<NodeId> hops, String lacks) {
         if (nodesKnown() <= FEW_NODES) {
-            return new Path(hops, true, "reduced anonymity: " + nodesKnown() + " nodes known");
+            return new Path(hops, true, "reduced anonymity: " + known(nodesKnown()));
         }
         return lacks.isEmpty()
                 ? new Path(hops, false, hops.size() + " hops")
@@ -134,9 +134,14 @@ public final class PathChooser {
         return !path.reduced() || path.anonymity().endsWith(Apart.NETWORK.lacks);
     }
 
+    /** As the reason for reduced anonymity. */
+    public static String known(int nodes) {
+        return nodes + (nodes == 1 ? " node known" : " nodes known");
+    }
+
     private Path shortened(List<NodeId> hops) {
         String why = nodesKnown() <= FEW_NODES
-                ? nodesKnown() + " nodes known"
+                ? known(nodesKnown())
                 : hops.size() == 1 ? "no relay between" : "one relay only";
         return new Path(hops, true, "reduced anonymity: " + why);
     }
