@@ -15,11 +15,18 @@ final class CircuitRequest {
     final FareOrder fare;
     final Borrower borrower;
     final long deadlineMillis;
+
     /** Until then it prefers waiting to a short path. */
     final long patientUntilMillis;
 
     final Set<NodeId> failedAt = new HashSet<>();
     int attempts;
+
+    /** Whether it waits up to {@link RoutingLimits#longestAcquireMillis}, for dead links to time out. */
+    boolean prolonged;
+
+    long nextAttemptMillis = Long.MIN_VALUE;
+
     boolean building;
     private String lastFailure = "";
 

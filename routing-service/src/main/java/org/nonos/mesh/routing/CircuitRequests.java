@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.nonos.mesh.onion.circuit.CircuitEnd;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
@@ -112,7 +113,8 @@ final class CircuitRequests {
     // Building
 
     private void build(CircuitRequest request, Clocks clocks, Effects<RoutingEffect> out) {
-        if (!lineUp || builder.size() >= limits.maxBuilding()) {
+        boolean paused = clocks.steadyMillis() < request.nextAttemptMillis;
+        if (!lineUp || paused || builder.size() >= limits.maxBuilding()) {
             return;
         }
         if (isFull()) {
@@ -137,6 +139,7 @@ final class CircuitRequests {
             return;
         }
         request.attempts++;
+
         request.building = true;
         settle(start(request, path.get(), fare, clocks, out), clocks, out);
     }
@@ -234,12 +237,21 @@ final class CircuitRequests {
             CircuitRequest request, BuildOutcome.Failed failed, Clocks clocks, Effects<RoutingEffect> out) {
         request.failed(failed.reason());
         List<NodeId> relays = failed.path().relays();
+        // There is no other way, and word that its link has ended may still be coming: attempts must not all go at
+        // once.
+        if (request.failedAt.contains(failed.at()) || relays.isEmpty() || request.attempts >= limits.buildAttempts()) {
+            request.nextAttemptMillis = clocks.steadyMillis() + limits.hopMillis() / 3;
+        }
         if (!failed.at().equals(failed.path().destination())) {
             request.failedAt.add(failed.at());
+            // Other callers have further destinations to try.
+            request.prolonged |= request.purpose == CircuitPurpose.MIRROR
+                    && failed.reason()
+                            .equals(BuildFailure.of(CircuitEnd.TIMEOUT).code());
         } else if (!relays.isEmpty()) {
             request.failedAt.add(relays.getLast());
         }
-        if (request.attempts < limits.buildAttempts()) {
+        if (request.prolonged || request.attempts < limits.buildAttempts()) {
             build(request, clocks, out);
             return;
         }
@@ -298,7 +310,8 @@ final class CircuitRequests {
 
     private void expire(long steadyMillis, Effects<RoutingEffect> out) {
         for (CircuitRequest request : List.copyOf(waiting)) {
-            if (steadyMillis >= request.deadlineMillis) {
+            long extraMillis = request.prolonged ? limits.longestAcquireMillis() - limits.acquireMillis() : 0;
+            if (steadyMillis >= request.deadlineMillis + extraMillis) {
                 waiting.remove(request);
                 request.borrower.answer(CircuitRefusals.outOfTime(request, lineUp), out);
             }

@@ -68,6 +68,11 @@ public record RoutingLimits(
         return (createsPerSecond + 256 * CreateRates.RESERVED_PER_SECOND) * 600 + createBurst;
     }
 
+    /** For a mirror behind relays that have vanished: by default, longer than a busy link takes to time out. */
+    public long longestAcquireMillis() {
+        return acquireMillis * 11 / 4;
+    }
+
     private static void require(String name, long value, long least, long most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException(

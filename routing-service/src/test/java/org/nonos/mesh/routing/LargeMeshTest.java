@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.DoorList;
+import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.DoorTable;
@@ -71,6 +72,18 @@ class LargeMeshTest {
                 .containsExactly(1, 2, 19, 20);
         assertThat(doors.refusal(DoorList.signed(key(3), 1, List.of(id(99))), 600_000))
                 .contains("doors-full");
+    }
+
+    @Test
+    void trustThatArrivesAfterTheStartCountsWithinAMinute() {
+        Nodes nodes = new Nodes(id(0), 8);
+        Seniority seniority = new Seniority(nodes, new FirstSeen(16), 4);
+        seniority.tick(VerifiedNodes.NONE, new Clocks(0, 0));
+        nodes.trust(id(17), TrustLevel.TRUSTED, 0.9);
+        assertThat(seniority
+                        .tick(VerifiedNodes.NONE, new Clocks(60_000, 60_000_000))
+                        .map(EstablishedNodes::bestFirst))
+                .contains(List.of(id(17)));
     }
 
     @Test

@@ -337,6 +337,7 @@ class ServiceCircuitsTest {
 
         ask(0, CircuitPurpose.SERVICE_RENDEZVOUS);
 
+        mesh.pass(MiniMesh.LIMITS.acquireMillis());
         assertThat(mesh.refusals(0)).containsExactly("build-failed");
     }
 

@@ -161,7 +161,7 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
                     caller.onGone(() -> give(new RoutingInput.AcquireCancelled(whileThere)));
                     return question.apply(whileThere);
                 },
-                properties.limits().acquireMillis() + OWN_WAIT_MILLIS);
+                properties.limits().toLimits().longestAcquireMillis() + OWN_WAIT_MILLIS);
     }
 
     void release(RoutingInput.Release release) {

@@ -9,15 +9,17 @@ import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.topology.VerifiedNodes;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 
-/** Ranks the {@link EstablishedNodes} once an hour, from public facts alone, and tells the door table. */
+/** Ranks the {@link EstablishedNodes} from public facts alone, and tells the door table: hourly, and sooner after a start, while trust and address checks report. */
 public final class Seniority {
 
-    private static final long APART_MILLIS = 3_600_000;
+    private static final long FIRST_PAUSE_MILLIS = 15_000;
+    private static final long MAX_PAUSE_MILLIS = 3_600_000;
 
     private final Nodes nodes;
     private final FirstSeen seen;
     private final int limit;
     private long dueAtMillis = Long.MIN_VALUE;
+    private long pauseMillis = FIRST_PAUSE_MILLIS;
 
     public Seniority(Nodes nodes, FirstSeen seen, int limit) {
         this.nodes = nodes;
@@ -30,7 +32,8 @@ public final class Seniority {
         if (now.steadyMillis() < dueAtMillis) {
             return Optional.empty();
         }
-        dueAtMillis = now.steadyMillis() + APART_MILLIS;
+        dueAtMillis = now.steadyMillis() + pauseMillis;
+        pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
         List<NodeId> seniors = seen.seniors(now.wallMillis());
         List<NodeId> trusted = nodes.all().stream()
                 .filter(it -> it.verdict() == TrustLevel.TRUSTED)
