@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.directory;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,6 +38,8 @@ import org.nonos.mesh.zone.ZoneVersion;
 public final class HeadDirectory {
     private static final long RING_CHECK_MILLIS = 10 * Intervals.SECOND;
     private static final int MAX_OVERFLOW = 512;
+    private static final int MAX_INFORMED = 32;
+
     private static final RowFormat<Listing> FORMAT = new RowFormat<>(
             (it, out) -> Fields.writeRecords(out.bytes(it.head().encode()), it.holders(), Holder::encode),
             in -> new Listing(RowFormat.readHead(in), Fields.readHolders(in)));
@@ -44,8 +47,11 @@ public final class HeadDirectory {
     /** What is stored of a zone. */
     public record Listing(ZoneHead head, List<Holder> holders) {}
 
-    /** @param evictableAtMillis when a first version has expired, forgetting it can revive no other */
-    private record Summary(ZoneId zone, List<NodeId> directories, long evictableAtMillis) {}
+    /**
+     * @param informed the nodes that have been directories while this head was the highest, and so need no handover when they return
+     * @param evictableAtMillis when a first version has expired, forgetting it can revive no other
+     */
+    private record Summary(ZoneId zone, Bytes32 head, List<NodeId> informed, long evictableAtMillis) {}
 
     private final ZoneContext context;
     private final ZoneNetwork network;
@@ -129,12 +135,22 @@ public final class HeadDirectory {
     }
 
     private void summarize(ZoneHead head, List<NodeId> directories) {
+        List<NodeId> informed = Stream.concat(directories.stream(), informedOf(head).stream())
+                .distinct()
+                .limit(MAX_INFORMED)
+                .toList();
         summaries.put(
                 head.zone().hash(),
                 new Summary(
                         head.zone(),
-                        directories,
+                        head.hash(),
+                        informed,
                         head.version().equals(ZoneVersion.FIRST) ? head.expiresAtMillis() : Long.MAX_VALUE));
+    }
+
+    private List<NodeId> informedOf(ZoneHead head) {
+        Summary summary = summaries.get(head.zone().hash());
+        return summary != null && summary.head().equals(head.hash()) ? summary.informed() : List.of();
     }
 
     private boolean makeRoom(ZoneHead head, List<Holder> holders, ZoneRing ring) {
@@ -179,7 +195,7 @@ public final class HeadDirectory {
             if (!ring.equals(lastRing)) {
                 lastRing = ring;
                 summaries.forEach((zone, it) -> {
-                    if (!it.directories().equals(ring.directories(it.zone()))) {
+                    if (!it.informed().containsAll(ring.directories(it.zone()))) {
                         schedule.wake(zone, 0);
                     }
                 });
@@ -194,9 +210,18 @@ public final class HeadDirectory {
             return Schedule.NEVER;
         }
         HeadClient client = new HeadClient(context, network, Isolation.PUBLIC);
-        HeadAnswers answers = client.survey(listing.get().head(), List.of());
+        List<NodeId> directories =
+                network.ring().directories(listing.get().head().zone());
+        List<NodeId> newcomers = new ArrayList<>(directories);
+        newcomers.removeAll(informedOf(listing.get().head()));
+        HeadAnswers answers =
+                client.sample(listing.get().head(), newcomers.isEmpty() ? directories : newcomers, List.of());
         ZoneHead head = answers.above(listing.get().head()).orElse(listing.get().head());
         put(head, List.of());
+        if (!head.equals(listing.get().head()) && !answers.directories().equals(directories)) {
+            // The other directories may lack it too.
+            return 0;
+        }
         List<NodeId> lacking = answers.lacking(head);
         Set<NodeId> stored = client.put(
                 head,
