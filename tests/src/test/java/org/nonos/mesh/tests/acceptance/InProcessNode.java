@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.run.NodeFolder;
@@ -60,6 +61,10 @@ final class InProcessNode extends TestNode {
         resources.setUseGlobalResources(false);
         resources.setShutdownQuietPeriod(Duration.ZERO);
         return resources;
+    }
+
+    <T> T bean(String name, Class<T> type) {
+        return Objects.requireNonNull(context).getBean(name, type);
     }
 
     @Override

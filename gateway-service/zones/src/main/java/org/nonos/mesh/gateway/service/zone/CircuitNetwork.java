@@ -107,7 +107,7 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
                 || (destination instanceof Destination.Directory directory && dialer.isCutOffFrom(directory.node()))) {
             throw new IOException("the node does not answer");
         }
-        String token = tokenOf(isolation);
+        String token = isolation.token();
         Set<NodeId> avoid = relaysBefore(isolation);
         long deadline = TimedPipe.deadlineNanos();
         try {
@@ -161,10 +161,6 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
         return remember(isolation, stream.carrier().relays().isEmpty() ? Route.DIRECT : relayed, stream);
     }
 
-    private static String tokenOf(Isolation isolation) {
-        return "zone/" + isolation.scope() + "/" + isolation.leg();
-    }
-
     /** Keyed, since routing stores a plain hash of it. */
     private String vanguardsOf(Isolation isolation) {
         return isolation.vanguards().isEmpty()
@@ -178,7 +174,7 @@ final class CircuitNetwork implements ZoneNetwork, StreamServices {
 
     @Override
     public void release(Isolation isolation) {
-        circuits.retire(tokenOf(isolation));
+        circuits.retire(isolation.token());
     }
 
     @Override

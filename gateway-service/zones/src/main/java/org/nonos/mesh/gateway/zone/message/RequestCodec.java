@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.message;
 
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
@@ -47,6 +48,27 @@ public final class RequestCodec {
     /** Whether decoding or answering takes milliseconds. */
     public static boolean carriesHead(byte[] message) {
         return message.length > 0 && (message[0] == PUT_HEAD || message[0] == KEEP || message[0] == SET_WEB);
+    }
+
+    /** The ticket secret in a KEEP, without verifying anything. */
+    public static Optional<byte[]> claimedTicket(byte[] message) {
+        ByteReader in = new ByteReader(message);
+        if (in.u8() != KEEP) {
+            return Optional.empty();
+        }
+        in.bytes(ZoneHead.BYTES + 1);
+        return Optional.of(in.var(Ticket.SECRET_BYTES));
+    }
+
+    /** The zone of a PUT_HEAD or SET_WEB, likewise. */
+    public static Optional<ZoneId> claimedZone(byte[] message) {
+        ByteReader in = new ByteReader(message);
+        return switch (in.u8()) {
+            case PUT_HEAD ->
+                ZoneHead.decodeStored(in.bytes(ZoneHead.BYTES)).asOptional().map(ZoneHead::zone);
+            case SET_WEB -> zone(in).asOptional();
+            default -> Optional.empty();
+        };
     }
 
     public static byte[] encode(ZoneRequest request) {

@@ -13,11 +13,13 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.directory.HeadDirectory;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.ChunkVerifier;
+import org.nonos.mesh.gateway.zone.message.RequestCodec;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneHead;
+import org.nonos.mesh.zone.ZoneId;
 
 /** Answers at the node's own address, as a directory and a mirror. It has no access to what the node owns or has read. */
 public final class MirrorResponder {
@@ -70,6 +72,18 @@ public final class MirrorResponder {
             context.count(ZoneEvent.MIRROR_FULL);
             return ZoneReply.Refusal.FULL;
         }
+    }
+
+    /** The valid ticket that a request shows, or the zone that it names if that is stored under a ticket or seeded. */
+    public Optional<Bytes32> reservedAccount(byte[] message) {
+        return RequestCodec.claimedTicket(message)
+                .flatMap(store.grants()::ofTicket)
+                .map(Grant::id)
+                .or(() -> RequestCodec.claimedZone(message)
+                        .map(ZoneId::hash)
+                        .filter(zone -> store.find(zone)
+                                .filter(it -> !it.grant().equals(Grant.OPEN_ID))
+                                .isPresent()));
     }
 
     private ZoneReply head(Bytes32 zone, Bytes32 known) {

@@ -28,6 +28,7 @@ import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.reader.PetnameTable;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.reader.ZoneResolver;
+import org.nonos.mesh.gateway.zone.remote.HeadBudget;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
 import org.nonos.mesh.gateway.zone.remote.ZoneNetwork;
 import org.nonos.mesh.gateway.zone.remote.ZoneServer;
@@ -105,7 +106,12 @@ public record NodeRoles(
                 webMirror,
                 new WebLinks(ownerUpkeep, storage.keys()),
                 responder,
-                new ZoneServer(context, limits.maxReaders(), responder::answer, mirrorUpkeep::refused),
+                new ZoneServer(
+                        context,
+                        limits.maxReaders(),
+                        new HeadBudget(context, responder::reservedAccount),
+                        responder::answer,
+                        mirrorUpkeep::refused),
                 new Seeding(context, network, mirror, mirrorUpkeep),
                 owned,
                 tickets,

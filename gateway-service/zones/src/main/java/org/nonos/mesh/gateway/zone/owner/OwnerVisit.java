@@ -320,18 +320,13 @@ final class OwnerVisit {
     }
 
     private void resign(List<NodeId> mirrors, long lifetimeMillis) {
-        change(old -> old.with(ZoneFailure.require(
-                old.key()
-                        .renew(
-                                old.head(),
-                                new HeadSettings(
-                                        context.realm(),
-                                        lifetimeMillis,
-                                        old.head().copies(),
-                                        mirrors),
-                                context.nowMillis(),
-                                context.random()),
-                ZoneFailure.Reason.CONFLICT)));
+        change(old -> old.with(HeadWriter.signed(old.key()
+                .renew(
+                        old.head(),
+                        new HeadSettings(
+                                context.realm(), lifetimeMillis, old.head().copies(), mirrors),
+                        context.nowMillis(),
+                        context.random()))));
     }
 
     private void setHolders(Collection<NodeId> holders) {

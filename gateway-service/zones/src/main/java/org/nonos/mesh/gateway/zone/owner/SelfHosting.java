@@ -1,12 +1,14 @@
 package org.nonos.mesh.gateway.zone.owner;
 
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.remote.HeadBudget;
 import org.nonos.mesh.gateway.zone.remote.ZoneServer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneHead;
@@ -78,7 +80,14 @@ public final class SelfHosting {
             stop(standby.getFirst());
         }
         if (served.size() < maxZones && served.add(zone)) {
-            services.start(zone, new ZoneServer(context, MAX_READERS, request -> answer(zone, request), _ -> {}));
+            services.start(
+                    zone,
+                    new ZoneServer(
+                            context,
+                            MAX_READERS,
+                            new HeadBudget(context, _ -> Optional.empty()),
+                            request -> answer(zone, request),
+                            _ -> {}));
         }
         return serves(zone);
     }

@@ -42,6 +42,11 @@ public record Isolation(String scope, int leg, Set<NodeId> direct, String vangua
         return new Isolation(scope, leg, Set.copyOf(mirrors), vanguards);
     }
 
+    /** What shared circuits are told apart by. */
+    public String token() {
+        return "zone/" + scope + "/" + leg;
+    }
+
     @Override
     public String toString() {
         return "Isolation[]";

@@ -12,7 +12,6 @@ import org.nonos.mesh.gateway.zone.message.ReplyCodec;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
-import org.nonos.mesh.protocol.bound.TokenBucket;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.zone.ZoneId;
 
@@ -21,8 +20,7 @@ import org.nonos.mesh.zone.ZoneId;
  * through one and probed through the other.
  */
 public final class ZoneServer {
-    private static final int HEADS_PER_SECOND = 25;
-    private static final int HEAD_BURST = 100;
+
     private static final int MAX_JOINED_REPLIES = 4;
 
     private final ZoneContext context;
@@ -30,20 +28,24 @@ public final class ZoneServer {
     private final Consumer<ZoneId> saturated;
     private final Semaphore streams;
     private final Semaphore readers;
-    private final TokenBucket heads;
+    private final HeadBudget heads;
 
     /**
      * @param maxReaders streams that fetch chunks; there may be twice as many in all
      * @param saturated is told the zone of each reader that is turned away
      */
     public ZoneServer(
-            ZoneContext context, int maxReaders, Function<ZoneRequest, ZoneReply> handler, Consumer<ZoneId> saturated) {
+            ZoneContext context,
+            int maxReaders,
+            HeadBudget heads,
+            Function<ZoneRequest, ZoneReply> handler,
+            Consumer<ZoneId> saturated) {
         this.context = context;
         this.handler = handler;
         this.saturated = saturated;
         this.streams = new Semaphore(2 * maxReaders);
         this.readers = new Semaphore(maxReaders);
-        this.heads = new TokenBucket(HEADS_PER_SECOND, HEAD_BURST, context.steadyMillis());
+        this.heads = heads;
     }
 
     /** Blocks until the stream ends, and closes it. */
@@ -65,10 +67,6 @@ public final class ZoneServer {
         }
     }
 
-    private synchronized boolean mayVerifyHead() {
-        return heads.take(context.steadyMillis());
-    }
-
     private final class Session implements AutoCloseable {
         private boolean reading;
 
@@ -84,7 +82,7 @@ public final class ZoneServer {
         }
 
         private ZoneReply answer(byte[] message) throws IOException {
-            if (RequestCodec.carriesHead(message) && !mayVerifyHead()) {
+            if (RequestCodec.carriesHead(message) && !heads.take(message)) {
                 return busy();
             }
             Decoded<ZoneRequest> decoded = RequestCodec.decode(message);

@@ -65,6 +65,22 @@ class ServerLimitsTest extends WithMesh {
     }
 
     @Test
+    void aZoneUnderATicketHasItsOwnLimitedShareOfHeads() {
+        mirror.invite(owner, MB);
+        byte[] ticketed = RequestCodec.encode(
+                new ZoneRequest.PutHead(owner.owned(owner.share("", FIRST)).head(), List.of()));
+        byte[] strange = RequestCodec.encode(
+                new ZoneRequest.PutHead(reader.owned(reader.share("", FIRST)).head(), List.of()));
+        assertThat(serve(mirror, Collections.nCopies(101, strange), () -> {})).endsWith(ZoneReply.Refusal.BUSY);
+        assertThat(serve(mirror, List.of(new byte[] {2}, new byte[] {3}, new byte[] {11}), () -> {}))
+                .as("truncated requests")
+                .hasSize(3)
+                .containsOnly(ZoneReply.Refusal.BUSY);
+        assertThat(serve(mirror, Collections.nCopies(33, ticketed), () -> {}).indexOf(ZoneReply.Refusal.BUSY))
+                .isEqualTo(32);
+    }
+
+    @Test
     void upToFourConfirmationsShareAWrite() {
         byte[] put = RequestCodec.encode(
                 new ZoneRequest.PutHead(owner.owned(owner.share("", FIRST)).head(), List.of()));
