@@ -58,7 +58,6 @@ import org.nonos.mesh.routing.RoutingCore;
 import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.RoutingInput;
-import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.simulation.SimulatedLoop;
@@ -104,6 +103,7 @@ final class NodeProgram {
     private final SimulatedLoop<RoutingInput, RoutingEffect> routing;
     private final SimulatedLoop<GossipInput, GossipEffect> gossip;
     private final StateSide state;
+    private final ServiceCircuits circuits;
     private final Map<NodeId, TrustScore> scores = new HashMap<>();
 
     private final Set<NodeId> reachable = new LinkedHashSet<>();
@@ -118,6 +118,7 @@ final class NodeProgram {
         this.node = node;
         this.settings = settings;
         this.process = process;
+        this.circuits = new ServiceCircuits(node);
         long nowMillis = process.clocks().wallMillis();
         RealmTag realm = RealmTag.of(MeshSettings.REALM);
         this.prover = new Prover(node.key(), realm, node.slots(), node.random(), settings);
@@ -143,8 +144,8 @@ final class NodeProgram {
     }
 
     private void fromPlane(RoutingInput input) {
-        if (services != null && input instanceof RoutingInput.CircuitClosed closed) {
-            services.circuits().closed(closed.handle());
+        if (input instanceof RoutingInput.CircuitClosed closed) {
+            circuits.closed(closed.handle());
         }
         if (!(input instanceof RoutingInput.CycleClosed && settings.fault() == PlantedFault.UNTOLD_ANCHOR)) {
             routing.tell(input);
@@ -268,7 +269,7 @@ final class NodeProgram {
                 node.id(),
                 MeshSettings.REALM,
                 settings.cycles(),
-                RoutingLimits.DEFAULT,
+                node.network().tap().routingLimits(),
                 PathPolicy.DEFAULT,
                 GuardPolicy.DEFAULT,
                 settings.radiusRule(),
@@ -371,6 +372,10 @@ final class NodeProgram {
     }
 
     // For the layers
+
+    ServiceCircuits circuits() {
+        return circuits;
+    }
 
     SimulatedPlane plane() {
         return plane;

@@ -11,8 +11,6 @@ import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.core.Ask;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.rendezvous.RequestEffect;
-import org.nonos.mesh.rendezvous.ServiceRequest;
 import org.nonos.mesh.rendezvous.StreamRoute;
 import org.nonos.mesh.routing.LentCircuit;
 import org.nonos.mesh.routing.LentSet;
@@ -27,19 +25,22 @@ final class ServiceCircuits {
     private final SimulatedNode node;
     private final List<Share> shares = new ArrayList<>();
 
+    /** Streams with equal keys may share a circuit. */
+    record Key(StreamRoute route, CircuitPurpose purpose, String service) {}
+
     ServiceCircuits(SimulatedNode node) {
         this.node = node;
     }
 
-    void open(RequestEffect.Open wanted, ServiceStream stream) {
+    void open(Key wanted, ServiceStream stream) {
         StreamRoute route = wanted.route();
         Optional<Share> standing = shares.stream()
-                .filter(share -> share.route.equals(route) && share.streams.size() < MAX_STREAMS)
+                .filter(share -> share.key.equals(wanted) && !share.retired && share.streams.size() < MAX_STREAMS)
                 .findFirst();
         if (standing.isPresent()) {
             standing.get().add(stream);
         } else if (makeRoom()) {
-            Share share = new Share(route, wanted.purpose());
+            Share share = new Share(wanted);
             shares.add(share);
             share.add(stream);
             node.program()
@@ -63,21 +64,29 @@ final class ServiceCircuits {
         return shares.size() < LIMITS.maxSharedCircuits();
     }
 
+    void retire(String isolation) {
+        for (Share share : List.copyOf(shares)) {
+            share.retired |= share.key.route().isolation().equals(isolation);
+            if (share.retired && share.streams.isEmpty()) {
+                share.release();
+            }
+        }
+    }
+
     void closed(long handle) {
         shares.removeIf(share -> share.circuit != null && share.circuit.handle() == handle);
     }
 
     private final class Share implements Ask<Decoded<LentSet>> {
 
-        private final StreamRoute route;
-        private final CircuitPurpose purpose;
+        private final Key key;
         private final List<ServiceStream> streams = new ArrayList<>();
         private @Nullable LentCircuit circuit;
         private int uses;
+        private boolean retired;
 
-        Share(StreamRoute route, CircuitPurpose purpose) {
-            this.purpose = purpose;
-            this.route = route;
+        Share(Key key) {
+            this.key = key;
         }
 
         void add(ServiceStream stream) {
@@ -89,7 +98,7 @@ final class ServiceCircuits {
 
         private void connect(ServiceStream stream) {
             if (circuit != null) {
-                stream.attach(node.program().plane().open(circuit.handle(), ServiceRequest.SERVICE, stream));
+                stream.attach(node.program().plane().open(circuit.handle(), key.service(), stream));
             }
         }
 
@@ -97,9 +106,13 @@ final class ServiceCircuits {
         public boolean answer(Decoded<LentSet> lent) {
             if (!lent.isOk()
                     && lent.refusalCode().equals("destination-self")
-                    && purpose != CircuitPurpose.SERVICE_INTRODUCTION) {
+                    && key.purpose() != CircuitPurpose.SERVICE_INTRODUCTION) {
                 shares.remove(this);
-                List.copyOf(streams).forEach(node.program().services()::acceptLocally);
+                List.copyOf(streams)
+                        .forEach(
+                                key.service().equals(ZoneStream.SERVICE)
+                                        ? node.program().zones()::acceptLocally
+                                        : node.program().services()::acceptLocally);
                 return true;
             }
             circuit = lent.asOptional().map(set -> set.legs().getFirst()).orElse(null);
@@ -113,7 +126,8 @@ final class ServiceCircuits {
 
         private void remove(ServiceStream stream) {
             streams.remove(stream);
-            if (streams.isEmpty() && circuit == null) {
+            retired |= stream.hasTimedOut();
+            if (streams.isEmpty() && (circuit == null || retired)) {
                 release();
             } else if (streams.isEmpty()) {
                 int usesThen = uses;
@@ -126,6 +140,7 @@ final class ServiceCircuits {
         }
 
         private void release() {
+            uses++;
             shares.remove(this);
             node.program()
                     .routing(

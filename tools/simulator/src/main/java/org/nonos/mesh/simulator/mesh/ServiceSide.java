@@ -29,6 +29,7 @@ import org.nonos.mesh.rendezvous.RelayInput;
 import org.nonos.mesh.rendezvous.RequestEffect;
 import org.nonos.mesh.rendezvous.RequestFailure;
 import org.nonos.mesh.rendezvous.ServiceKeys;
+import org.nonos.mesh.rendezvous.ServiceRequest;
 import org.nonos.mesh.rendezvous.StreamEffect;
 import org.nonos.mesh.rendezvous.StreamEvent;
 import org.nonos.mesh.rendezvous.VerifiedRelays;
@@ -49,7 +50,7 @@ final class ServiceSide {
 
     private final SimulatedNode node;
     private final SimulatedProcess process;
-    private final ServiceCircuits circuits;
+
     /** Far from the numbers that the plane gives. */
     private long lastLocalStream = Long.MIN_VALUE;
 
@@ -60,7 +61,7 @@ final class ServiceSide {
     ServiceSide(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
         this.process = process;
-        this.circuits = new ServiceCircuits(node);
+
         byte[] realm = MeshSettings.REALM.tag();
         this.relay = new Role<>(
                 new RelayCore(node.id(), realm, LIMITS, node.random()),
@@ -87,7 +88,12 @@ final class ServiceSide {
             this.asInput = asInput;
             this.loop = new SimulatedLoop<>(core, new SimulatedDisk(0), process, effect -> {
                 switch (effect) {
-                    case RequestEffect.Open it -> circuits.open(it, add(it.stream()));
+                    case RequestEffect.Open it ->
+                        node.program()
+                                .circuits()
+                                .open(
+                                        new ServiceCircuits.Key(it.route(), it.purpose(), ServiceRequest.SERVICE),
+                                        add(it.stream()));
                     case StreamEffect it -> carryOut(it);
                     default -> others.accept(effect);
                 }
@@ -119,10 +125,6 @@ final class ServiceSide {
         ServiceStream release(long number) {
             return Objects.requireNonNull(streams.remove(number));
         }
-    }
-
-    ServiceCircuits circuits() {
-        return circuits;
     }
 
     void know(Collection<NodeId> others) {

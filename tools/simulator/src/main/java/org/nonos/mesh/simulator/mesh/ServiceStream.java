@@ -25,6 +25,7 @@ final class ServiceStream implements SimulatedStream.Listener {
     private @Nullable ServiceStream localEnd;
     private boolean expecting;
     private boolean skipsAnswer;
+    private boolean timedOut;
 
     ServiceStream(long number, Consumer<StreamEvent> core) {
         this.number = number;
@@ -69,6 +70,7 @@ final class ServiceStream implements SimulatedStream.Listener {
             }
             case StreamEffect.Finish _ -> finish();
             case StreamEffect.Break it -> {
+                timedOut |= it.reason() == EndReason.TIMEOUT;
                 expecting = false;
                 if (stream != null) {
                     stream.end(it.reason());
@@ -105,6 +107,10 @@ final class ServiceStream implements SimulatedStream.Listener {
         diverted = to;
         deliver();
         whenOver(over);
+    }
+
+    boolean hasTimedOut() {
+        return timedOut;
     }
 
     void whenOver(Runnable action) {

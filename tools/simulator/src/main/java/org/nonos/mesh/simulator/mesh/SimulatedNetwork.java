@@ -35,6 +35,7 @@ final class SimulatedNetwork {
     private final VirtualTime time;
     private final RandomGenerator random;
     private final double loss;
+    private final ZoneMessages zoneMessages = new ZoneMessages();
     private final GossipLog gossip;
     private final AttackEdges attackEdges = new AttackEdges();
     private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
@@ -58,6 +59,10 @@ final class SimulatedNetwork {
 
     void install(Tap next) {
         tap = next;
+    }
+
+    ZoneMessages zoneMessages() {
+        return zoneMessages;
     }
 
     GossipLog gossip() {

@@ -2,6 +2,8 @@ package org.nonos.mesh.simulator.mesh;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.ReplyCodec;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
@@ -19,6 +21,7 @@ import org.nonos.mesh.onion.circuit.CircuitPurpose;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.ServiceAddress;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.rendezvous.StreamRoute;
 import org.nonos.mesh.routing.RoutingInput;
 import org.nonos.mesh.simulation.SimulatedProcess;
 
@@ -94,18 +97,27 @@ final class ZoneSide implements ZoneNetwork, HiddenServices {
 
     /** A stream that a far node has opened. */
     SimulatedStream.Listener accept(long stream) {
-        return SimulatedStream.Listener.of(message -> RequestCodec.decode(message)
-                .asOptional()
-                .ifPresent(request -> {
-                    Runnable answer = () -> node.program()
-                            .plane()
-                            .reply(stream, ReplyCodec.encode(roles.responder().answer(request)));
-                    if (RequestCodec.carriesHead(message)) {
-                        withFreshRing(answer);
-                    } else {
-                        answer.run();
-                    }
-                }));
+        return SimulatedStream.Listener.of(
+                message -> answer(message, reply -> node.program().plane().reply(stream, reply)));
+    }
+
+    /** A stream to this node itself, for which there is no path. */
+    void acceptLocally(ServiceStream requester) {
+        ServiceStream own = new ServiceStream(0, _ -> {});
+        own.divert(message -> answer(message, own::send), () -> {});
+        requester.attachLocally(own);
+    }
+
+    private void answer(byte[] message, Consumer<byte[]> reply) {
+        node.network().zoneMessages().request(message).ifPresent(request -> {
+            Runnable answer =
+                    () -> reply.accept(ReplyCodec.encode(roles.responder().answer(request)));
+            if (RequestCodec.carriesHead(message)) {
+                withFreshRing(answer);
+            } else {
+                answer.run();
+            }
+        });
     }
 
     @Override
@@ -117,11 +129,25 @@ final class ZoneSide implements ZoneNetwork, HiddenServices {
     public ZoneConnection open(Destination destination, Isolation isolation) throws IOException {
         return switch (destination) {
             case Destination.Directory(NodeId id) ->
-                new ZoneStream(node, tasks, id, CircuitPurpose.DIRECTORY, isolation.vanguards());
+                new ZoneStream(node, tasks, routeTo(id, isolation), CircuitPurpose.DIRECTORY);
             case Destination.Mirror(NodeId id) ->
-                new ZoneStream(node, tasks, id, CircuitPurpose.MIRROR, isolation.vanguards());
+                new ZoneStream(node, tasks, routeTo(id, isolation), CircuitPurpose.MIRROR);
             case Destination.Owner _ -> throw new IOException("simulated owners serve nothing");
         };
+    }
+
+    private static StreamRoute routeTo(NodeId id, Isolation isolation) {
+        return new StreamRoute(id, isolation.token(), Set.of(), isolation.vanguards());
+    }
+
+    @Override
+    public void release(Isolation isolation) {
+        node.after(0, () -> node.program().circuits().retire(isolation.token()));
+    }
+
+    @Override
+    public boolean isOffline() {
+        return node.links().isEmpty();
     }
 
     @Override

@@ -74,6 +74,16 @@ class LaptopMeshTest {
     }
 
     @Test
+    void sharesAndReadsOutlastTheDeadLinksOfVanishedServers() {
+        RunResult result = new MeshRun(
+                        plan(3, 5, PlantedFault.NONE, "20s laptops 10 300d, 3m use 6 30s, 4m retire 2, 4m use 8 20s"))
+                .run(_ -> true);
+        assertThat(result.broken())
+                .as("seed %d%n%s", SEED, String.join("\n", result.table()))
+                .doesNotContain(Invariant.SHARED, Invariant.READ);
+    }
+
+    @Test
     void twoMeshesMeetThroughOnePersonAndPart() {
         RunResult result = run(plan(
                 2,

@@ -29,6 +29,7 @@ import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.LentSet;
 import org.nonos.mesh.routing.RoutingInput;
+import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.simulation.VirtualTime;
 import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.ZoneEntry;
@@ -47,6 +48,7 @@ final class TappedMesh implements Tap {
 
     // For planting leaks.
     boolean usesVanguards = true;
+    RoutingLimits routingLimits = RoutingLimits.DEFAULT;
     BiFunction<SimulatedNode, RoutingInput.AcquireSet, CircuitPurpose> purposeOf = (_, request) -> request.purpose();
 
     private TappedMesh(int size, double natShare, PlantedFault fault) {
@@ -99,6 +101,11 @@ final class TappedMesh implements Tap {
                 usesVanguards ? request.hostedService() : "",
                 request.early(),
                 request.place());
+    }
+
+    @Override
+    public RoutingLimits routingLimits() {
+        return routingLimits;
     }
 
     /** Those of one origin since the last call. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
@@ -36,13 +35,13 @@ class ZoneGuardTest {
 
     private static void assertGuarded(TappedMesh mesh, SimulatedNode user, SimulatedNode mirror, Runnable round) {
         mesh.usesVanguards = true;
-        IntStream.range(0, ROUNDS).forEach(_ -> round.run());
+        repeat(mesh, round);
         List<Circuit> guarded = mesh.takeCircuits(user);
         assertThat(guarded).allMatch(it -> it.hops().size() == 4);
         assertThat(TappedMesh.secondHops(guarded)).hasSize(4);
 
         mesh.usesVanguards = false;
-        IntStream.range(0, ROUNDS).forEach(_ -> round.run());
+        repeat(mesh, round);
         List<Circuit> bare = mesh.takeCircuits(user).stream()
                 .filter(it -> it.hops().getLast().equals(mirror.id()))
                 .toList();
@@ -50,5 +49,13 @@ class ZoneGuardTest {
                 "second hops: 4 in %d circuits; without vanguards %d in %d%n",
                 guarded.size(), TappedMesh.secondHops(bare).size(), bare.size());
         assertThat(TappedMesh.secondHops(bare)).as("planted: no vanguards").hasSizeGreaterThan(8);
+    }
+
+    /** Each round begins when the circuits of the last have been given up. */
+    private static void repeat(TappedMesh mesh, Runnable round) {
+        for (int i = 0; i < ROUNDS; i++) {
+            round.run();
+            mesh.time.passMillis(45_000);
+        }
     }
 }
