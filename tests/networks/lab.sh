@@ -188,14 +188,21 @@ crosses() {
   eventually "a capsule goes from $1 to $2" fetched "$2" "$capsule"
 }
 
-# From the host's JVMs alone, each in the mount namespace that ip netns exec has made for it.
-hide_routes() {
+# on_proc_net HOST COMMAND…: for the host's JVMs alone, each in the mount namespace that ip netns exec has made for it.
+on_proc_net() {
   local pid
   for pid in $(ip netns pids "$prefix-$1"); do
     [ "$(cat "/proc/$pid/comm")" = java ] || continue
-    nsenter --target "$pid" --mount sh -c "mount -t tmpfs none /proc/$pid/net && ! test -e /proc/$pid/net/route"
+    nsenter --target "$pid" --mount "${@:2}" "/proc/$pid/net"
   done
 }
+
+hide_routes() {
+  on_proc_net "$1" mount -t tmpfs none
+  on_proc_net "$1" sh -c "! test -e \$0/route"
+}
+
+show_routes() { on_proc_net "$1" umount; }
 
 await_nodes() {
   local host
