@@ -46,7 +46,7 @@ x-proof-settings: &proof-settings
 services:
   gateway:
     <<: *service
-    image: sovereign-mesh/gateway:${MESH_VERSION:-0.2.0}
+    image: sovereign-mesh/gateway:${MESH_VERSION:-0.3.0}
     build:
       <<: *build
       args: &build-args
@@ -82,7 +82,7 @@ services:
   # Runs capsules: no key, no token, no network.
   runtime:
     <<: *service
-    image: sovereign-mesh/runtime:${MESH_VERSION:-0.2.0}
+    image: sovereign-mesh/runtime:${MESH_VERSION:-0.3.0}
     build:
       <<: *build
       args: *build-args
@@ -96,7 +96,7 @@ services:
 
   discovery:
     <<: *service
-    image: sovereign-mesh/discovery:${MESH_VERSION:-0.2.0}
+    image: sovereign-mesh/discovery:${MESH_VERSION:-0.3.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: discovery}
@@ -111,7 +111,7 @@ services:
 
   trust:
     <<: *service
-    image: sovereign-mesh/trust:${MESH_VERSION:-0.2.0}
+    image: sovereign-mesh/trust:${MESH_VERSION:-0.3.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: trust}
@@ -125,7 +125,7 @@ services:
 
   routing:
     <<: *service
-    image: sovereign-mesh/routing:${MESH_VERSION:-0.2.0}
+    image: sovereign-mesh/routing:${MESH_VERSION:-0.3.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: routing}
@@ -139,7 +139,7 @@ services:
 
   gossip:
     <<: *service
-    image: sovereign-mesh/gossip:${MESH_VERSION:-0.2.0}
+    image: sovereign-mesh/gossip:${MESH_VERSION:-0.3.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: gossip}
@@ -153,7 +153,7 @@ services:
 
   state:
     <<: *service
-    image: sovereign-mesh/state:${MESH_VERSION:-0.2.0}
+    image: sovereign-mesh/state:${MESH_VERSION:-0.3.0}
     build:
       <<: *build
       args: {<<: *build-args, SERVICE: state}
