@@ -133,6 +133,10 @@ final class CircuitRequests {
         }
         if (path.isEmpty() || isFull()) {
             request.failed(path.isEmpty() ? "no-path" : "busy");
+            if (path.isEmpty() && !patient) {
+                // A search in vain is the most expensive one.
+                pause(request, clocks);
+            }
             return;
         }
         if (patient && paths.isWorthWaiting(path.get(), clocks.wallMillis())) {
@@ -171,6 +175,10 @@ final class CircuitRequests {
     /** Whether the latest stream to this node itself had to do without a circuit, within a circuit's lifetime. */
     boolean wasBypassed(long steadyMillis) {
         return steadyMillis < bypassedUntilMillis;
+    }
+
+    private void pause(CircuitRequest request, Clocks clocks) {
+        request.nextAttemptMillis = clocks.steadyMillis() + limits.hopMillis() / 3;
     }
 
     private boolean isFull() {
@@ -240,7 +248,7 @@ final class CircuitRequests {
         // There is no other way, and word that its link has ended may still be coming: attempts must not all go at
         // once.
         if (request.failedAt.contains(failed.at()) || relays.isEmpty() || request.attempts >= limits.buildAttempts()) {
-            request.nextAttemptMillis = clocks.steadyMillis() + limits.hopMillis() / 3;
+            pause(request, clocks);
         }
         if (!failed.at().equals(failed.path().destination())) {
             request.failedAt.add(failed.at());

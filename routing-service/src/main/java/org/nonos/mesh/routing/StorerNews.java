@@ -1,6 +1,8 @@
 package org.nonos.mesh.routing;
 
+import java.util.List;
 import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.topology.EstablishedNodes;
 import org.nonos.mesh.protocol.topology.RadiusRule;
 import org.nonos.mesh.protocol.topology.Storers;
@@ -17,6 +19,7 @@ final class StorerNews {
     private static final int FEW_VERIFIED = 256;
 
     private static final long NO_ROLL = -1;
+    private static final int MAX_SUBSTITUTES = 32;
 
     /** One storer in so many. */
     private static final int MANY_CHANGES = 16;
@@ -26,6 +29,7 @@ final class StorerNews {
 
     private Storers told = Storers.NONE;
     private long toldChanges = NO_ROLL;
+    private long substitutesDueMillis = Long.MIN_VALUE;
     private long notBeforeMillis = Long.MIN_VALUE;
 
     StorerNews(Roll roll, RadiusRule rule) {
@@ -44,6 +48,21 @@ final class StorerNews {
                     ? Storers.NONE
                     : new Storers(rule.next(told.radius(), roll.effectiveSize()), roll.storers(verified), verified);
             told = next.with(told.established());
+            out.add(new RoutingEffect.StorersChanged(told));
+        }
+        if (use == RollUse.NONE && steadyMillis >= substitutesDueMillis) {
+            tellSubstitutes(steadyMillis, out);
+        }
+    }
+
+    private void tellSubstitutes(long steadyMillis, Effects<RoutingEffect> out) {
+        List<NodeId> next = roll.storers(false).stream()
+                .map(Storers.Storer::node)
+                .limit(MAX_SUBSTITUTES)
+                .toList();
+        substitutesDueMillis = steadyMillis + APART_MILLIS / 6;
+        if (!next.equals(told.substitutes())) {
+            told = told.withSubstitutes(next);
             out.add(new RoutingEffect.StorersChanged(told));
         }
     }

@@ -32,6 +32,7 @@ final class StorerWatchers {
                     .setNetwork(storer.network()));
         }
         storers.established().bestFirst().forEach(it -> view.addEstablished(PlaneClient.bytes(it)));
+        storers.substitutes().forEach(it -> view.addSubstitutes(PlaneClient.bytes(it)));
         newest = view.build();
         watchers.changed(newest);
     }

@@ -37,6 +37,7 @@ public final class Storers {
     private final int radius;
     private final VerifiedNodes verified;
     private final EstablishedNodes established;
+    private final List<NodeId> substitutes;
     private final Map<NodeId, Storer> byNode = new LinkedHashMap<>();
 
     /** @param radius 0 to {@link #MOST_RADIUS} */
@@ -46,15 +47,17 @@ public final class Storers {
 
     /** @param verified whether the address of each has proved its key */
     public Storers(int radius, List<Storer> all, boolean verified) {
-        this(radius, all, verified, EstablishedNodes.NONE);
+        this(radius, all, verified, EstablishedNodes.NONE, List.of());
     }
 
-    private Storers(int radius, List<Storer> all, boolean verified, EstablishedNodes established) {
+    private Storers(
+            int radius, List<Storer> all, boolean verified, EstablishedNodes established, List<NodeId> substitutes) {
         if (radius < 0 || radius > MOST_RADIUS) {
             throw new IllegalArgumentException("radius " + radius);
         }
         this.radius = radius;
         this.established = established;
+        this.substitutes = List.copyOf(substitutes);
         all.forEach(storer -> byNode.put(storer.node(), storer));
         this.verified = verified
                 ? new VerifiedNodes(byNode.values().stream().collect(Collectors.toMap(Storer::node, Storer::network)))
@@ -72,7 +75,16 @@ public final class Storers {
     }
 
     public Storers with(EstablishedNodes next) {
-        return new Storers(radius, List.copyOf(all()), !verified.isEmpty(), next);
+        return new Storers(radius, List.copyOf(all()), !verified.isEmpty(), next, substitutes);
+    }
+
+    /** Where the roll is too short to give storers: those on it, which sleep least and so have heard most offers. */
+    public List<NodeId> substitutes() {
+        return substitutes;
+    }
+
+    public Storers withSubstitutes(List<NodeId> next) {
+        return new Storers(radius, List.copyOf(all()), !verified.isEmpty(), established, next);
     }
 
     public int radius() {

@@ -26,6 +26,9 @@ public record RoutingClient(LocalChannels channels) {
                         NodeId.of(storer.getNodeId().toByteArray()), storer.getPlace(), storer.getNetwork()))
                 .toList();
         return new Storers(view.getRadius(), all, view.getVerified())
+                .withSubstitutes(view.getSubstitutesList().stream()
+                        .map(it -> NodeId.of(it.toByteArray()))
+                        .toList())
                 .with(new EstablishedNodes(view.getEstablishedList().stream()
                         .map(it -> NodeId.of(it.toByteArray()))
                         .toList()));

@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class Lookups {
     }
 
     /**
-     * Offers are in no tree, so a node lacks those made while it was away. A small mesh has no storers; holders of other capsules
+     * Offers are in no tree, so a node lacks those made while it was away. A small mesh has no storers; its servers and holders of other capsules
      * are asked there.
      *
      * @return false where too many lookups run
@@ -85,7 +86,7 @@ public final class Lookups {
         Set<NodeId> without = new HashSet<>(failed);
         without.add(self);
         List<NodeId> storers = storersOf(capsuleId, without);
-        return start(capsuleId, storers.isEmpty() ? anyHolders(without) : storers, nowMillis);
+        return start(capsuleId, storers.isEmpty() ? inPlaceOfStorers(without) : storers, nowMillis);
     }
 
     private boolean start(Bytes32 capsuleId, List<NodeId> nodes, long nowMillis) {
@@ -98,6 +99,15 @@ public final class Lookups {
 
     private List<NodeId> storersOf(Bytes32 capsuleId, Set<NodeId> without) {
         return catalogue.storers().draw(capsuleId, without, Lookup.MOST_ASKED, random);
+    }
+
+    private List<NodeId> inPlaceOfStorers(Set<NodeId> without) {
+        List<NodeId> servers = new ArrayList<>(catalogue.storers().substitutes());
+        servers.removeAll(without);
+        Collections.shuffle(servers, random);
+        return Stream.concat(servers.stream().limit(Lookup.MOST_ASKED - HOLDERS_ASKED), anyHolders(without).stream())
+                .distinct()
+                .toList();
     }
 
     private List<NodeId> anyHolders(Set<NodeId> without) {

@@ -74,6 +74,12 @@ class LaptopMeshTest {
     }
 
     @Test
+    void laptopsFindTheCopiesThatWereOfferedWhileTheySlept() {
+        RunResult result = run(plan(1, 60, PlantedFault.NONE, "10s laptops 10 5m, 1m publish 30, 2m fetch 150 57m"));
+        assertThat(result.fetches().count(Attempts.Outcome.SUCCEEDED)).isGreaterThan(100);
+    }
+
+    @Test
     void sharesAndReadsOutlastTheDeadLinksOfVanishedServers() {
         RunResult result = new MeshRun(
                         plan(3, 5, PlantedFault.NONE, "20s laptops 10 300d, 3m use 6 30s, 4m retire 2, 4m use 8 20s"))
