@@ -94,6 +94,12 @@ final class Inspection {
                 .filter(hop ->
                         2 * Math.abs(hop.clocks().wallMillis() - origin.clocks().wallMillis()) < cycleMillis)
                 .isPresent();
+        // A stem is used without anchors only if none of its hops had one.
+        long begunMillis = time.nowMillis() - origin.program().circuitAgeMillis(handle);
+        Predicate<NodeId> wasNew = id -> origin.network()
+                .find(id)
+                .filter(hop -> hop.upSinceMillis() + cycleMillis > begunMillis)
+                .isPresent();
         origin.program().routing(new RoutingInput.Describe(view -> {
             view.circuits().stream()
                     .filter(it -> flooded && origin.isHonest() && it.handle() == handle)
@@ -101,7 +107,11 @@ final class Inspection {
             view.circuits().stream()
                     .filter(it ->
                             it.handle() == handle && it.path().hops().stream().allMatch(canProve))
-                    .forEach(it -> result.look(Invariant.PROVEN, it.proven(), origin::toString));
+                    .filter(it -> it.proven()
+                            || it.path().relays().isEmpty()
+                            || !it.path().relays().stream().allMatch(wasNew))
+                    .forEach(it -> result.look(
+                            Invariant.PROVEN, it.proven(), () -> origin + " in second " + time.nowMillis() / 1_000));
             return true;
         }));
     }

@@ -31,6 +31,7 @@ import org.nonos.mesh.onion.handshake.HopRenewal;
 import org.nonos.mesh.onion.handshake.OnionKeys;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.ReceiptKind;
+import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.core.LayerCore;
 import org.nonos.mesh.protocol.core.Signing;
 import org.nonos.mesh.protocol.core.Write;
@@ -58,6 +59,7 @@ import org.nonos.mesh.routing.RoutingCore;
 import org.nonos.mesh.routing.RoutingEffect;
 import org.nonos.mesh.routing.RoutingFacts;
 import org.nonos.mesh.routing.RoutingInput;
+import org.nonos.mesh.routing.RoutingLimits;
 import org.nonos.mesh.routing.path.GuardPolicy;
 import org.nonos.mesh.routing.path.PathPolicy;
 import org.nonos.mesh.simulation.SimulatedLoop;
@@ -110,6 +112,7 @@ final class NodeProgram {
     private @Nullable ServiceSide services;
     private @Nullable ZoneSide zones;
     private final Set<NodeId> records = new HashSet<>();
+    private final Map<Long, Long> begunMillis = new BoundedMap<>(RoutingLimits.DEFAULT.maxCircuits());
     private RoutingFacts routingFacts = RoutingFacts.NONE;
     private List<NodeId> toldReachable = List.of();
     private Storers storers = Storers.NONE;
@@ -430,6 +433,12 @@ final class NodeProgram {
         return records;
     }
 
+    /** Since its first hop was asked, which for a stem may be minutes before its last. */
+    long circuitAgeMillis(long handle) {
+        long now = process.clocks().steadyMillis();
+        return now - begunMillis.getOrDefault(handle, now);
+    }
+
     RoutingFacts routingFacts() {
         return routingFacts;
     }
@@ -609,6 +618,9 @@ final class NodeProgram {
     }
 
     private void carryOut(RoutingEffect effect) {
+        if (effect instanceof RoutingEffect.CreateOrigin created) {
+            begunMillis.put(created.handle(), process.clocks().steadyMillis());
+        }
         if (effect instanceof RoutingEffect.OriginReady ready) {
             node.network().circuitBuilt(node, ready.handle());
         }
