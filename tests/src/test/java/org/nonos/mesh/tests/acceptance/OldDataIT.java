@@ -30,7 +30,7 @@ import org.nonos.mesh.admin.expose.ServiceJson;
  * from is gone: its other nodes, their proof keys, and the ring over which its receipts were made.
  */
 @ParameterizedClass
-@ValueSource(ints = {1, 2, 3})
+@ValueSource(ints = {1, 2, 3, 4})
 class OldDataIT {
 
     private static final FileAttribute<?> PRIVATE_FOLDER =
@@ -106,7 +106,7 @@ class OldDataIT {
         assertThat(node.client().send(ExposeApi.list()).items())
                 .extracting(ServiceJson::address)
                 .containsExactly(SERVICE);
-        if (format == 3) {
+        if (format >= 3) {
             assertThat(node.mesh("name", "list").done()).contains("alice");
         }
     }
