@@ -30,7 +30,7 @@ public final class ChildProcesses implements RunnerPipe.Origin {
     private static final String PLAIN_JAR = "jar:file:";
     private static final String IN_JAR = "!/";
     private static final String CACHE = "runner.aot";
-    private static final Duration RECORDING = Duration.ofMinutes(3);
+    private static final Duration RECORDING = Duration.ofMinutes(30);
     private static final List<String> FLAGS = List.of(
             "-Xms16m",
             "-Xmx448m",
