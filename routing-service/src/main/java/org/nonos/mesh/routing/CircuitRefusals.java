@@ -65,4 +65,8 @@ final class CircuitRefusals {
         String why = last.isEmpty() ? "" : "; the last failed with " + last;
         return Decoded.refused("build-failed", "no circuit to " + name + " was ready in time" + why);
     }
+
+    boolean isAbsent(NodeId destination) {
+        return nodes.absent().contains(destination);
+    }
 }

@@ -319,11 +319,20 @@ final class CircuitRequests {
     private void expire(long steadyMillis, Effects<RoutingEffect> out) {
         for (CircuitRequest request : List.copyOf(waiting)) {
             long extraMillis = request.prolonged ? limits.longestAcquireMillis() - limits.acquireMillis() : 0;
-            if (steadyMillis >= request.deadlineMillis + extraMillis) {
+            if (steadyMillis >= request.deadlineMillis + extraMillis || isForAbsentHolder(request, steadyMillis)) {
                 waiting.remove(request);
                 request.borrower.answer(CircuitRefusals.outOfTime(request, lineUp), out);
             }
         }
+    }
+
+    /** A fetch has other holders to try, and most of them may be asleep. */
+    private boolean isForAbsentHolder(CircuitRequest request, long steadyMillis) {
+        return request.hasNoPath()
+                && steadyMillis >= request.patientUntilMillis
+                && request.purpose == CircuitPurpose.GENERAL
+                && !request.path.isVisit()
+                && refusals.isAbsent(request.path.destination());
     }
 
     private void serveWaiting(Clocks clocks, Effects<RoutingEffect> out) {
