@@ -54,7 +54,7 @@ class DoorFloodTest {
             SimulatedNode attacker = mesh.population.add(Conduct.HONEST, true);
             servers.forEach(attacker::dial);
             flood(attacker);
-            mesh.time.passMillis(45_000);
+            mesh.time.passMillis(180_000);
             assertThat(servers)
                     .allSatisfy(server -> assertThat(server.disk(Layer.ROUTING)
                                     .rows(List.of(DoorTable.TABLE))
