@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -169,14 +168,19 @@ public final class BeaconSockets implements AutoCloseable {
         return Stream.concat(Stream.ofNullable(ipv4), Stream.ofNullable(ipv6)).toList();
     }
 
-    private List<NetworkInterface> interfaces(Class<? extends InetAddress> version) throws SocketException {
-        List<NetworkInterface> chosen = new ArrayList<>();
-        for (NetworkInterface net : Interfaces.all().toList()) {
-            if (net.isUp() && isWanted(net) && net.inetAddresses().anyMatch(version::isInstance)) {
-                chosen.add(net);
-            }
+    private List<NetworkInterface> interfaces(Class<? extends InetAddress> version) {
+        return Interfaces.all()
+                .filter(net -> isUsable(net) && net.inetAddresses().anyMatch(version::isInstance))
+                .toList();
+    }
+
+    /** An interface may be gone since it was listed, like that of a container which has just ended. */
+    private boolean isUsable(NetworkInterface net) {
+        try {
+            return net.isUp() && isWanted(net);
+        } catch (SocketException gone) {
+            return false;
         }
-        return chosen;
     }
 
     private boolean isWanted(NetworkInterface net) throws SocketException {
