@@ -1,11 +1,10 @@
 package org.nonos.mesh.gateway.zone.remote;
 
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.nonos.mesh.gateway.zone.ZoneContext;
-import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.bound.TokenBucket;
+import org.nonos.mesh.protocol.bound.TokenBuckets;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Limits how many heads a server verifies. Strangers can use the common rate up, so tickets and their zones have as much again. */
@@ -21,7 +20,7 @@ public final class HeadBudget {
     private final Function<byte[], Optional<Bytes32>> accountOf;
     private final TokenBucket common;
     private final TokenBucket reserved;
-    private final Map<Bytes32, TokenBucket> accounts = new BoundedMap<>(MAX_ACCOUNTS);
+    private final TokenBuckets<Bytes32> accounts = new TokenBuckets<>(ACCOUNT_PER_SECOND, ACCOUNT_BURST, MAX_ACCOUNTS);
 
     /** @param accountOf which share of the reserved rate an unverified request may use */
     public HeadBudget(ZoneContext context, Function<byte[], Optional<Bytes32>> accountOf) {
@@ -42,8 +41,6 @@ public final class HeadBudget {
 
     private synchronized boolean takeReserved(Bytes32 account) {
         long now = context.steadyMillis();
-        return accounts.computeIfAbsent(account, _ -> new TokenBucket(ACCOUNT_PER_SECOND, ACCOUNT_BURST, now))
-                        .take(now)
-                && reserved.take(now);
+        return accounts.take(account, now) && reserved.take(now);
     }
 }
