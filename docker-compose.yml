@@ -1,9 +1,9 @@
 # One node: its six services, each in a container of its own. Only the gateway meets the outside.
 #
-#   docker-compose up -d                                      a node (compiles it on first use)
-#   docker-compose --profile observability up -d              with Prometheus and Grafana
-#   docker-compose --profile web up -d                        with Caddy, for links that open in browsers (docs/web.md)
-#   docker-compose exec gateway mesh status                   or another mesh command
+#   docker compose up -d                                      a node (compiles it on first use)
+#   docker compose --profile observability up -d              with Prometheus and Grafana
+#   docker compose --profile web up -d                        with Caddy, for links that open in browsers (docs/web.md)
+#   docker compose exec gateway mesh status                   or another mesh command
 #
 # Reads under docker-compose 1.29 and Compose v2. What can be set from outside is named in docs/deploy.md.
 
