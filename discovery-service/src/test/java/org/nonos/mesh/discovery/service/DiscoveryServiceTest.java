@@ -143,11 +143,10 @@ class DiscoveryServiceTest {
                             .equals("1"));
             assertThat(stub(a).status(Empty.getDefaultInstance()).getFindingsList())
                     .isEmpty();
-            assertThat(a.getBean(MeterRegistry.class)
-                            .get("mesh.discovery.beacons.sent")
-                            .counter()
-                            .count())
-                    .isPositive();
+            MeterRegistry meters = a.getBean(MeterRegistry.class);
+            await(
+                    "a beacon is counted",
+                    () -> meters.get("mesh.discovery.beacons.sent").counter().count() > 0);
             watcher.interrupt();
         }
     }

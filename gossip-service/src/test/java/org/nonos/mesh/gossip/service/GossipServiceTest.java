@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -200,17 +201,15 @@ class GossipServiceTest {
         assertThat(heard.getFirst().getPayload().toByteArray()).isEqualTo(good);
         await(() -> trust.observations.stream()
                 .anyMatch(o -> o.getEvidenceClass() == EvidenceClass.GOSSIP && o.getNegative() == 1));
-        MeterRegistry meters = context.getBean(MeterRegistry.class);
-        assertThat(meters.get("mesh.gossip.items.accepted")
-                        .tag("kind", "operator-event")
-                        .counter()
-                        .count())
-                .isEqualTo(1);
-        assertThat(meters.get("mesh.gossip.refused")
-                        .tag("reason", "bad-signature")
-                        .counter()
-                        .count())
-                .isEqualTo(1);
+        awaitCountOfOne("mesh.gossip.items.accepted", "kind", "operator-event");
+        awaitCountOfOne("mesh.gossip.refused", "reason", "bad-signature");
+    }
+
+    /** The service's thread counts an item after it has told the other layers of it. */
+    private void awaitCountOfOne(String name, String tag, String value) {
+        Counter counter = context.getBean(MeterRegistry.class).counter(name, tag, value);
+        await(() -> counter.count() > 0);
+        assertThat(counter.count()).as(name).isEqualTo(1);
     }
 
     @Test
