@@ -321,6 +321,19 @@ class TwoClustersIT {
         assertThat(backup.getStderr()).contains("copy the volumes");
     }
 
+    /** Last, because the restart changes the published ports. */
+    @Test
+    @Order(12)
+    void theCommandWaitsForAGatewayThatIsStarting() throws Exception {
+        green.kill("gateway");
+        green.startAgain("gateway");
+
+        ExecResult invited = green.container("gateway").execInContainer("mesh", "mirror", "invite", "--quota", "1G");
+
+        assertThat(invited.getExitCode()).as(invited.getStderr()).isZero();
+        assertThat(Ticket.parse(invited.getStdout().strip()).isOk()).isTrue();
+    }
+
     private static List<String> findings(NodeClient client, String layer) {
         List<String> codes = new ArrayList<>();
         for (LayerJson each : TestMesh.fullStatus(client).layers()) {
