@@ -68,7 +68,7 @@ def start() -> list[str]:
     rounds = table_of("node-start", str(README.parent))
     seconds = median(float(row[1]) for row in rounds)
     mebibytes = median(int(row[3]) + int(row[4]) for row in rounds)
-    work = f"starting a node, which holds {mebibytes:.0f} MiB with its launcher"
+    work = f"starting a node without peers, which holds {mebibytes:.0f} MiB with its launcher"
     return [f"| {work} | {seconds:.1f} s | |"]
 
 
