@@ -9,6 +9,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.Search;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -207,9 +208,11 @@ class GossipServiceTest {
 
     /** The service's thread counts an item after it has told the other layers of it. */
     private void awaitCountOfOne(String name, String tag, String value) {
-        Counter counter = context.getBean(MeterRegistry.class).counter(name, tag, value);
-        await(() -> counter.count() > 0);
-        assertThat(counter.count()).as(name).isEqualTo(1);
+        Search search = context.getBean(MeterRegistry.class).find(name).tag(tag, value);
+        await(() -> search.counters().stream().anyMatch(counter -> counter.count() > 0));
+        assertThat(search.counters().stream().mapToDouble(Counter::count).sum())
+                .as(name)
+                .isEqualTo(1);
     }
 
     @Test
