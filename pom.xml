@@ -579,6 +579,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>@{argLine} ${mesh.jvm.flags} -XX:+UseSerialGC ${mesh.test.jit} -Xmx1g</argLine>
+          <environmentVariables>
+            <!-- Tests use file names beyond ASCII, which Java refuses in a login without a UTF-8 locale. -->
+            <LC_ALL>C.UTF-8</LC_ALL>
+          </environmentVariables>
           <excludedGroups>${mesh.test.excluded-tags}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <!-- A test that hangs ends as a failure that names it, with a thread dump. -->
