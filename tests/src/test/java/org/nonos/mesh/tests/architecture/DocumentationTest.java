@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -18,6 +19,9 @@ class DocumentationTest {
 
     /** The first cell of a table row, in back-quotes. */
     private static final String CELL = "(?m)^\\|\\s*`(%s)`\\s*\\|";
+
+    private static final Pattern LINK = Pattern.compile("]\\((?!https?:|mailto:)([^)#\\s]*)(?:#([^)\\s]+))?");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
     @Test
     void everySettingIsDocumentedAndEveryDocumentedSettingExists() {
@@ -66,13 +70,24 @@ class DocumentationTest {
     @Test
     void linksBetweenDocumentsLeadSomewhere() {
         for (Path page : SourceTree.files(path -> path.toString().endsWith(".md"))) {
-            var matcher =
-                    Pattern.compile("]\\((?!https?:|#|mailto:)([^)#\\s]+)").matcher(SourceTree.read(page));
-            while (matcher.find()) {
-                assertThat(page.resolveSibling(matcher.group(1)))
-                        .as("%s links to %s", SourceTree.ROOT.relativize(page), matcher.group(1))
-                        .exists();
+            Matcher link = LINK.matcher(SourceTree.read(page));
+            while (link.find()) {
+                Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+                String description = SourceTree.ROOT.relativize(page) + " has the link " + link.group();
+                assertThat(target).as(description).exists();
+                if (link.group(2) != null) {
+                    assertThat(anchors(target)).as(description).contains(link.group(2));
+                }
             }
         }
+    }
+
+    /** As GitHub derives them from a page's headings. */
+    private static List<String> anchors(Path page) {
+        return HEADING.matcher(SourceTree.read(page))
+                .results()
+                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
+                .map(title -> title.replaceAll("(?U)[^\\w -]", "").replace(' ', '-'))
+                .toList();
     }
 }
