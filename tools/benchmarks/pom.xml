@@ -46,11 +46,21 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Not linked against: its jar is started as a process, so it must be built first. -->
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>state-core</artifactId>
+    </dependency>
+    <!-- Its jar is started as a process, so it must be built first. The exclusion hides from the compiler what lib/ lacks. -->
     <dependency>
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-node</artifactId>
       <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
