@@ -19,7 +19,7 @@ import org.nonos.mesh.state.ceremony.PlanRoom;
  */
 final class PlanChoice {
 
-    private static final int MAX_COMPARED = 1_024;
+    static final int MAX_COMPARED = 1_024;
 
     private final Predicate<Bytes32> joined;
     private final Supplier<Set<NodeId>> askTrusted;
@@ -57,7 +57,8 @@ final class PlanChoice {
                         plan.getValue().publisher(),
                         plan.getValue().publishedCycle()))
                 .toList();
-        Set<NodeId> known = plans.size() > PlanRoom.MAX_PLANS ? trusted() : Set.of();
+        // After an earlier choice the remaining plans may fit, but trust still decides their order.
+        Set<NodeId> known = trusted != null || plans.size() > PlanRoom.MAX_PLANS ? trusted() : Set.of();
         return PlanRoom.kept(candidates, joined, known::contains, cycle);
     }
 

@@ -51,6 +51,16 @@ class PlanChoiceTest {
     }
 
     @Test
+    void trustStillOrdersThePlansWhenTheLastOneCompletesAPart() {
+        List<CapsuleDescription> plans = IntStream.range(0, PlanChoice.MAX_COMPARED)
+                .mapToObj(i -> plan(i, i, i == 0 ? NOW - 10 : NOW))
+                .toList();
+
+        assertThat(chosen(plans, Set.of(), Set.of(node(0))))
+                .startsWith(plans.getFirst().capsuleId());
+    }
+
+    @Test
     void trustIsAskedForOnceAndOnlyWhenThereIsNoRoomForAll() {
         AtomicInteger asked = new AtomicInteger();
         for (int count : new int[] {PlanRoom.MAX_PLANS, PlanRoom.MAX_PLANS + 1, 5_000}) {
