@@ -47,11 +47,13 @@
     <module>gateway-service/radio</module>
     <module>gateway-service/sites</module>
     <module>gateway-service/runtime</module>
+    <module>gateway-service/zones/core</module>
     <module>gateway-service/zones</module>
     <module>gateway-service/browser</module>
     <module>gateway-service/web-mirror</module>
     <module>gateway-service</module>
     <module>node</module>
+    <module>tools/meshctl/core</module>
     <module>tools/meshctl</module>
     <module>tools/simulator</module>
     <module>tools/benchmarks</module>
@@ -251,6 +253,11 @@
       </dependency>
       <dependency>
         <groupId>org.nonos.mesh</groupId>
+        <artifactId>gateway-zones-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
         <artifactId>gateway-zones</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -292,6 +299,11 @@
       <dependency>
         <groupId>org.nonos.mesh</groupId>
         <artifactId>mesh-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nonos.mesh</groupId>
+        <artifactId>meshctl-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

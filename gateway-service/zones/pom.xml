@@ -19,20 +19,12 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-zone</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
+      <artifactId>gateway-zones-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-simulation</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.jgit</groupId>
-      <artifactId>org.eclipse.jgit</artifactId>
     </dependency>
   </dependencies>
 

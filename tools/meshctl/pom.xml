@@ -15,78 +15,24 @@
   <dependencies>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-admin-api</artifactId>
+      <artifactId>meshctl-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-proof</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-zone</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.jgit</groupId>
-      <artifactId>org.eclipse.jgit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.zxing</groupId>
-      <artifactId>core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.methvin</groupId>
-      <artifactId>directory-watcher</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jsoup</groupId>
-      <artifactId>jsoup</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.nonos.mesh</groupId>
-      <artifactId>mesh-platform</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.jimfs</groupId>
-      <artifactId>jimfs</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>../../docker</directory>
-        <targetPath>org/nonos/mesh/ctl/run</targetPath>
-        <includes>
-          <include>*-options</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.springframework.boot</groupId>

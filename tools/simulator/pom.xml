@@ -66,7 +66,7 @@
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>
-      <artifactId>gateway-zones</artifactId>
+      <artifactId>gateway-zones-core</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -124,6 +124,17 @@
     <dependency>
       <groupId>org.nonos.mesh</groupId>
       <artifactId>mesh-simulation</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>gateway-zones</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.nonos.mesh</groupId>

@@ -18,7 +18,7 @@ class JvmFlagsTest {
     private static final Pattern GENERAL = Pattern.compile("UseSerialGC|TieredStopAtLevel|UnlockDiagnosticVMOptions");
 
     private static final String STARTS_A_JVM =
-            "mesh|Dockerfile|(.*/)?pom.xml|(docker|tests|\\.ci|tools/(meshctl|benchmarks)/src/main)/.*";
+            "mesh|Dockerfile|(.*/)?pom.xml|(docker|tests|\\.ci|tools/(meshctl(/core)?|benchmarks)/src/main)/.*";
 
     /** It starts another project's program, with the flags that the manual gives for that. */
     private static final Path FOREIGN = SourceTree.ROOT.resolve("tests/packages/run");

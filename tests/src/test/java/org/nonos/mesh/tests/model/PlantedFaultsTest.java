@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows that the model can fail: compiles one class without its guard, and expects a counterexample. That takes minutes, so {@code -Dmodel.planted=PATTERN} selects the faults. */
 class PlantedFaultsTest {
-    private static final String ZONES = "gateway-service/zones/src/main/java/org/nonos/mesh/gateway/zone/";
-    private static final String COMMAND = "tools/meshctl/src/main/java/org/nonos/mesh/ctl/";
+    private static final String ZONES = "gateway-service/zones/core/src/main/java/org/nonos/mesh/gateway/zone/";
+    private static final String COMMAND = "tools/meshctl/core/src/main/java/org/nonos/mesh/ctl/";
 
     record Fault(String effect, String file, String guard, String replacement) {
         @Override

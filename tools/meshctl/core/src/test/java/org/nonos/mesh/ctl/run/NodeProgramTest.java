@@ -50,7 +50,7 @@ class NodeProgramTest {
 
     @Test
     void theCompilerIsToldAsInTheImagesAndAnOperatorsCommandsAreAdded() throws IOException {
-        List<String> ofImages = Files.readAllLines(Path.of("../../docker/compiler-options")).stream()
+        List<String> ofImages = Files.readAllLines(Path.of("../../../docker/compiler-options")).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
 
