@@ -117,6 +117,7 @@ final class MirrorTargets {
                                 new ZoneRequest.PutHead(head, holders),
                                 new ZoneRequest.Keep(head, ZoneRequest.Mode.FETCH, TICKET.secret(), List.of()),
                                 new ZoneRequest.PutChunk(head.zone(), ID, chunk(PROOF)),
+                                new ZoneRequest.Abandon(head.zone(), TICKET.secret(), head.hash()),
                                 new ZoneRequest.GetChunk(head.zone(), ID),
                                 new ZoneRequest.AwaitHead(head.zone(), head.version()),
                                 new ZoneRequest.PutDraft(
@@ -150,7 +151,8 @@ final class MirrorTargets {
                                 new ZoneReply.Quota(9, 1),
                                 new ZoneReply.Key(head, CONTENT),
                                 new ZoneReply.Web(new WebAddress("https://files.example.org/")),
-                                ZoneReply.Refusal.FULL)
+                                ZoneReply.Refusal.FULL,
+                                ZoneReply.Refusal.STORAGE_FAILED)
                         .map(ReplyCodec::encode)
                         .toArray(byte[][]::new));
     }

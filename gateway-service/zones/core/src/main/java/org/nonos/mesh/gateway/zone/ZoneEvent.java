@@ -14,6 +14,7 @@ public enum ZoneEvent {
     AUDIT_FAILED,
     RECRUITED,
     MIRROR_FULL,
+    STORAGE_FAILED,
     DIRECTORY_FULL,
     BUSY,
     MALFORMED

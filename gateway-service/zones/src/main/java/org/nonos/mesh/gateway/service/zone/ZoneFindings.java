@@ -57,8 +57,14 @@ record ZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) impleme
                 metrics.isRecent(ZoneEvent.MIRROR_FULL),
                 Finding.info(
                         "GATEWAY-MIRROR-FULL",
-                        "This mirror has refused a zone for lack of room within the last hour; it keeps what it has.",
-                        "See mesh mirror list, and raise a quota or free disk space if you want to store more."));
+                        "This mirror has refused a zone within the last hour because a quota is full; it keeps what it has.",
+                        "See mesh mirror list, and raise a quota if you want to store more."));
+        findings.when(
+                metrics.isRecent(ZoneEvent.STORAGE_FAILED),
+                Finding.warning(
+                        "GATEWAY-MIRROR-STORAGE-FAILED",
+                        "This node could not store a zone for others within the last hour, because its disk is full, read-only or broken.",
+                        "Check the disk of the data folder and free some space, or raise mesh.gateway.zones.quota-bytes if it is set."));
         findings.when(
                 metrics.isRecent(ZoneEvent.DIRECTORY_FULL),
                 Finding.warning(

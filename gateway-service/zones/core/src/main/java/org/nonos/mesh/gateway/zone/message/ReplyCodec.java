@@ -30,7 +30,8 @@ public final class ReplyCodec {
             ZoneReply.Refusal.FULL,
             ZoneReply.Refusal.OUTDATED,
             ZoneReply.Refusal.BUSY,
-            ZoneReply.Refusal.INVALID);
+            ZoneReply.Refusal.INVALID,
+            ZoneReply.Refusal.STORAGE_FAILED);
 
     private ReplyCodec() {}
 

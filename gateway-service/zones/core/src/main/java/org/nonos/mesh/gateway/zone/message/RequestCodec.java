@@ -38,6 +38,7 @@ public final class RequestCodec {
     private static final int SET_WEB = 11;
     private static final int PUT_DRAFT = 12;
     private static final int PROVE_DRAFT = 13;
+    private static final int ABANDON = 14;
 
     /** By their number on the wire. */
     private static final List<ZoneRequest.Mode> MODES =
@@ -85,6 +86,8 @@ public final class RequestCodec {
                         .var(it.ticket());
                 Fields.writeRecords(out, it.manifests(), Manifest::encode);
             }
+            case ZoneRequest.Abandon it ->
+                out.u8(ABANDON).bytes(it.zone().toArray()).var(it.ticket()).bytes32(it.head());
             case ZoneRequest.PutChunk it ->
                 write(out.u8(PUT_CHUNK), it.zone(), it.id()).bytes(it.chunk().bytes());
             case ZoneRequest.PutDraft it ->
@@ -126,6 +129,9 @@ public final class RequestCodec {
             case GET_HEAD -> zone(in).then(zone -> Decoded.ok(new ZoneRequest.GetHead(zone, in.bytes32())));
             case PUT_HEAD -> head(in).then(head -> Decoded.ok(new ZoneRequest.PutHead(head, Fields.readHolders(in))));
             case KEEP -> head(in).then(head -> keep(head, in));
+            case ABANDON ->
+                zone(in).then(zone ->
+                        Decoded.ok(new ZoneRequest.Abandon(zone, in.var(Ticket.SECRET_BYTES), in.bytes32())));
             case PUT_CHUNK -> zone(in).then(zone -> putChunk(zone, in));
             case PUT_DRAFT ->
                 draft(in)

@@ -38,9 +38,12 @@ public sealed interface ZoneReply {
         NOT_UNDERSTOOD,
         NOT_HELD,
         NO_CONSENT,
+        /** The quota has no room. */
         FULL,
         OUTDATED,
         BUSY,
-        INVALID
+        INVALID,
+        /** The node's disk is full, read-only or broken. Release 0.3.0 takes this for a broken stream, and asks again later. */
+        STORAGE_FAILED
     }
 }

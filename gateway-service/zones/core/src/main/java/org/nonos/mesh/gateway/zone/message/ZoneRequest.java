@@ -26,6 +26,14 @@ public sealed interface ZoneRequest {
      */
     record Keep(ZoneHead head, Mode mode, byte[] ticket, List<Manifest> manifests) implements ZoneRequest {}
 
+    /**
+     * Takes back a {@link Keep} whose upload is incomplete. The reply is the same whether or not the mirror had anything to drop.
+     *
+     * @param ticket the secret of the ticket under which the zone is stored
+     * @param head the hash of the head that the mirror has agreed to store
+     */
+    record Abandon(ZoneId zone, byte[] ticket, Bytes32 head) implements ZoneRequest {}
+
     /** Uploads the next chunk of a pack that the mirror has agreed to store. */
     record PutChunk(ZoneId zone, ChunkId id, PackChunk chunk) implements ZoneRequest {
         /** Over several streams, a chunk may overtake fewer than so many. */

@@ -66,8 +66,14 @@ final class DraftTable {
         if (held == null || held.chunks() != request.index()) {
             return ZoneReply.Refusal.INVALID;
         }
-        if (!hasRoom(grant.get())) {
+        long bytes = (under(key.grant()).mapToLong(Held::chunks).sum() + 1) * PackChunk.BYTES;
+        if (bytes > grant.get().quotaBytes() - ledger.of(key.grant()).bytes()) {
             return ZoneReply.Refusal.FULL;
+        }
+        // The disk must also have room for the verified copy. No failure is counted, since the ordinary upload may
+        // still fit.
+        if (bytes >= ledger.unpromisedBytes()) {
+            return ZoneReply.Refusal.STORAGE_FAILED;
         }
         held.file().append(request.content());
         drafts.put(key, new Held(held.file(), held.chunks() + 1, context.steadyMillis()));
@@ -78,13 +84,6 @@ final class DraftTable {
         return drafts.entrySet().stream()
                 .filter(it -> it.getKey().grant().equals(grant))
                 .map(Map.Entry::getValue);
-    }
-
-    /** The disk must also have room for what is promised, and for the verified copy. */
-    private boolean hasRoom(Grant grant) {
-        long bytes = (under(grant.id()).mapToLong(Held::chunks).sum() + 1) * PackChunk.BYTES;
-        return bytes <= grant.quotaBytes() - ledger.of(grant.id()).bytes()
-                && bytes < packs.freeBytes() - Math.max(0, ledger.total().bytes() - packs.usedBytes());
     }
 
     /** The unverified chunk with this proof. Taking the last one ends the draft. */

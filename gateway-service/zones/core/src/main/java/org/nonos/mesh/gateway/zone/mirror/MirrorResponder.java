@@ -50,6 +50,7 @@ public final class MirrorResponder {
                 case ZoneRequest.GetHead it -> head(it.zone().hash(), it.known());
                 case ZoneRequest.PutHead it -> putHead(it);
                 case ZoneRequest.Keep it -> keep(it);
+                case ZoneRequest.Abandon it -> store.abandon(it);
                 case ZoneRequest.PutChunk it -> putChunk(it);
                 case ZoneRequest.PutDraft it -> store.drafts.put(it);
                 case ZoneRequest.ProveDraft it -> proveDraft(it);
@@ -68,9 +69,13 @@ public final class MirrorResponder {
                                     store.ledger().of(grant.id()).bytes()))
                             .orElse(ZoneReply.Refusal.NO_CONSENT);
             };
-        } catch (ZoneFailure diskFailed) {
-            context.count(ZoneEvent.MIRROR_FULL);
-            return ZoneReply.Refusal.FULL;
+        } catch (ZoneFailure failure) {
+            if (failure.reason() != ZoneFailure.Reason.NO_ROOM) {
+                // The node is stopping.
+                return ZoneReply.Refusal.BUSY;
+            }
+            context.count(ZoneEvent.STORAGE_FAILED);
+            return ZoneReply.Refusal.STORAGE_FAILED;
         }
     }
 

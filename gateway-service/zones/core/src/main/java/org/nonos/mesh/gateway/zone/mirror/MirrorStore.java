@@ -139,13 +139,12 @@ public final class MirrorStore {
                 .flatMap(Optional::stream)
                 .filter(it -> it.quotaBytes() > 0)
                 .toList();
-        Optional<MirroredZone> admitted = admit(
+        Optional<ZoneReply.Refusal> refusal = admit(
                 usable,
                 old,
                 old.orElse(MirroredZone.deleted(Grant.OPEN_ID, Optional.empty()))
                         .expecting(head, chunks, untilMillis));
-        admitted.ifPresent(next -> save(zone, packs.hasAll(head) ? next.completed(context.nowMillis()) : next));
-        if (admitted.isPresent() || promised) {
+        if (refusal.isEmpty() || promised) {
             progressAtMillis.merge(zone, context.steadyMillis(), (before, now) -> promised ? before : now);
             return stored(head);
         }
@@ -155,16 +154,27 @@ public final class MirrorStore {
         if (offered.isPresent() && drafts.discardAll()) {
             return promise(head, chunks, offered, untilMillis);
         }
-        context.count(ZoneEvent.MIRROR_FULL);
-        return ZoneReply.Refusal.FULL;
+        context.count(refusal.get() == ZoneReply.Refusal.FULL ? ZoneEvent.MIRROR_FULL : ZoneEvent.STORAGE_FAILED);
+        return refusal.get();
     }
 
-    /** The zone's own replaced packs, and then the grant's withdrawn zones, are deleted early to make room. */
-    private Optional<MirroredZone> admit(List<Grant> usable, Optional<MirroredZone> old, MirroredZone next) {
+    /**
+     * Saves the zone under the first grant that has room, or returns why none has. The zone's own replaced packs, and then the
+     * grant's withdrawn zones, are deleted early to make room.
+     */
+    private Optional<ZoneReply.Refusal> admit(List<Grant> usable, Optional<MirroredZone> old, MirroredZone next) {
+        ZoneHead head = next.highest();
+        ZoneReply.Refusal reason = ZoneReply.Refusal.FULL;
         for (Grant grant : usable) {
             for (MirroredZone variant : List.of(next, next.withoutReplaced(MirroredZone.PERMANENT))) {
-                if (ledger.admits(grant, old, variant)) {
-                    return Optional.of(variant.under(grant.id()));
+                Optional<ZoneReply.Refusal> refusal = ledger.refusal(grant, old, variant);
+                if (refusal.isEmpty()) {
+                    MirroredZone admitted = variant.under(grant.id());
+                    save(head.zone().hash(), packs.hasAll(head) ? admitted.completed(context.nowMillis()) : admitted);
+                    return refusal;
+                }
+                if (refusal.get() == ZoneReply.Refusal.STORAGE_FAILED) {
+                    reason = refusal.get();
                 }
             }
             if (next.withoutReplaced(MirroredZone.PERMANENT).bytes() <= grant.quotaBytes()
@@ -172,7 +182,7 @@ public final class MirrorStore {
                 return admit(usable, old, next);
             }
         }
-        return Optional.empty();
+        return Optional.of(reason);
     }
 
     private boolean deleteOneWithheld(Grant grant, MirroredZone except) {
@@ -190,6 +200,22 @@ public final class MirrorStore {
         return new ZoneReply.Stored(head.packs().stream()
                 .map(pack -> packs.storedChunks(head.zone().hash(), pack))
                 .toList());
+    }
+
+    /** Drops a pending version at the wish of its owner, who has cancelled the upload. */
+    synchronized ZoneReply abandon(ZoneRequest.Abandon request) {
+        Bytes32 zone = request.zone().hash();
+        table.get(zone)
+                .filter(it -> it.grant().equals(Grant.idOfTicket(request.ticket()))
+                        && it.pending().map(ZoneHead::hash).equals(Optional.of(request.head())))
+                .ifPresent(it -> {
+                    if (it.head().isEmpty()) {
+                        remove(zone);
+                    } else {
+                        save(zone, it.abandoned());
+                    }
+                });
+        return new ZoneReply.Done();
     }
 
     /** Follows a head of a stored zone that needs no new pack. Returns whether it is now the zone's highest. */

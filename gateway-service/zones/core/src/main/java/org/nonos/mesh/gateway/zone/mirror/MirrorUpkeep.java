@@ -11,8 +11,11 @@ import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.Schedule;
 import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.message.HolderRecords;
+import org.nonos.mesh.gateway.zone.message.PackChunk;
 import org.nonos.mesh.gateway.zone.remote.ChunkFetcher;
 import org.nonos.mesh.gateway.zone.remote.Destination;
 import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
@@ -142,15 +145,25 @@ public final class MirrorUpkeep {
     private void fetchMissing(Bytes32 zone, MirroredZone mirrored, HeadAnswers answers) {
         try (ReadAhead source = source(mirrored.highest(), answers)) {
             for (Bytes32 pack : mirrored.highest().packs()) {
-                source.takeRange(pack, store.packs().storedChunks(zone, pack), mirrored.chunksOf(pack), (id, chunk) -> {
-                    if (!store.append(zone, id, chunk)) {
-                        throw new ZoneFailure(
-                                ZoneFailure.Reason.CONFLICT,
-                                "The version was replaced or deleted while it was fetched.");
-                    }
-                });
+                source.takeRange(
+                        pack,
+                        store.packs().storedChunks(zone, pack),
+                        mirrored.chunksOf(pack),
+                        (id, chunk) -> append(zone, id, chunk));
             }
         }
+    }
+
+    private void append(Bytes32 zone, ChunkId id, PackChunk chunk) {
+        try {
+            if (store.append(zone, id, chunk)) {
+                return;
+            }
+        } catch (ZoneFailure diskFailed) {
+            context.count(ZoneEvent.STORAGE_FAILED);
+            throw diskFailed;
+        }
+        throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, "The version was replaced or deleted while it was fetched.");
     }
 
     private ReadAhead source(ZoneHead head, HeadAnswers answers) {

@@ -31,7 +31,7 @@ public record MirroredZone(
     static final long PERMANENT = Long.MAX_VALUE;
     static final RowFormat<MirroredZone> FORMAT = new RowFormat<>(MirroredZone::write, MirroredZone::read);
 
-    /** @param deleteAtMillis {@link #PERMANENT} while a head lists it */
+    /** @param deleteAtMillis {@link #PERMANENT} unless it was replaced or withdrawn; a pending version that lists it suspends the deletion */
     public record StoredPack(int chunks, long deleteAtMillis) {}
 
     static MirroredZone deleted(Bytes32 grant, Optional<ZoneHead> head) {
@@ -85,10 +85,10 @@ public record MirroredZone(
         return new MirroredZone(otherGrant, head, pending, untilMillis, packs);
     }
 
-    /** Replaces an earlier pending version. */
+    /** Replaces an earlier pending version. Packs that are here already keep their dates, in case this version is abandoned too. */
     MirroredZone expecting(ZoneHead next, Map<Bytes32, Integer> chunks, long until) {
         Map<Bytes32, StoredPack> all = new HashMap<>(abandoned().packs);
-        chunks.forEach((pack, count) -> all.put(pack, new StoredPack(count, PERMANENT)));
+        chunks.forEach((pack, count) -> all.putIfAbsent(pack, new StoredPack(count, PERMANENT)));
         return new MirroredZone(grant, head, Optional.of(next), Math.max(until, untilMillis), all);
     }
 
@@ -96,21 +96,25 @@ public record MirroredZone(
     MirroredZone completed(long nowMillis) {
         Map<Bytes32, StoredPack> all = new HashMap<>(packs);
         all.replaceAll((pack, it) -> highest().packs().contains(pack)
-                ? it
+                ? new StoredPack(it.chunks(), PERMANENT)
                 : new StoredPack(it.chunks(), Math.min(it.deleteAtMillis(), nowMillis + Intervals.DAY)));
         return new MirroredZone(grant, Optional.of(highest()), Optional.empty(), untilMillis, all);
     }
 
+    /** Drops the pending version. A zone that had ended before it came has ended again. */
     MirroredZone abandoned() {
         List<Bytes32> listed = head.map(ZoneHead::packs).orElse(List.of());
         Map<Bytes32, StoredPack> rest = new HashMap<>(packs);
         rest.entrySet().removeIf(it -> it.getValue().deleteAtMillis() == PERMANENT && !listed.contains(it.getKey()));
-        return new MirroredZone(grant, head, Optional.empty(), untilMillis, rest);
+        boolean wasStored = head.filter(it -> !it.isWithdrawn()).isPresent()
+                && rest.keySet().containsAll(listed);
+        return new MirroredZone(grant, head, Optional.empty(), wasStored ? untilMillis : 0, rest);
     }
 
     MirroredZone withoutReplaced(long beforeMillis) {
         Map<Bytes32, StoredPack> rest = new HashMap<>(packs);
-        rest.values().removeIf(it -> it.deleteAtMillis() < beforeMillis);
+        List<Bytes32> needed = pending.map(ZoneHead::packs).orElse(List.of());
+        rest.entrySet().removeIf(it -> it.getValue().deleteAtMillis() < beforeMillis && !needed.contains(it.getKey()));
         return new MirroredZone(grant, head, pending, untilMillis, rest);
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
+import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
@@ -63,46 +64,63 @@ public final class QuotaLedger {
         byGrant.remove(zone.grant(), Usage.NONE);
     }
 
-    /** Charges the daily allowance if it admits. The caller holds the store's lock. */
-    boolean admits(Grant grant, Optional<MirroredZone> old, MirroredZone next) {
+    /** What the disk has left once everything that is promised has arrived. */
+    long unpromisedBytes() {
+        return packs.freeBytes() - Math.max(0, total().bytes() - packs.usedBytes());
+    }
+
+    /**
+     * Returns whether the grant or the disk lacks the room. If neither does, it returns nothing and charges the strangers' daily
+     * allowance. The caller holds the store's lock.
+     */
+    Optional<ZoneReply.Refusal> refusal(Grant grant, Optional<MirroredZone> old, MirroredZone next) {
         Optional<MirroredZone> counted = old.filter(it -> it.grant().equals(grant.id()));
         Usage usage = of(grant.id());
-        long addedBytes = next.bytes() - counted.map(MirroredZone::bytes).orElse(0L);
-        long unwrittenBytes = Math.max(0, total().bytes() - packs.usedBytes());
-        return (addedBytes <= 0
-                        || addedBytes
-                                <= Math.min(
-                                        grant.quotaBytes() - usage.bytes(),
-                                        roomFor(grant, packs.freeBytes() - unwrittenBytes)))
+        boolean stranger = grant.kind() == Grant.Kind.OPEN;
+        long addedBytes =
+                Math.max(0, next.bytes() - counted.map(MirroredZone::bytes).orElse(0L));
+        boolean granted = fits(addedBytes, grant.quotaBytes() - usage.bytes())
                 && (counted.isPresent() || usage.heads() < MAX_HEADS)
                 && (counted.filter(MirroredZone::isActive).isPresent() || usage.zones() < MAX_ZONES)
                 && next.packs().size() <= MAX_PACKS
-                && (grant.kind() != Grant.Kind.OPEN || admitsStranger(grant, next, Math.max(0, addedBytes)));
+                && (!stranger || allowsStranger(grant, next, addedBytes));
+        if (!granted) {
+            return Optional.of(ZoneReply.Refusal.FULL);
+        }
+        // A zone that changes its grant is on the disk already.
+        long freeBytes = unpromisedBytes();
+        if (!fits(next.bytes() - old.map(MirroredZone::bytes).orElse(0L), freeBytes)) {
+            return Optional.of(ZoneReply.Refusal.STORAGE_FAILED);
+        }
+        if (stranger && !fits(addedBytes, roomForStrangers(freeBytes))) {
+            return Optional.of(ZoneReply.Refusal.FULL);
+        }
+        intakeBytes += stranger ? addedBytes : 0;
+        return Optional.empty();
+    }
+
+    private static boolean fits(long addedBytes, long roomBytes) {
+        return addedBytes <= Math.max(0, roomBytes);
     }
 
     /** On a small disk, strangers leave what tickets may still bring, up to half of the room that they could have. */
-    private long roomFor(Grant grant, long freeBytes) {
-        if (grant.kind() != Grant.Kind.OPEN) {
-            return freeBytes;
-        }
+    private long roomForStrangers(long freeBytes) {
         double invitedBytes = grants.all().stream()
                 .filter(it -> it.kind() == Grant.Kind.TICKET)
                 .mapToDouble(
                         it -> (double) Math.max(0, it.quotaBytes() - of(it.id()).bytes()))
                 .sum();
         return freeBytes
-                - Math.min((long) invitedBytes, freeBytes / 2 + of(grant.id()).bytes() / 2);
+                - Math.min(
+                        (long) invitedBytes, freeBytes / 2 + of(Grant.OPEN_ID).bytes() / 2);
     }
 
-    private boolean admitsStranger(Grant grant, MirroredZone next, long addedBytes) {
+    private boolean allowsStranger(Grant grant, MirroredZone next, long addedBytes) {
         double dailyBytes = (double) grant.quotaBytes() / DAYS_TO_FILL;
         long now = context.steadyMillis();
         intakeBytes = Math.clamp(intakeBytes - dailyBytes * (now - intakeAtMillis) / Intervals.DAY, 0, dailyBytes);
         intakeAtMillis = now;
-        boolean admitted =
-                next.highest().packs().stream().mapToInt(next::chunksOf).sum() <= MAX_OPEN_CHUNKS
-                        && intakeBytes + addedBytes <= dailyBytes;
-        intakeBytes += admitted ? addedBytes : 0;
-        return admitted;
+        return next.highest().packs().stream().mapToInt(next::chunksOf).sum() <= MAX_OPEN_CHUNKS
+                && intakeBytes + addedBytes <= dailyBytes;
     }
 }

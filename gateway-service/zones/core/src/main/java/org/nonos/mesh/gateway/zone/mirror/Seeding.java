@@ -67,10 +67,15 @@ public record Seeding(ZoneContext context, ZoneNetwork network, MirrorStore stor
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT, "This node knows a newer version of the zone; try again.");
         }
+        if (reply == ZoneReply.Refusal.STORAGE_FAILED) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_ROOM,
+                    "The newest version does not fit this node's disk; free some space, or raise mesh.gateway.zones.quota-bytes if it is set.");
+        }
         if (!(reply instanceof ZoneReply.Stored)) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.NO_ROOM,
-                    "The newest version does not fit the quota or the disk; raise the quota, or free some space.");
+                    "The newest version does not fit the quota; raise it with mesh mirror quota.");
         }
     }
 }

@@ -147,7 +147,7 @@ public final class WebMirror implements WebContent {
                     .forEach(consents::remove);
             budgets.save();
         } catch (ZoneFailure diskFailed) {
-            context.count(ZoneEvent.MIRROR_FULL);
+            context.count(ZoneEvent.STORAGE_FAILED);
         }
     }
 }
