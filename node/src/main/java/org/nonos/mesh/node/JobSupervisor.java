@@ -21,10 +21,11 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Runs a process for each kept watch or follow, and starts it again when it has ended or its file has changed. The command line's
- * {@code JobFolder} writes the files.
+ * Runs a process for each kept watch or follow, and starts it again when it has exited or its file has changed. The command line's
+ * {@code JobFolder} writes the files, and marks a job that has ended on purpose, which is not started again.
  */
 final class JobSupervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobSupervisor.class);
@@ -33,8 +34,11 @@ final class JobSupervisor implements AutoCloseable {
     private static final long FIRST_PAUSE_MILLIS = 10_000;
     private static final long MAX_PAUSE_MILLIS = 3_600_000;
 
-    /** @param input for standard input; it may be a link */
-    record Job(List<String> arguments, String input) {
+    /**
+     * @param input for standard input; it may be a link
+     * @param source what a watch shares; the process reads it from the file, so it matters here only when it changes
+     */
+    record Job(List<String> arguments, String input, String source) {
         @Override
         public String toString() {
             return "Job[]";
@@ -114,13 +118,18 @@ final class JobSupervisor implements AutoCloseable {
         return jobs;
     }
 
-    /** Empty if the file is gone or damaged. */
+    /** Empty if the file is gone or damaged, or its job has ended. */
     private static Optional<Job> read(Path file) {
         try {
+            if (!(JsonMapper.shared().readTree(Files.readAllBytes(file)) instanceof ObjectNode fields)
+                    || !fields.path("ended").asString("").isEmpty()) {
+                return Optional.empty();
+            }
+            fields.put("source", fields.path("source").toString());
             return Optional.<Job>ofNullable(JsonMapper.shared()
                             .readerFor(Job.class)
                             .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                            .readValue(Files.readAllBytes(file)))
+                            .readValue(fields))
                     .filter(job -> !job.arguments().contains(null));
         } catch (IOException | JacksonException e) {
             return Optional.empty();

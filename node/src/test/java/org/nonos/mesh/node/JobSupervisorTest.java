@@ -1,6 +1,7 @@
 package org.nonos.mesh.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -52,5 +53,37 @@ class JobSupervisorTest {
             supervisor.tick(12_000);
             await().until(() -> !second.isAlive());
         }
+    }
+
+    @Test
+    void aJobIsStartedAgainForOtherPathsAndNeverOnceItHasEnded() throws IOException {
+        Path job = Files.createDirectory(data.resolve("jobs")).resolve("0123abcd.json");
+        try (JobSupervisor supervisor = new JobSupervisor(data, List.of("sh", "-c"))) {
+            writeWatch(job, "/notes", "");
+            supervisor.tick(0);
+            ProcessHandle first = started(1);
+            writeWatch(job, "/other", "");
+            await().until(() -> {
+                supervisor.tick(1);
+                return Files.readAllLines(data.resolve("log")).size() > 1;
+            });
+            assertThat(first.isAlive()).isFalse();
+
+            ProcessHandle second = started(2);
+            writeWatch(job, "/other", "the link was withdrawn");
+            supervisor.tick(2);
+            await().until(() -> !second.isAlive());
+        }
+        try (JobSupervisor restarted =
+                new JobSupervisor(data, List.of(data.resolve("missing").toString()))) {
+            assertThatCode(() -> restarted.tick(0)).doesNotThrowAnyException();
+        }
+    }
+
+    private static void writeWatch(Path file, String path, String ended) {
+        List<String> script = List.of("echo $$ $(cat) $0 >> \"${1#--data=}/log\"; exec sleep 60");
+        Map<String, List<String>> source = Map.of("paths", List.of(path));
+        JsonMapper.shared()
+                .writeValue(file, Map.of("arguments", script, "input", "the link", "source", source, "ended", ended));
     }
 }

@@ -171,6 +171,17 @@ class UpdateIT {
     }
 
     @Test
+    void sharingTheNameFromAnotherFolderEndsItsKeptWatch(@TempDir Path other) throws IOException {
+        write("a", "1");
+        share("--watch", "--keep", "--include-secrets");
+        assertThat(share()).doesNotContain("the watch has ended");
+        Files.writeString(other.resolve("a"), "2");
+
+        assertThat(mesh.node(1).mesh("share", other, "--as", name).err()).contains("the watch has ended");
+        assertThat(mesh.node(1).mesh("service", "jobs").done()).contains("shared from another source");
+    }
+
+    @Test
     void zerosArriveAsHoles() throws IOException {
         Path sparse = write("sparse", "a" + "\0".repeat(4 << 20) + "b" + "\0".repeat((4 << 20) - 2));
         share();

@@ -1,19 +1,21 @@
 package org.nonos.mesh.ctl.job;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.JobJson;
+import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The kept jobs of a data folder: {@code jobs/ID.json}, and {@code ID.ok} with the version and the time of the last success. */
 public record JobFolder(Path data) {
@@ -30,8 +32,44 @@ public record JobFolder(Path data) {
                     "this node keeps " + MAX_JOBS + " watches and follows; end one with mesh service forget");
         }
         NodeFolder.make(folder());
-        DurableFiles.replace(
-                folder().resolve(job.id() + ".json"), JsonMapper.shared().writeValueAsBytes(job));
+        write(job, () -> true);
+    }
+
+    /** Replaces a job, unless its user has forgotten it or kept another in its place meanwhile. Returns whether it did. */
+    public boolean replace(Job before, Job after) throws IOException {
+        return write(after, () -> read(before.id()).equals(Optional.of(before)));
+    }
+
+    /** Stores and returns a kept watch as {@link Watch#upgraded} leaves it. */
+    public Job upgrade(Job watch, SourceJson remembered) throws IOException {
+        Watch upgraded = Watch.of(watch).upgraded(remembered);
+        return !upgraded.source().equals(watch.source()) && replace(watch, upgraded.toJob()) ? upgraded.toJob() : watch;
+    }
+
+    private boolean write(Job job, BooleanSupplier condition) throws IOException {
+        return locked(() -> {
+            boolean holds = condition.getAsBoolean();
+            if (holds) {
+                DurableFiles.replace(folder().resolve(job.id() + ".json"), job.toBytes());
+            }
+            return holds;
+        });
+    }
+
+    @FunctionalInterface
+    private interface Change {
+        boolean make() throws IOException;
+    }
+
+    /** A file lock keeps out other processes, and the monitor keeps out other threads. */
+    private boolean locked(Change change) throws IOException {
+        synchronized (JobFolder.class) {
+            try (FileChannel channel = FileChannel.open(
+                            folder().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    FileLock _ = channel.lock()) {
+                return change.make();
+            }
+        }
     }
 
     public List<String> ids() throws IOException {
@@ -50,17 +88,14 @@ public record JobFolder(Path data) {
     /** Empty if its file is gone or damaged. */
     public Optional<Job> read(String id) {
         try {
-            return Optional.ofNullable(JsonMapper.shared()
-                    .readerFor(Job.class)
-                    .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .readValue(Files.readAllBytes(folder().resolve(id + ".json"))));
-        } catch (IOException | JacksonException e) {
+            return Job.parse(Files.readAllBytes(folder().resolve(id + ".json")));
+        } catch (IOException e) {
             return Optional.empty();
         }
     }
 
     public void remove(String id) throws IOException {
-        Files.deleteIfExists(folder().resolve(id + ".json"));
+        locked(() -> Files.deleteIfExists(folder().resolve(id + ".json")));
         Files.deleteIfExists(folder().resolve(id + ".ok"));
     }
 
@@ -72,20 +107,22 @@ public record JobFolder(Path data) {
         }
     }
 
-    /** With its last success. */
-    public JobJson status(Job job, String problem) {
+    /** Adds its last success. A job that has ended no longer starts with the node, and gives the reason as its problem. */
+    public JobJson status(Job job, String otherwise) {
+        boolean kept = !job.hasEnded();
+        String problem = kept ? otherwise : job.ended();
         Path file = folder().resolve(job.id() + ".ok");
         try {
             return new JobJson(
                     job.id(),
                     job.kind(),
                     job.subject(),
-                    true,
+                    kept,
                     Files.readString(file),
                     Files.getLastModifiedTime(file).toMillis(),
                     problem);
         } catch (IOException none) {
-            return new JobJson(job.id(), job.kind(), job.subject(), true, "", 0, problem);
+            return new JobJson(job.id(), job.kind(), job.subject(), kept, "", 0, problem);
         }
     }
 }

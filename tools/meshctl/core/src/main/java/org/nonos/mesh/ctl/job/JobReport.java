@@ -1,5 +1,7 @@
 package org.nonos.mesh.ctl.job;
 
+import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.NoContent;
@@ -52,6 +54,13 @@ public final class JobReport implements AutoCloseable {
         return !before.equals(status.problem());
     }
 
+    /** Stores why a kept job has ended on purpose, so that the node does not start it again. */
+    public synchronized void endForGood(String reason) throws IOException {
+        if (status.kept()) {
+            new JobFolder(node.data()).replace(job, job.end(reason));
+        }
+    }
+
     private void set(String version, long succeededAtMillis, String problem) {
         status = new JobJson(job.id(), job.kind(), job.subject(), status.kept(), version, succeededAtMillis, problem);
         report();
@@ -78,11 +87,16 @@ public final class JobReport implements AutoCloseable {
         }
     }
 
-    /** A kept job stays listed with its problem. */
+    /** A kept job stays listed with its problem, or with the reason for which it has ended. */
     private synchronized void end() {
-        if (!ended
-                && (!status.kept() || new JobFolder(node.data()).read(job.id()).isEmpty())) {
-            send(node, JobApi.remove(job.id()));
+        if (!ended) {
+            JobFolder folder = new JobFolder(node.data());
+            Optional<Job> stored = status.kept() ? folder.read(job.id()) : Optional.empty();
+            if (stored.isEmpty()) {
+                send(node, JobApi.remove(job.id()));
+            } else if (stored.get().hasEnded()) {
+                send(node, JobApi.report(folder.status(stored.get(), "")));
+            }
         }
         ended = true;
     }

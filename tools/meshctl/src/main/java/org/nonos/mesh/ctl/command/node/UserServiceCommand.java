@@ -12,6 +12,7 @@ import org.nonos.mesh.ctl.autostart.Autostart;
 import org.nonos.mesh.ctl.autostart.ShellLaunch;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.job.Job;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
@@ -67,7 +68,7 @@ public final class UserServiceCommand {
     @Command(
             name = "jobs",
             mixinStandardHelpOptions = true,
-            description = "Lists the watches and follows that run or are kept.")
+            description = "Lists the watches and follows that run or are kept, and kept ones that have ended.")
     void jobs(@Mixin NodeOptions node) throws IOException {
         JobFolder folder = new JobFolder(node.data);
         Map<String, JobJson> all = new TreeMap<>();
@@ -85,7 +86,13 @@ public final class UserServiceCommand {
                                     0,
                                     "Its file is damaged; give its command with --keep again.")));
         }
-        StatusCommand.jobs(node).forEach(it -> all.put(it.jobId(), it));
+        for (JobJson reported : StatusCommand.jobs(node)) {
+            // The node may still have the last report of a kept job that has ended since.
+            if (!reported.kept()
+                    || folder.read(reported.jobId()).filter(Job::hasEnded).isEmpty()) {
+                all.put(reported.jobId(), reported);
+            }
+        }
         node.show(
                 System.out,
                 JsonMapper.shared().<JsonNode>valueToTree(Map.of("items", all.values())),

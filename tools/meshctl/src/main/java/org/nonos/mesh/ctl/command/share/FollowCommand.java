@@ -24,6 +24,7 @@ import org.nonos.mesh.ctl.get.FollowedFolder;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.job.JobEnded;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
@@ -104,9 +105,16 @@ public final class FollowCommand implements Callable<Integer> {
             }
             return ExitCode.OK;
         }
-        try (JobReport report = job.report(node, asJob(target))) {
+        Job running = job.supervised ? job.stored(node, asJob(target).id()) : asJob(target);
+        try (JobReport report = job.report(node, running)) {
             try {
                 follow(target, (folder, session) -> repeat(folder, session, target, report));
+            } catch (JobEnded e) {
+                // The user may have kept another link for this folder since this process was started.
+                if (running.input().equals(target.text())) {
+                    report.endForGood(String.valueOf(e.getMessage()));
+                }
+                throw e;
             } catch (CtlFailure e) {
                 report.failed(String.valueOf(e.getMessage()));
                 throw e;
@@ -170,8 +178,7 @@ public final class FollowCommand implements Callable<Integer> {
             rounds.run(folder, session);
         } catch (CtlFailure e) {
             throw NodeRefusal.hasCode(e, RefusalCode.LINK_WITHDRAWN)
-                    ? new CtlFailure(
-                            e.exitCode(), e.getMessage() + " Following has ended; " + output + " is left as it is.")
+                    ? new JobEnded(e.getMessage() + " Following has ended; " + output + " is left as it is.")
                     : e;
         } catch (IOException e) {
             throw new CtlFailure(

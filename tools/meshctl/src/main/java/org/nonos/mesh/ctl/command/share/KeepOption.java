@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.job.JobEnded;
 import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.option.NodeOptions;
@@ -17,7 +18,7 @@ final class KeepOption {
             description = "go on in the background whenever the node runs, also after a reboot (see mesh service)")
     boolean keep;
 
-    /** Given by {@link JobSupervisor}. */
+    /** The node's {@code JobSupervisor} gives this option. */
     @Option(names = "--supervised", hidden = true)
     boolean supervised;
 
@@ -37,6 +38,18 @@ final class KeepOption {
                         ? "it runs under mesh up or the service, and mesh status shows it"
                         : "it does not run until you start the node with mesh service install or mesh up")
                 + ". mesh service forget " + job.id() + " ends it");
+    }
+
+    /** Returns the job for which the node has started this process. A node of release 0.3.0 also starts those that have ended. */
+    Job stored(NodeOptions node, String id) {
+        Job job = new JobFolder(node.data)
+                .read(id)
+                .orElseThrow(() -> new CtlFailure(
+                        ExitCode.NOT_FOUND, "the job " + id + " is not kept; mesh service jobs lists those that are"));
+        if (job.hasEnded()) {
+            throw new JobEnded(job.ended());
+        }
+        return job;
     }
 
     JobReport report(NodeOptions node, Job job) {

@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.ShareOptions;
 import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
@@ -19,7 +21,9 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.job.Job;
+import org.nonos.mesh.ctl.job.JobFolder;
 import org.nonos.mesh.ctl.job.JobReport;
+import org.nonos.mesh.ctl.job.Watch;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.publish.FileChanged;
@@ -108,7 +112,7 @@ public final class ShareCommand implements Callable<Integer> {
     @Mixin
     KeepOption job = new KeepOption();
 
-    /** For a kept watch, which must not make a new link after a withdrawal. */
+    /** A kept watch is started with this option, but reads it from its job's file like all others. */
     @Option(names = "--zone-id", hidden = true)
     String zoneId = "";
 
@@ -148,7 +152,7 @@ public final class ShareCommand implements Callable<Integer> {
             if (dryRun) {
                 return preview();
             }
-            return job.supervised ? watch(zoneId) : share();
+            return job.supervised ? watchKept() : share();
         } catch (CtlFailure e) {
             throw SharedFiles.reworded(e);
         }
@@ -192,11 +196,14 @@ public final class ShareCommand implements Callable<Integer> {
         return new ShareSource(paths, excludes, reading.noTimes);
     }
 
-    private ShareSource source(NodeClient client) {
+    private SourceJson remembered(NodeClient client) {
+        return name == null ? SourceJson.NONE : new ShareUpload(node, client).remembered(NameCommand.name(name));
+    }
+
+    private ShareSource source(SourceJson remembered) {
         if (name == null) {
             return typed();
         }
-        SourceJson remembered = new ShareUpload(node, client).remembered(NameCommand.name(name));
         ShareSource source = typed().after(remembered, resetExcludes);
         if (!remembered.paths().isEmpty()
                 && !remembered.paths().equals(source.toJson().paths())) {
@@ -226,13 +233,13 @@ public final class ShareCommand implements Callable<Integer> {
         }
         return node.withNode(_ -> {
             try (NodeClient client = node.connect()) {
-                return preview(source(client));
+                return preview(source(remembered(client)));
             }
         });
     }
 
     private int preview(ShareSource source) throws IOException {
-        try (SharedFiles files = scan(source, policy(source))) {
+        try (SharedFiles files = scan(source, includeSecrets, policy(source))) {
             Preview preview = files.preview(Objects.requireNonNullElse(name, ""));
             node.show(System.out, preview.toJson(), () -> {
                 preview.printFiles(System.out);
@@ -251,24 +258,60 @@ public final class ShareCommand implements Callable<Integer> {
         return node.withNode(running -> {
             try (NodeClient client = node.connect()) {
                 ShareOutcome outcome = new ShareOutcome(node, client, running.isOnDemand() && (!watch || job.keep));
-                Answer<ZoneJson> placed = shareFirst(client, running, outcome);
-                int status = outcome.report(placed, form, qr);
-                if (job.keep) {
-                    job.save(
-                            node, !running.isOnDemand(), watchJob(placed.value().zoneId()));
+                SourceJson remembered = remembered(client);
+                ShareSource source = source(remembered);
+                Optional<Job> earlier = keptWatch(remembered);
+                Answer<ZoneJson> placed = shareFirst(client, source, running, outcome);
+                if (earlier.isPresent() && !job.keep) {
+                    endIfReplaced(earlier.get(), placed.value(), source);
                 }
-                return watch && !job.keep ? watch(placed.value().zoneId()) : status;
+                int status = outcome.report(placed, form, qr);
+                if (!watch) {
+                    return status;
+                }
+                Watch watched =
+                        new Watch(zoneName(), placed.value().zoneId(), source.toJson(), includeSecrets, direct.chosen);
+                if (job.keep) {
+                    job.save(node, !running.isOnDemand(), watched.toJob());
+                    return status;
+                }
+                return watch(watched, watched.toJob());
             }
         });
     }
 
-    private Answer<ZoneJson> shareFirst(NodeClient client, OnDemandNode running, ShareOutcome outcome)
-            throws IOException {
-        ShareSource source = source(client);
+    private String zoneName() {
+        return NameCommand.name(Objects.requireNonNull(name));
+    }
+
+    /** Returns the name's kept watch. One of release 0.3.0 gets its paths first, since this share may change the remembered ones. */
+    private Optional<Job> keptWatch(SourceJson remembered) throws IOException {
+        if (name == null || node.own().remote()) {
+            return Optional.empty();
+        }
+        JobFolder folder = new JobFolder(node.data);
+        Optional<Job> kept = folder.read(Watch.jobId(zoneName())).filter(it -> !it.hasEnded());
+        return kept.isPresent() ? Optional.of(folder.upgrade(kept.get(), remembered)) : kept;
+    }
+
+    /** The watch would find out by itself, but only while it runs, and its user would not be told. */
+    private void endIfReplaced(Job kept, ZoneJson zone, ShareSource source) throws IOException {
+        Watch earlier = Watch.of(kept);
+        JobFolder folder = new JobFolder(node.data);
+        if (earlier.next(!earlier.zoneId().equals(zone.zoneId()), source.toJson())
+                        instanceof Watch.Round.End(String reason)
+                && folder.replace(kept, kept.end(reason))) {
+            JobReport.send(node.own(), JobApi.report(folder.status(kept.end(reason), "")));
+            System.err.println("note: " + reason);
+        }
+    }
+
+    private Answer<ZoneJson> shareFirst(
+            NodeClient client, ShareSource source, OnDemandNode running, ShareOutcome outcome) throws IOException {
         ShareOptions options = options(source, true);
         Set<Path> busy = new HashSet<>();
         while (true) {
-            try (SharedFiles files = scan(source, policy(source).withBusy(busy))) {
+            try (SharedFiles files = scan(source, includeSecrets, policy(source).withBusy(busy))) {
                 Preview.printOmitted(files.preview("").omitted(), System.err);
                 files.warnOfOutsideResources(System.err);
                 running.awaitPeers();
@@ -287,31 +330,40 @@ public final class ShareCommand implements Callable<Integer> {
         return reading.policy(node.data, name, fresh || dryRun, source);
     }
 
-    private SharedFiles scan(ShareSource source, ReadPolicy policy) {
+    private SharedFiles scan(ShareSource source, boolean withSecrets, ReadPolicy policy) {
         try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "checking")) {
             Source.Checks checks = new Source.Checks(node.secrets(), bar::expect, bar);
             return source.isSingleFile()
                     ? SharedFiles.ofFile(source.paths().getFirst(), checks, policy)
-                    : SharedFiles.ofFolder(source.paths(), source.excludes(), includeSecrets, checks, policy);
+                    : SharedFiles.ofFolder(source.paths(), source.excludes(), withSecrets, checks, policy);
         } catch (IOException e) {
             throw new CtlFailure(ExitCode.NOT_FOUND, "cannot read " + FileTrouble.sentence(e));
         }
     }
 
-    private Job watchJob(String id) {
-        String zone = NameCommand.name(Objects.requireNonNull(name));
-        List<String> arguments = new ArrayList<>(List.of("share", "--watch", "--as=" + zone, "--zone-id=" + id));
-        arguments.addAll(direct.arguments());
-        if (includeSecrets) {
-            arguments.add("--include-secrets");
+    private int watchKept() throws IOException {
+        Job kept = job.stored(node, Watch.jobId(zoneName()));
+        if (kept.source().paths().isEmpty()) {
+            try (NodeClient client = node.connect()) {
+                if (!new JobFolder(node.data).upgrade(kept, remembered(client)).equals(kept)) {
+                    // The node starts a job again when its file has changed, and would interrupt the first round.
+                    return ExitCode.OK;
+                }
+            }
         }
-        return new Job("watch", zone, arguments, "");
+        Watch watched = Watch.of(kept);
+        direct.chosen = watched.direct();
+        return watch(watched, kept);
     }
 
-    private int watch(String id) throws IOException {
-        Job watched = watchJob(id);
-        try (JobReport report = job.report(node, watched)) {
-            return new ShareWatch(node, watched.subject(), id, report, this::scan, source -> options(source, false))
+    private int watch(Watch watched, Job asJob) throws IOException {
+        try (JobReport report = job.report(node, asJob)) {
+            return new ShareWatch(
+                            node,
+                            watched,
+                            report,
+                            (round, policy) -> scan(round.source(), round.includeSecrets(), policy),
+                            source -> options(source, false))
                     .run();
         }
     }

@@ -9,14 +9,18 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.nonos.mesh.admin.zone.ChangesJson;
+import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.ShareOptions;
+import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
+import org.nonos.mesh.ctl.job.JobEnded;
 import org.nonos.mesh.ctl.job.JobReport;
+import org.nonos.mesh.ctl.job.Watch;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.FileChanged;
 import org.nonos.mesh.ctl.publish.ReadPolicy;
@@ -28,32 +32,32 @@ import org.nonos.mesh.ctl.watch.FileEvents;
 import org.nonos.mesh.ctl.watch.Settling;
 import org.nonos.mesh.zone.selection.SelectionRules;
 
-/** Shares a zone's remembered source whenever it has changed and settled. A round that fails is reported and tried again. */
+/** Shares the files of a {@link Watch} whenever they have changed and settled. A round that fails is reported and tried again. */
 final class ShareWatch {
     private static final long TICK_MILLIS = 100;
     private static final long FIRST_RETRY_MILLIS = 5_000;
     private static final long MAX_RETRY_MILLIS = 300_000;
 
     private final NodeOptions node;
+    private final Watch watch;
     private final String name;
-    private final String zoneId;
     private final JobReport report;
-    private final BiFunction<ShareSource, ReadPolicy, SharedFiles> scanner;
+    private final BiFunction<Watch.Round.Share, ReadPolicy, SharedFiles> scanner;
     private final Function<ShareSource, ShareOptions> options;
     private final Polling polling = Polling.every(TICK_MILLIS);
     private final Settling settling = new Settling();
     private long retryMillis = FIRST_RETRY_MILLIS;
+    private long checkedAtMillis;
 
     ShareWatch(
             NodeOptions node,
-            String name,
-            String zoneId,
+            Watch watch,
             JobReport report,
-            BiFunction<ShareSource, ReadPolicy, SharedFiles> scanner,
+            BiFunction<Watch.Round.Share, ReadPolicy, SharedFiles> scanner,
             Function<ShareSource, ShareOptions> options) {
         this.node = node;
-        this.name = name;
-        this.zoneId = zoneId;
+        this.watch = watch;
+        this.name = watch.name();
         this.report = report;
         this.scanner = scanner;
         this.options = options;
@@ -64,7 +68,7 @@ final class ShareWatch {
         try {
             List<Path> paths;
             try (NodeClient client = node.connect()) {
-                paths = source(client).paths();
+                paths = round(client).source().paths();
             }
             try (FileEvents events = new FileEvents(paths, settling, polling::elapsedMillis)) {
                 System.err.println("watching the files of " + name);
@@ -72,36 +76,50 @@ final class ShareWatch {
                     events.check();
                     Optional<Set<Path>> busy = settling.take(polling.elapsedMillis());
                     if (busy.isPresent()) {
-                        attempt(paths, busy.get(), events);
+                        attempt(busy.get(), events);
+                    } else if (polling.elapsedMillis() - checkedAtMillis >= JobApi.REPORT_INTERVAL.toMillis()) {
+                        checkWhileIdle();
                     }
                     polling.pause();
                 }
             }
+        } catch (JobEnded e) {
+            report.endForGood(String.valueOf(e.getMessage()));
+            throw e;
         } catch (CtlFailure e) {
             report.failed(String.valueOf(e.getMessage()));
             throw e;
         }
     }
 
-    private ShareSource source(NodeClient client) {
-        if (client.sendIfFound(ZoneApi.show(zoneId))
+    private Watch.Round.Share round(NodeClient client) {
+        boolean withdrawn = client.sendIfFound(ZoneApi.show(watch.zoneId()))
                 .filter(it -> it.knownState() != ZoneJson.State.WITHDRAWN)
-                .isEmpty()) {
-            throw new Ended("the link of " + name + " was withdrawn");
-        }
-        return new ShareSource(List.of(), List.of(), false)
-                .after(new ShareUpload(node, client).remembered(name), false);
+                .isEmpty();
+        return switch (watch.next(
+                withdrawn, client.sendIfFound(ZoneApi.source(name)).orElse(SourceJson.NONE))) {
+            case Watch.Round.Share share -> share;
+            case Watch.Round.End(String reason) -> throw new JobEnded(reason);
+        };
     }
 
-    private void attempt(List<Path> paths, Set<Path> busy, FileEvents events) throws IOException {
+    /** Without this, a watch whose files do not change would be listed as running long after it has ended. */
+    private void checkWhileIdle() {
+        checkedAtMillis = polling.elapsedMillis();
         try (NodeClient client = node.connect()) {
-            ShareSource source = source(client);
-            if (!source.paths().equals(paths)) {
-                throw new Ended(name + " has been shared from another source");
-            }
-            report.succeeded(share(client, source, busy, events).version());
+            round(client);
+        } catch (JobEnded e) {
+            throw e;
+        } catch (CtlFailure e) {
+            // The next round reports a node that does not answer.
+        }
+    }
+
+    private void attempt(Set<Path> busy, FileEvents events) throws IOException {
+        try (NodeClient client = node.connect()) {
+            report.succeeded(share(client, round(client), busy, events).version());
             retryMillis = FIRST_RETRY_MILLIS;
-        } catch (Ended e) {
+        } catch (JobEnded e) {
             throw e;
         } catch (FileChanged e) {
             settling.changed(e.path(), false, polling.elapsedMillis());
@@ -116,10 +134,11 @@ final class ShareWatch {
         }
     }
 
-    private ZoneJson share(NodeClient client, ShareSource source, Set<Path> busy, FileEvents events)
+    private ZoneJson share(NodeClient client, Watch.Round.Share round, Set<Path> busy, FileEvents events)
             throws IOException {
+        ShareSource source = round.source();
         try (SharedFiles files = scanner.apply(
-                source,
+                round,
                 new ReadPolicy(Optional.of(ReadPolicy.cacheOf(node.data, name)), false, !source.noTimes(), busy))) {
             Set<Path> ignored = new HashSet<>(Set.of(FileEvents.real(node.data)));
             if (source.paths().size() == 1) {
@@ -130,8 +149,8 @@ final class ShareWatch {
             }
             events.ignore(ignored);
             // The scan may have taken minutes.
-            if (!source(client).equals(source)) {
-                throw new CtlFailure(ExitCode.TRY_LATER, "its source or exclusions were changed meanwhile");
+            if (!round(client).equals(round)) {
+                throw new CtlFailure(ExitCode.TRY_LATER, "its exclusions were changed meanwhile");
             }
             ZoneJson zone = new ShareUpload(node, client)
                     .run(files, source, options.apply(source), stored -> print(stored, busy.size()))
@@ -149,14 +168,6 @@ final class ShareWatch {
             System.err.println(name + " " + stored.version() + ": "
                     + ChangeText.of(changes.added(), changes.changed(), changes.removed())
                     + (busy == 0 ? "" : "; " + ChangeText.files(busy) + " still being written"));
-        }
-    }
-
-    private static final class Ended extends CtlFailure {
-        private static final long serialVersionUID = 1;
-
-        Ended(String cause) {
-            super(ExitCode.NOT_FOUND, cause + ", so the watch has ended");
         }
     }
 }
