@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.gateway.CircuitDown;
 import org.nonos.mesh.local.gateway.CircuitUp;
@@ -47,7 +48,7 @@ final class FakeRouting extends RoutingGrpc.RoutingImplBase implements StreamObs
 
     final Queue<AcquireSetRequest> setsAsked = new ConcurrentLinkedQueue<>();
     /** Destinations of sets that are refused, each with routing's description. */
-    final Map<NodeId, String> refused = new ConcurrentHashMap<>();
+    final Map<NodeId, LayerRefusal> refused = new ConcurrentHashMap<>();
 
     final Queue<SetAnchorRequest> anchors = new ConcurrentLinkedQueue<>();
     final AtomicLong acquired = new AtomicLong();
@@ -122,9 +123,9 @@ final class FakeRouting extends RoutingGrpc.RoutingImplBase implements StreamObs
     @Override
     public void acquireCircuits(AcquireSetRequest request, StreamObserver<AcquireSetResponse> response) {
         setsAsked.add(request);
-        String refusal = refused.get(NodeId.of(request.getDestinations(0).toByteArray()));
+        LayerRefusal refusal = refused.get(NodeId.of(request.getDestinations(0).toByteArray()));
         if (refusal != null) {
-            response.onError(Status.UNAVAILABLE.withDescription(refusal).asRuntimeException());
+            response.onError(refusal.as(Status.UNAVAILABLE));
             return;
         }
         AcquireRequest one = AcquireRequest.newBuilder()

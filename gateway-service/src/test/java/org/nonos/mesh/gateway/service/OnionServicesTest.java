@@ -40,6 +40,7 @@ import org.nonos.mesh.gateway.service.forwarding.SharedCircuits;
 import org.nonos.mesh.gateway.service.forwarding.StreamFailure;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.socks.SocksServer;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.local.discovery.DiscoveryGrpc;
 import org.nonos.mesh.local.discovery.NodeRecordView;
@@ -356,7 +357,7 @@ class OnionServicesTest {
 
     @Test
     void aNodeIsItsOwnDirectoryWithoutACircuitOnlyWhereRoutingHasNoPath() {
-        routing[0].refused.put(node[0].id, "build-failed: a relay has refused");
+        routing[0].refused.put(node[0].id, new LayerRefusal("build-failed", "destination-self: only the code counts"));
         try {
             String id = services(0)
                     .add(false, 80, echo.getLocalPort(), List.of())
@@ -372,7 +373,7 @@ class OnionServicesTest {
                             && asked.getHostedService().equals(id)
                             && asked.getDestinations(0).equals(TestGateway.bytes(node[0].id)));
 
-            routing[0].refused.put(node[0].id, "destination-self: too few links");
+            routing[0].refused.put(node[0].id, new LayerRefusal("destination-self", "too few links"));
             TestGateway.await(
                     "its own directory", () -> services(0).all().getFirst().directories() == NODES);
             assertThat(services(0).remove(id)).isTrue();

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.nonos.mesh.kit.gateway.FeeViews;
+import org.nonos.mesh.kit.local.LayerRefusal;
+import org.nonos.mesh.kit.local.RoutingClient;
 import org.nonos.mesh.local.routing.AcquireRequest;
 import org.nonos.mesh.local.routing.AcquireResponse;
 import org.nonos.mesh.local.routing.AcquireSetRequest;
@@ -67,7 +69,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
         Optional<Set<NodeId>> avoid = nodes(request.getAvoidList(), MAX_AVOID).map(HashSet::new);
         if (destination.isEmpty() || avoid.isEmpty()) {
             observer.onError(Status.INVALID_ARGUMENT
-                    .withDescription("bad-request: node ids have 32 bytes, and at most 64 can be avoided")
+                    .withDescription("node ids have 32 bytes, and at most 64 can be avoided")
                     .asRuntimeException());
             return;
         }
@@ -96,7 +98,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                 || request.getLegs() < 1
                 || request.getLegs() > MAX_LEGS) {
             observer.onError(Status.INVALID_ARGUMENT
-                    .withDescription("bad-request: node ids have 32 bytes; 1 to 16 destinations, 1 to 4 legs, at most"
+                    .withDescription("node ids have 32 bytes; 1 to 16 destinations, 1 to 4 legs, at most"
                             + " 64 nodes to avoid, and a known purpose")
                     .asRuntimeException());
             return;
@@ -156,7 +158,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
     public void setAnchor(SetAnchorRequest request, StreamObserver<Empty> observer) {
         if (request.getCycle() < 0 || request.getAnchor().size() != Bytes32.LENGTH) {
             observer.onError(Status.INVALID_ARGUMENT
-                    .withDescription("bad-request: a cycle is below 2^63, and an anchor has 32 bytes")
+                    .withDescription("a cycle is below 2^63, and an anchor has 32 bytes")
                     .asRuntimeException());
             return;
         }
@@ -315,13 +317,13 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
 
     private static RuntimeException failure(String code, String sentence) {
         Status status = switch (code) {
-            case "destination-self" -> Status.INVALID_ARGUMENT;
+            case RoutingClient.DESTINATION_SELF -> Status.INVALID_ARGUMENT;
             case "destination-unknown" -> Status.NOT_FOUND;
             case "destination-distrusted" -> Status.FAILED_PRECONDITION;
             case "busy" -> Status.RESOURCE_EXHAUSTED;
             default -> Status.UNAVAILABLE;
         };
-        return status.withDescription(code + ": " + sentence).asRuntimeException();
+        return new LayerRefusal(code, sentence).as(status);
     }
 
     private static CircuitView view(CircuitDescription circuit) {

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalService;
 import org.nonos.mesh.kit.store.SqliteStore;
@@ -154,7 +155,9 @@ class RoutingShellTest {
                 .equals("4"));
         assertThatThrownBy(() -> acquire(unknown))
                 .isInstanceOf(StatusRuntimeException.class)
-                .hasMessageContaining("NOT_FOUND: destination-unknown: no record of");
+                .hasMessageContaining("NOT_FOUND: no record of")
+                .satisfies(failure -> assertThat(LayerRefusal.in(failure).map(LayerRefusal::code))
+                        .contains("destination-unknown"));
         assertThatThrownBy(() -> acquire(new byte[5]))
                 .isInstanceOf(StatusRuntimeException.class)
                 .hasMessageContaining("INVALID_ARGUMENT");

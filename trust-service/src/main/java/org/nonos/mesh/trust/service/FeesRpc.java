@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.local.fees.AccountView;
 import org.nonos.mesh.local.fees.BillRequest;
 import org.nonos.mesh.local.fees.BillView;
@@ -61,7 +62,7 @@ final class FeesRpc extends FeesGrpc.FeesImplBase {
             Decoded<T> subject, BiFunction<T, Ask<Decoded<Bill>>, FeeInput> input, StreamObserver<BillView> answer) {
         if (!(subject instanceof Decoded.Ok<T>(T named))) {
             answer.onError(Status.INVALID_ARGUMENT
-                    .withDescription("bad-request: A node's id has 32 bytes, a bill's 16.")
+                    .withDescription("A node's id has 32 bytes, a bill's 16.")
                     .asRuntimeException());
             return;
         }
@@ -69,9 +70,8 @@ final class FeesRpc extends FeesGrpc.FeesImplBase {
             switch (outcome) {
                 case Decoded.Ok<Bill>(Bill bill) -> TrustRpc.complete(answer, view(bill));
                 case Decoded.Refused<Bill>(String code, String sentence) ->
-                    answer.onError((code.equals("unknown-bill") ? Status.NOT_FOUND : Status.FAILED_PRECONDITION)
-                            .withDescription(code + ": " + sentence)
-                            .asRuntimeException());
+                    answer.onError(new LayerRefusal(code, sentence)
+                            .as(code.equals("unknown-bill") ? Status.NOT_FOUND : Status.FAILED_PRECONDITION));
             }
         });
     }

@@ -12,6 +12,9 @@ import org.nonos.mesh.protocol.topology.Storers;
 
 /** This node's routing, as its other layers use it. */
 public record RoutingClient(LocalChannels channels) {
+
+    /** Routing refuses with this {@link LayerRefusal#code} when it has no circuit from this node back to itself. */
+    public static final String DESTINATION_SELF = "destination-self";
     /** Follows the storers, and with them the verified nodes. While routing is down, its last answer stands. */
     public Watch<StorersView> storers(Consumer<Storers> listener) {
         return new Watch<>(

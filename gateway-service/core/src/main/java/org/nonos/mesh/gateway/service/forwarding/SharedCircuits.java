@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gateway.SharedCircuitLimits;
+import org.nonos.mesh.kit.local.LayerRefusal;
 import org.nonos.mesh.kit.local.LocalChannels;
+import org.nonos.mesh.kit.local.RoutingClient;
 import org.nonos.mesh.local.routing.AcquireResponse;
 import org.nonos.mesh.local.routing.AcquireSetRequest;
 import org.nonos.mesh.local.routing.RoutingGrpc;
@@ -267,16 +269,20 @@ public final class SharedCircuits {
             share.circuit.complete(new Circuit(given.getHandle(), carrier(given)));
         } catch (StatusRuntimeException e) {
             share.cancelled = Thread.currentThread().isInterrupted();
-            share.circuit.completeExceptionally(failure(e.getStatus()));
+            share.circuit.completeExceptionally(failure(e));
         }
     }
 
-    private static StreamFailure failure(Status status) {
+    private static StreamFailure failure(StatusRuntimeException refused) {
+        Status status = refused.getStatus();
         EndReason reason = status.getCode() == Status.Code.DEADLINE_EXCEEDED ? EndReason.TIMEOUT : EndReason.FAILED;
         String why = Objects.requireNonNullElse(
                 status.getDescription(), status.getCode().name());
         String sentence = "no circuit to the destination: " + why;
-        return why.startsWith("destination-self:") ? new NoPathToSelf(sentence) : new StreamFailure(reason, sentence);
+        boolean toSelf = LayerRefusal.in(refused)
+                .filter(it -> it.code().equals(RoutingClient.DESTINATION_SELF))
+                .isPresent();
+        return toSelf ? new NoPathToSelf(sentence) : new StreamFailure(reason, sentence);
     }
 
     private Carrier carrier(AcquireResponse circuit) {

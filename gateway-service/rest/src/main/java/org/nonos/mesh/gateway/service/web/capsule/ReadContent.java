@@ -82,8 +82,7 @@ final class ReadContent {
         Status status = Status.fromThrowable(failure);
         String sentence = String.valueOf(status.getDescription());
         return switch (status.getCode()) {
-            case FAILED_PRECONDITION ->
-                CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, FetchFailure.sentence(sentence));
+            case FAILED_PRECONDITION -> CallFailure.conflict(ErrorCodes.CAPSULE_NOT_HELD, sentence);
             case RESOURCE_EXHAUSTED -> CallFailure.busy(sentence);
             default -> failure;
         };

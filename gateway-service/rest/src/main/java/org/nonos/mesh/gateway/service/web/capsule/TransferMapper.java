@@ -24,7 +24,7 @@ public final class TransferMapper {
                 transfer.getVerifiedChunks(),
                 transfer.getRebuiltChunks(),
                 transfer.getRefusedShards(),
-                transfer.getFailure().isEmpty() ? null : FetchFailure.sentence(transfer.getFailure()),
+                transfer.getFailure().isEmpty() ? null : transfer.getFailure(),
                 transfer.getHoldersList().stream().map(Params::onion).toList(),
                 transfer.getStartedAtMillis(),
                 transfer.getEndedAtMillis() == 0 ? null : transfer.getEndedAtMillis(),

@@ -4,7 +4,6 @@ import java.time.Duration;
 import org.nonos.mesh.admin.event.NodeEvent;
 import org.nonos.mesh.gateway.service.event.EventBus;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.service.web.capsule.FetchFailure;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -28,7 +27,6 @@ final class FollowEvents {
     Flux<ServerSentEvent<NodeEvent>> events(
             @RequestHeader(name = "Last-Event-ID", defaultValue = "") String lastEventId) {
         Flux<ServerSentEvent<NodeEvent>> all = events.since(id(lastEventId))
-                .map(FetchFailure::inWords)
                 .map(event -> ServerSentEvent.builder(event)
                         .id(String.valueOf(event.id()))
                         .build());

@@ -1,0 +1,36 @@
+package org.nonos.mesh.kit.local;
+
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Says why a layer has refused a local call, where the gRPC status is too coarse for the caller to act on. The code travels in a
+ * trailer and the sentence in the description, so that no caller has to parse a text.
+ *
+ * @param code is for programs, and consists of lower-case ASCII words with dashes
+ * @param sentence is for people, and its wording may change
+ */
+public record LayerRefusal(String code, String sentence) {
+
+    private static final Metadata.Key<String> CODE =
+            Metadata.Key.of("mesh-refusal-code", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Returns the refusal that a call has failed with, or nothing if it has failed in another way. */
+    public static Optional<LayerRefusal> in(Throwable failure) {
+        String sentence =
+                Objects.requireNonNullElse(Status.fromThrowable(failure).getDescription(), "");
+        return Optional.ofNullable(Status.trailersFromThrowable(failure))
+                .map(trailers -> trailers.get(CODE))
+                .map(code -> new LayerRefusal(code, sentence));
+    }
+
+    /** Returns the error with which the refusing layer ends the call. */
+    public StatusRuntimeException as(Status status) {
+        Metadata trailers = new Metadata();
+        trailers.put(CODE, code);
+        return status.withDescription(sentence).asRuntimeException(trailers);
+    }
+}
