@@ -34,6 +34,7 @@ final class Contacts {
     private final Dialler dialler;
     private final Alarms alarms;
     private final NewsBudget news;
+    private final Departures departures;
     private final Outage outage = new Outage();
     private final TokenBucket events = new TokenBucket(5, 50, 0);
     private final Periodic expiry = new Periodic(EXPIRY_CHECK_MILLIS, LARGE_MESH_EXPIRY_CHECK_MILLIS);
@@ -53,6 +54,7 @@ final class Contacts {
         this.dialler = dialler;
         this.alarms = alarms;
         this.news = new NewsBudget(limits.maxRecords());
+        this.departures = new Departures(limits.maxRecords());
     }
 
     @Nullable
@@ -148,6 +150,7 @@ final class Contacts {
             out.add(new Refused("table-full"));
             return false;
         }
+        departures.restore(node);
         gone.ifPresent(victim -> forget(victim, out));
         learnt(node.id, now);
         linkStands(node, now, out);
@@ -175,6 +178,7 @@ final class Contacts {
             dials.forget(node.id);
         }
         news.forget(node.id);
+        departures.note(node);
         out.add(new DiscoveryEffect.Removed(node.id));
     }
 
@@ -283,6 +287,7 @@ final class Contacts {
     void work(Clocks now, Effects<DiscoveryEffect> out) {
         if (expiry.due(now.steadyMillis(), isLargeMesh())) {
             table.removeExpired(now.wallMillis()).forEach(node -> forget(node, out));
+            departures.removeExpired(now.wallMillis());
         }
         outage.due(now.steadyMillis()).forEach(peer -> retry(peer, now));
         dialler.work(now.steadyMillis(), out);

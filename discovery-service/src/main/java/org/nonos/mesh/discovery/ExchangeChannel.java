@@ -294,7 +294,7 @@ final class ExchangeChannel implements DiscoveryChannel {
             return;
         }
         out.add(new Count(Tally.RECORD_LEARNT));
-        if (news && !node.isGuest()) {
+        if (news && !node.isWithheld()) {
             summaries.hurry(now.steadyMillis());
             passOn(node, peer, now, out);
         }

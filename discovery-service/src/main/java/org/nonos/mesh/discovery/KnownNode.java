@@ -26,6 +26,7 @@ final class KnownNode {
 
     static final int MAX_DIAL_ENDPOINTS = 6;
     private static final int MAX_HINTS = 4;
+    private static final long PRESENT = -1;
 
     /** Counts against a cap: the introducing peer, or the address that beacons come from. */
     final String bucket;
@@ -45,7 +46,7 @@ final class KnownNode {
     private long heardAtMillis;
     private long expiresAtMillis;
     private boolean linked;
-    private boolean absent;
+    private long absentAfterSequence = PRESENT;
     private boolean onlyInOverlay;
 
     KnownNode(NodeId id, Channel channel, @Nullable NodeId introducer, String bucket) {
@@ -93,7 +94,9 @@ final class KnownNode {
 
     private void note(NodeFacts facts, Stamp stamp, long nowMillis) {
         heardAtMillis = nowMillis;
-        absent = false;
+        if (stamp.sequence() > absentAfterSequence) {
+            absentAfterSequence = PRESENT;
+        }
         onlyInOverlay =
                 !facts().endpoints().isEmpty() && facts().directEndpoints().isEmpty();
         expiresAtMillis = Math.max(expiresAtMillis, stamp.expiresAtMillis(nowMillis));
@@ -158,11 +161,27 @@ final class KnownNode {
 
     void linked(boolean stands) {
         linked = stands;
+        if (stands) {
+            absentAfterSequence = PRESENT;
+        }
     }
 
     /** It may have left; a newer statement or a link ends that. */
     void markAbsent() {
-        absent = true;
+        markAbsentAfter(sequence());
+    }
+
+    /** Statements up to this sequence were signed before the node left, so they do not end its absence. */
+    void markAbsentAfter(long sequence) {
+        absentAfterSequence = sequence;
+    }
+
+    long absentAfterSequence() {
+        return absentAfterSequence;
+    }
+
+    boolean isAbsent() {
+        return absentAfterSequence != PRESENT;
     }
 
     boolean isGuest() {
@@ -171,7 +190,7 @@ final class KnownNode {
 
     /** Others would dial it and draw it for their circuits in vain, and learn its address for nothing. */
     boolean isWithheld() {
-        return isGuest() || (absent && !linked);
+        return isGuest() || isAbsent();
     }
 
     boolean isLinked() {

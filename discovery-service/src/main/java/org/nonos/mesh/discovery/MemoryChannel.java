@@ -28,7 +28,9 @@ record MemoryChannel(SelfStatement self, Contacts contacts, RememberedPeers reme
         KnownNode node = new KnownNode(peer.node(), NAME, null, "remembered");
         node.accept(record, now.wallMillis());
         peer.endpoints().forEach(text -> Endpoint.parse(text).asOptional().ifPresent(node::hint));
-        if (remembered.size() + 1 < RecordTable.LARGE_MESH_NODES) {
+        // A small mesh can have had many peers one after another, so the record's lifetime also tells its size.
+        if (remembered.size() + 1 < RecordTable.LARGE_MESH_NODES
+                || record.stamp().lifetimeSeconds() <= SelfStatement.RECORD_LIFETIME_SECONDS) {
             node.markAbsent();
         }
         contacts.admit(node, now, out);

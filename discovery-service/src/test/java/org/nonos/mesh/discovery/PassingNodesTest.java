@@ -58,6 +58,50 @@ class PassingNodesTest {
     }
 
     @Test
+    void anOldRecordThatAnotherPeerBringsBackIsNotPassedOn() {
+        Node bystander = arrive(Capability.all());
+        Node owner = arrive(Capability.all());
+        domain.move(owner, 1);
+        domain.run(Contacts.LINK_LOSS_GRACE_MILLIS + 120_000);
+        assertThat(bystander.known).containsKey(owner.id);
+        domain.kill(bystander);
+
+        Node newcomer = arrive(Capability.all());
+        assertThat(newcomer.known).containsOnlyKeys(server.id);
+
+        domain.move(owner, 0);
+        domain.link(owner, server);
+        domain.run(120_000);
+        assertThat(newcomer.known).containsOnlyKeys(server.id, owner.id);
+    }
+
+    @Test
+    void aNodeThatHasOnlyLostOneLinkIsPassedOnAgainWithItsNextRecord() {
+        Node other = arrive(Capability.all());
+        Node owner = arrive(Capability.all());
+        domain.link(owner, other);
+        domain.linksPossible = false;
+        domain.cut(owner, server);
+        domain.run(Contacts.LINK_LOSS_GRACE_MILLIS + 120_000);
+        assertThat(server.known).containsKey(owner.id);
+
+        domain.run(SelfStatement.RECORD_LIFETIME_SECONDS * 1_000 / 2);
+        domain.kill(other);
+        assertThat(arrive(Capability.all()).known).containsOnlyKeys(server.id, owner.id);
+    }
+
+    @Test
+    void aServerThatRestartsAfterManyVisitorsPassesNoneOfThemOn() {
+        for (int i = 0; i < RecordTable.LARGE_MESH_NODES; i++) {
+            domain.kill(arrive(Capability.all()));
+        }
+        domain.kill(server);
+        server = domain.add(SimulatedDomain.settings("sim"), SimulatedDomain.memory(server.disk), server.key);
+
+        assertThat(arrive(Capability.all()).known).containsOnlyKeys(server.id);
+    }
+
+    @Test
     void newcomersHearOfANodeThatHasLeftOnlyOnceItIsBack() {
         Node owner = arrive(Capability.all());
         domain.move(owner, 1);
