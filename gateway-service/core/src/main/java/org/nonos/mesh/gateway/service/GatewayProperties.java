@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.SharedCircuitLimits;
 import org.nonos.mesh.gateway.service.beacon.BeaconSettings;
+import org.nonos.mesh.gateway.service.link.DialFilter;
 import org.nonos.mesh.gateway.service.link.Interfaces;
 import org.nonos.mesh.gateway.service.link.LinkSettings;
+import org.nonos.mesh.protocol.discovery.DialScope;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.TypedEndpoints;
 import org.nonos.mesh.protocol.link.Hello;
@@ -34,6 +36,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param requirePostQuantum false also allows links whose key exchange a quantum computer could open
  * @param pinnable false asks peers to forget this node's post-quantum key, before a return to a release without one
  * @param dialHostNames whether endpoints that peers advertise may be names, which asks name servers
+ * @param dialScope limits the addresses that are dialled, whoever names them
+ * @param dialExceptions lists the "host:port" that are dialled although they lie outside that scope
  * @param portMapping whether the router is asked to pass the link port on, where no endpoints are advertised
  * @param router its IPv4 address; empty: that of the default route
  * @param correctClock whether the node goes by its peers' time where this machine's clock is wrong
@@ -58,6 +62,8 @@ public record GatewayProperties(
         @DefaultValue("true") boolean requirePostQuantum,
         @DefaultValue("true") boolean pinnable,
         @DefaultValue("false") boolean dialHostNames,
+        @DefaultValue("any") DialScope dialScope,
+        @DefaultValue List<String> dialExceptions,
         @DefaultValue("true") boolean portMapping,
         @DefaultValue("") String router,
         @DefaultValue("true") boolean correctClock,
@@ -95,6 +101,8 @@ public record GatewayProperties(
         if (!router.isEmpty()) {
             address("router", router);
         }
+        dialExceptions =
+                dialExceptions.stream().map(text -> exception(text).text()).toList();
         advertisedEndpoints = endpoints(advertisedEndpoints, linkPort);
     }
 
@@ -104,7 +112,18 @@ public record GatewayProperties(
                 ? new InetSocketAddress(linkPort)
                 : new InetSocketAddress(address("link-address", host), linkPort);
         return new LinkSettings(
-                bind, advertisedEndpoints, loopback, requirePostQuantum, dialHostNames, bandwidthCapBytes);
+                bind,
+                advertisedEndpoints,
+                loopback,
+                requirePostQuantum,
+                dialHostNames,
+                bandwidthCapBytes,
+                false,
+                new DialFilter(
+                        dialScope,
+                        dialExceptions.stream()
+                                .map(GatewayProperties::exception)
+                                .toList()));
     }
 
     /** Whom to ask for a port now. A node that was told where to listen or what to advertise asks nobody. */
@@ -133,6 +152,14 @@ public record GatewayProperties(
                     + Hello.MAX_ENDPOINTS + ", are " + endpoints.size());
         }
         return endpoints.stream().map(Endpoint::text).toList();
+    }
+
+    private static Endpoint exception(String text) {
+        return Endpoint.parse(text)
+                .asOptional()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "mesh.gateway.dial-exceptions must be like 192.168.1.2:40511 or [fd00::2]:40511, is \"" + text
+                                + "\""));
     }
 
     private static void group(String key, String text) {

@@ -106,7 +106,10 @@ public record Endpoint(String host, int port) {
 
     /** Whether it is an address that means something in one network only: private, shared, loopback, multicast or link-local. */
     public boolean isLocal() {
-        byte[] address = addressBytes(host);
+        return isLocal(addressBytes(host));
+    }
+
+    static boolean isLocal(byte[] address) {
         if (address.length == 0) {
             return false;
         }
@@ -205,7 +208,7 @@ public record Endpoint(String host, int port) {
     }
 
     /** Bytes of a literal address, or none: a name is never looked up. */
-    private static byte[] addressBytes(String host) {
+    static byte[] addressBytes(String host) {
         boolean literal = host.indexOf(':') >= 0 || DOTTED.matcher(host).matches();
         if (!literal) {
             return new byte[0];

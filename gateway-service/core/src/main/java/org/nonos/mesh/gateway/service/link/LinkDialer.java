@@ -55,8 +55,10 @@ final class LinkDialer {
             attempts.remove(peer, dial);
             return;
         }
+        DialFilter filter = node.settings().dialFilter();
         List<Detour> ways = detours.stream()
                 .flatMap(source -> source.to(peer, targets).stream())
+                .filter(filter::allows)
                 .toList();
         if (!mayDialDirectly(peer)) {
             dial.begin(List.of(), ways);
@@ -66,10 +68,9 @@ final class LinkDialer {
                 targets.stream()
                         .filter(target -> !OverlayEndpoint.isReserved(target))
                         .limit(Hello.MAX_ENDPOINTS)
-                        .flatMap(target ->
-                                Endpoints.parseAll(target, node.settings().lookUpNames() || named.contains(target))
-                                        .stream()
-                                        .limit(Hello.MAX_ENDPOINTS))
+                        .flatMap(target -> filter.addresses(
+                                        target, node.settings().lookUpNames() || named.contains(target))
+                                .limit(Hello.MAX_ENDPOINTS))
                         .flatMap(Endpoints::onEachInterface)
                         .limit(2L * Hello.MAX_ENDPOINTS)
                         .toList(),
@@ -84,7 +85,7 @@ final class LinkDialer {
 
     /** Takes the place of a dial, which may hold the very ports that it needs. */
     void punch(NodeId peer, InetSocketAddress address, Optional<NodeId> seenBy, int waitMillis, int retryMillis) {
-        if (mayDialDirectly(peer) && mayBegin(peer)) {
+        if (mayDialDirectly(peer, address) && mayBegin(peer)) {
             int fromPort = seenBy.flatMap(table::localPort).orElseGet(sockets::listeningPort);
             Punch punch = new Punch(peer, address, fromPort, node.self().compareTo(peer) > 0, this, sockets.executor());
             Optional.ofNullable(attempts.put(peer, punch)).ifPresent(Attempt::cancel);
@@ -96,7 +97,7 @@ final class LinkDialer {
         CompletableFuture<Boolean> proven = new CompletableFuture<>();
         Opening opening = Opening.check(peer, end -> proven.complete(end == LinkEnd.UNUSED));
         Endpoints.parse(endpoint, false)
-                .filter(_ -> mayDialDirectly(peer))
+                .filter(address -> mayDialDirectly(peer, address))
                 .flatMap(address -> connect(address, LinkSockets.ANY_PORT, opening))
                 .ifPresentOrElse(
                         connecting -> connecting.addListener(connected -> {
@@ -115,6 +116,10 @@ final class LinkDialer {
     /** Every connection to a peer's own address begins behind this question, whichever layer wants it. */
     private boolean mayDialDirectly(NodeId peer) {
         return !node.settings().hidden() && detours.stream().noneMatch(source -> source.isOnlyWayTo(peer));
+    }
+
+    private boolean mayDialDirectly(NodeId peer, InetSocketAddress address) {
+        return mayDialDirectly(peer) && node.settings().dialFilter().allows(address);
     }
 
     private boolean mayBegin(NodeId peer) {

@@ -13,6 +13,7 @@ import java.util.List;
  * @param lookUpNames whether endpoints that peers advertise may be names
  * @param capBytesPerSecond for all links together, in each direction; 0: no cap
  * @param hidden nothing is dialled or accepted but through an overlay
+ * @param dialFilter limits the addresses that are dialled
  */
 public record LinkSettings(
         InetSocketAddress bind,
@@ -21,7 +22,8 @@ public record LinkSettings(
         boolean postQuantumRequired,
         boolean lookUpNames,
         long capBytesPerSecond,
-        boolean hidden) {
+        boolean hidden,
+        DialFilter dialFilter) {
 
     public LinkSettings(
             InetSocketAddress bind,
@@ -30,11 +32,12 @@ public record LinkSettings(
             boolean postQuantumRequired,
             boolean lookUpNames,
             long capBytesPerSecond) {
-        this(bind, advertised, loopback, postQuantumRequired, lookUpNames, capBytesPerSecond, false);
+        this(bind, advertised, loopback, postQuantumRequired, lookUpNames, capBytesPerSecond, false, DialFilter.NONE);
     }
 
     /** The same, for a node whose links all run over an overlay. */
     public LinkSettings hiding() {
-        return new LinkSettings(bind, List.of(), loopback, postQuantumRequired, false, capBytesPerSecond, true);
+        return new LinkSettings(
+                bind, List.of(), loopback, postQuantumRequired, false, capBytesPerSecond, true, dialFilter);
     }
 }

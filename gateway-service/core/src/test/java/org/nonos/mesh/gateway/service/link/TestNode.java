@@ -40,17 +40,28 @@ final class TestNode implements AutoCloseable, LinkListener {
     }
 
     TestNode(int seed, GatewayLimits limits, String realm, LinkTls tls) {
-        this(TestIdentities.of(seed), limits, realm, tls);
+        this(TestIdentities.of(seed), limits, realm, tls, DialFilter.NONE);
     }
 
     TestNode(HybridIdentity keys) {
-        this(keys, GatewayLimits.defaults(), "test", null);
+        this(keys, GatewayLimits.defaults(), "test", null, DialFilter.NONE);
     }
 
-    private TestNode(HybridIdentity keys, GatewayLimits limits, String realm, LinkTls tls) {
+    TestNode(int seed, DialFilter filter) {
+        this(TestIdentities.of(seed), GatewayLimits.defaults(), "test", null, filter);
+    }
+
+    private TestNode(HybridIdentity keys, GatewayLimits limits, String realm, LinkTls tls, DialFilter filter) {
         identity = (IdentityKey) keys.classical();
         LinkSettings settings = new LinkSettings(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of(), true, true, false, 0);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                List.of(),
+                true,
+                true,
+                false,
+                0,
+                false,
+                filter);
         SecureRandom random = new SecureRandom();
         LinkTls own = tls != null ? tls : new LinkTls(identity, random, System::currentTimeMillis, true);
         links = new Links(

@@ -1,12 +1,15 @@
 package org.nonos.mesh.ctl.run;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.protocol.discovery.Contact;
+import org.nonos.mesh.protocol.discovery.DialScope;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.NodeFacts;
 import org.nonos.mesh.protocol.discovery.OverlayEndpoint;
@@ -58,8 +61,35 @@ record TemporarySettings(List<String> lines, List<String> arguments, boolean loo
                 && inherited.valueOf("mesh.gateway.loopback").isEmpty()) {
             arguments.add("--mesh.gateway.loopback=true");
         }
+        arguments.addAll(dialScope(own, endpoints, nearby));
         arguments.addAll(overlay(own, endpoints));
         return new TemporarySettings(inherited.lines(), arguments, nearby);
+    }
+
+    /**
+     * The link's mesh must not aim the node at addresses that are more private than the link's most public one. The link's own
+     * private addresses are exceptions, because the user has been shown them, and so they open nothing else.
+     */
+    private static List<String> dialScope(FolderSettings own, List<Endpoint> endpoints, boolean nearby) {
+        boolean looksOnLoopback = nearby
+                && own.valueOf("mesh.gateway.loopback")
+                        .filter(it -> it.matches("true|on|yes|1"))
+                        .isPresent();
+        DialScope scope = looksOnLoopback
+                ? DialScope.ANY
+                : endpoints.stream()
+                        .map(DialScope::of)
+                        .max(Comparator.naturalOrder())
+                        .orElse(DialScope.ANY);
+        String exceptions = endpoints.stream()
+                .filter(it -> DialScope.of(it) != DialScope.PUBLIC)
+                .map(Endpoint::text)
+                .collect(Collectors.joining(","));
+        String setting =
+                "--" + DialScope.SETTING + "=" + own.valueOf(DialScope.SETTING).orElse(scope.id());
+        return exceptions.isEmpty()
+                ? List.of(setting)
+                : List.of(setting, "--mesh.gateway.dial-exceptions=" + exceptions);
     }
 
     private static Optional<Long> realmOf(ZoneLink link) {

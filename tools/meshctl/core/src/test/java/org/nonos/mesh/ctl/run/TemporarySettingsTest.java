@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.protocol.discovery.Contact;
@@ -48,9 +49,41 @@ class TemporarySettingsTest {
     }
 
     private TemporarySettings leadingTo(Endpoint endpoint, boolean ownRuns) {
+        return leadingTo(List.of(endpoint), ownRuns);
+    }
+
+    private TemporarySettings leadingTo(List<Endpoint> endpoints, boolean ownRuns) {
         ZoneLink link = ZoneLink.to(RootKey.generate(new Random(1)).address())
-                .plus(List.of(new Contact(new NodeId(Hashes.sha256()), 255, Optional.empty(), List.of(endpoint))));
+                .plus(List.of(new Contact(new NodeId(Hashes.sha256()), 255, Optional.empty(), endpoints)));
         return TemporarySettings.of(FolderSettings.of(data), Optional.of(link), ownRuns);
+    }
+
+    private List<String> dialSettingsFor(String... hosts) {
+        return leadingTo(Stream.of(hosts).map(host -> new Endpoint(host, 1)).toList(), false).arguments().stream()
+                .filter(it -> it.startsWith("--mesh.gateway.dial-"))
+                .map(it -> it.substring("--mesh.gateway.dial-".length()))
+                .toList();
+    }
+
+    @Test
+    void aGuestDialsNothingMorePrivateThanItsLink() {
+        assertThat(dialSettingsFor("192.0.2.1")).containsExactly("scope=public");
+        assertThat(dialSettingsFor("mirror.example.org")).containsExactly("scope=public");
+        assertThat(dialSettingsFor("10.0.0.2")).contains("scope=private");
+        assertThat(dialSettingsFor("127.0.0.1")).contains("scope=any");
+    }
+
+    @Test
+    void aPrivateAddressBesideAPublicOneOpensOnlyItself() {
+        assertThat(dialSettingsFor("10.0.0.2", "192.0.2.1", "127.0.0.1"))
+                .containsExactly("scope=public", "exceptions=10.0.0.2:1,127.0.0.1:1");
+    }
+
+    @Test
+    void theUsersOwnScopeReplacesThatOfTheLink() throws IOException {
+        Files.writeString(data.resolve("mesh.properties"), "mesh.gateway.dial-scope=private");
+
+        assertThat(dialSettingsFor("mirror.example.org")).containsExactly("scope=private");
     }
 
     @Test

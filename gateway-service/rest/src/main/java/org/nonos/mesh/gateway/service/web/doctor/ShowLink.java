@@ -55,7 +55,7 @@ final class ShowLink {
             case NO_USABLE_ENDPOINT ->
                 failed(
                         "It has only host names, which are not found or not looked up, or no address in a network that this node uses.",
-                        "Check the name server, and mesh.gateway.dial-host-names. An onion address needs mesh up --overlay, and --overlay-only dials no other.");
+                        "Check the name server, mesh.gateway.dial-host-names and mesh.gateway.dial-scope. An onion address needs mesh up --overlay, and --overlay-only dials no other.");
             case CERTIFICATE_EXPIRED, IDENTITY_EXPIRED ->
                 failed("The two machines' clocks are more than three days apart.", "Check both with timedatectl.");
             case TLS_HANDSHAKE, HANDSHAKE_TIMEOUT, NO_IDENTITY, CERTIFICATE_CHAIN, CERTIFICATE_KEY ->
