@@ -7,12 +7,15 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.message.DraftId;
 import org.nonos.mesh.gateway.zone.message.ReplyCodec;
 import org.nonos.mesh.gateway.zone.message.RequestCodec;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
+import org.nonos.mesh.gateway.zone.mirror.Grant;
+import org.nonos.mesh.gateway.zone.mirror.GrantTable;
 import org.nonos.mesh.gateway.zone.mirror.MirroredZone;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 
@@ -57,6 +60,65 @@ class MirrorPromiseTest extends WithLoneMirror {
 
         assertThat(mirror.roles.mirror().zones()).isEmpty();
         assertThat(mirror.folder().resolve("zones/mirrored-packs")).isEmptyDirectory();
+    }
+
+    private void openToStrangers() {
+        GrantTable grants = mirror.roles.mirror().grants();
+        grants.setQuota(grants.open(), 100 * MB);
+    }
+
+    private Grant grantOf(byte[] ticket) {
+        return mirror.roles.mirror().grants().ofTicket(ticket).orElseThrow();
+    }
+
+    @Test
+    void strangersQuotaNeverStandsInForATicketThatIsFullOrRevoked() {
+        openToStrangers();
+        byte[] ticket = ticket(100_000);
+        Grant grant = grantOf(ticket);
+        Version first = write(1);
+        assertThat(keep(first, ticket(1))).isEqualTo(ZoneReply.Refusal.FULL);
+        assertThat(keep(first, new byte[ticket.length])).isEqualTo(ZoneReply.Refusal.NO_CONSENT);
+        store(first, ticket);
+        Version second = write(100_000);
+
+        assertThat(List.of(keep(second, ticket), keep(second, NO_TICKET))).containsOnly(ZoneReply.Refusal.FULL);
+        mirror.roles.mirror().revoke(grant, false);
+        assertThat(List.of(keep(second, ticket), keep(second, NO_TICKET))).containsOnly(ZoneReply.Refusal.NO_CONSENT);
+        assertThat(row(first).orElseThrow().grant()).isEqualTo(grant.id());
+
+        byte[] replacement = ticket(MB);
+        store(second, replacement);
+        assertThat(row(second).orElseThrow().grant()).isEqualTo(grantOf(replacement).id());
+    }
+
+    @Test
+    void aVersionThatTheMirrorFetchesByItselfMustFitTheTicketToo() {
+        openToStrangers();
+        store(write(1), ticket(100_000));
+        reader.invite(owner, MB);
+        Version second = write(100_000);
+        letTimePass(Intervals.HOUR);
+
+        assertThat(mirror.roles.mirrorUpkeep().failure(second.head().zone().hash()))
+                .hasValueSatisfying(it -> assertThat(it).contains("does not fit the quota"));
+        assertThat(mirror.roles.mirror().ledger().of(Grant.OPEN_ID).bytes()).isZero();
+    }
+
+    @Test
+    void aZoneAmongTheStrangersReturnsToItsTicketOnceItFits() {
+        openToStrangers();
+        byte[] ticket = ticket(1);
+        Version first = write(1);
+        store(first, NO_TICKET);
+        store(first, ticket);
+        assertThat(row(first).orElseThrow().grant()).isEqualTo(Grant.OPEN_ID);
+        assertThat(keep(write(1), ticket)).isEqualTo(ZoneReply.Refusal.FULL);
+
+        mirror.roles.mirror().grants().setQuota(grantOf(ticket), MB);
+        store(first, ticket);
+        assertThat(row(first).orElseThrow().grant()).isEqualTo(grantOf(ticket).id());
+        assertThat(mirror.roles.mirror().ledger().of(Grant.OPEN_ID).bytes()).isZero();
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.nonos.mesh.gateway.zone.store.PackStore;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.ZoneHead;
 
-/** A mirror that the owner cannot reach and that is on no ring, so that it learns only what a test tells it. */
+/** A mirror that the owner cannot reach and that is on no ring, so that it learns only what a test tells it or lets it look up. */
 abstract class WithLoneMirror extends WithMesh {
     static final byte[] NO_TICKET = {};
 
@@ -64,6 +64,12 @@ abstract class WithLoneMirror extends WithMesh {
     void store(Version version, byte[] ticket) {
         assertThat(keep(version, ticket)).isInstanceOf(ZoneReply.Stored.class);
         version.chunks().forEach(it -> assertThat(ask(it)).isEqualTo(new ZoneReply.Done()));
+    }
+
+    /** Only the mirror does the work that falls due, which includes its lookups. */
+    void letTimePass(long millis) {
+        mesh.time.passMillis(millis);
+        mirror.roles.tick();
     }
 
     Optional<MirroredZone> row(Version version) {

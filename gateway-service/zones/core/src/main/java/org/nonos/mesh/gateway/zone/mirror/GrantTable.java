@@ -8,6 +8,7 @@ import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Ticket;
+import org.nonos.mesh.zone.ZoneHead;
 
 /** The operator's consent. Without a grant, a node mirrors nothing. Of a ticket only the hash is stored. */
 public final class GrantTable {
@@ -47,6 +48,26 @@ public final class GrantTable {
 
     public Optional<Grant> find(Bytes32 id) {
         return id.equals(Grant.OPEN_ID) ? Optional.of(open()) : table.get(id);
+    }
+
+    /**
+     * Returns the grants under which a version may be stored, in order of preference. Recovery and web links depend on a zone's
+     * ticket, so the quota for strangers never stands in for a ticket that is full or revoked.
+     *
+     * @param offered the ticket that the request shows, even if it is unknown or revoked, or the operator's seed
+     */
+    List<Grant> usableFor(ZoneHead head, Optional<MirroredZone> old, Optional<Bytes32> offered) {
+        Optional<Grant> own = old.flatMap(it -> find(it.grant())
+                .filter(grant -> grant.kind() != Grant.Kind.OPEN && (grant.quotaBytes() > 0 || it.isActive())));
+        boolean hasTicket = own.filter(it -> it.kind() == Grant.Kind.TICKET && it.quotaBytes() > 0).isPresent();
+        Optional<Grant> other = offered.flatMap(this::find).filter(it -> !hasTicket || it.kind() == Grant.Kind.TICKET);
+        boolean addsNoPack = old.filter(it -> it.isActive() && it.packs().keySet().containsAll(head.packs())).isPresent();
+        Optional<Grant> strangers = Optional.of(open()).filter(_ -> own.isEmpty() && (offered.isEmpty() || addsNoPack));
+        return Stream.of(own, other, strangers)
+                .flatMap(Optional::stream)
+                .filter(it -> it.quotaBytes() > 0)
+                .distinct()
+                .toList();
     }
 
     public List<Grant> all() {

@@ -150,7 +150,8 @@ public final class MirrorResponder {
         long untilMillis = request.mode() == ZoneRequest.Mode.TEMPORARY
                 ? context.nowMillis() + Intervals.DAY
                 : MirroredZone.PERMANENT;
-        ZoneReply reply = store.promise(request.head(), chunks, store.grants().ofTicket(request.ticket()), untilMillis);
+        Optional<Bytes32> ticket = Optional.of(request.ticket()).filter(it -> it.length > 0).map(Grant::idOfTicket);
+        ZoneReply reply = store.promise(request.head(), chunks, ticket, untilMillis);
         if (reply instanceof ZoneReply.Stored && request.mode() == ZoneRequest.Mode.FETCH) {
             upkeep.wake(zone, NEWS_DELAY_MILLIS);
         } else if (reply instanceof ZoneReply.Stored) {

@@ -114,12 +114,13 @@ public final class MirrorStore {
     }
 
     /**
-     * Promises to store a version, under the grant that the zone has, the one that is offered, or that for strangers.
+     * Promises to store a version, under one of the grants that {@link GrantTable#usableFor} allows.
      *
      * @param chunks of each of its packs
+     * @param offered the id of a ticket or seed
      */
     synchronized ZoneReply promise(
-            ZoneHead head, Map<Bytes32, Integer> chunks, Optional<Grant> offered, long untilMillis) {
+            ZoneHead head, Map<Bytes32, Integer> chunks, Optional<Bytes32> offered, long untilMillis) {
         Bytes32 zone = head.zone().hash();
         Optional<MirroredZone> old = table.get(zone);
         if (denied.contains(zone) || !context.accepts(head)) {
@@ -132,13 +133,7 @@ public final class MirrorStore {
         if (order < 0 || !head.isLive(context.nowMillis())) {
             return promised ? stored(head) : ZoneReply.Refusal.OUTDATED;
         }
-        List<Grant> usable = Stream.of(
-                        old.flatMap(it -> grants.find(it.grant())).filter(it -> it.kind() != Grant.Kind.OPEN),
-                        offered,
-                        Optional.of(grants.open()))
-                .flatMap(Optional::stream)
-                .filter(it -> it.quotaBytes() > 0)
-                .toList();
+        List<Grant> usable = grants.usableFor(head, old, offered);
         Optional<ZoneReply.Refusal> refusal = admit(
                 usable,
                 old,
@@ -151,7 +146,7 @@ public final class MirrorStore {
         if (usable.isEmpty()) {
             return ZoneReply.Refusal.NO_CONSENT;
         }
-        if (offered.isPresent() && drafts.discardAll()) {
+        if (offered.isPresent() && usable.getFirst().kind() != Grant.Kind.OPEN && drafts.discardAll()) {
             return promise(head, chunks, offered, untilMillis);
         }
         context.count(refusal.get() == ZoneReply.Refusal.FULL ? ZoneEvent.MIRROR_FULL : ZoneEvent.STORAGE_FAILED);

@@ -43,7 +43,7 @@ public record Seeding(ZoneContext context, ZoneNetwork network, MirrorStore stor
                         "",
                         quotaBytes.orElse(Math.max(MIN_DEFAULT_QUOTA_BYTES, DEFAULT_QUOTA_FACTOR * bytes)),
                         owner));
-        ZoneReply reply = store.promise(head, chunks, Optional.of(grant), MirroredZone.PERMANENT);
+        ZoneReply reply = store.promise(head, chunks, Optional.of(grant.id()), MirroredZone.PERMANENT);
         if (store.ledger().of(grant.id()).zones() == 0) {
             store.grants().remove(grant.id());
         }
