@@ -5,7 +5,7 @@ import { check, Refusal } from '../zone/refusal';
 const STALL_MILLIS = 20_000;
 const FIRST_PAUSE_MILLIS = 250;
 const MAX_PAUSE_MILLIS = 5_000;
-const FINAL_REFUSALS = ['unknown', 'withdrawn', 'expired', 'not-held', 'budget-spent'];
+const FINAL_REFUSALS = ['unknown', 'withdrawn', 'expired', 'superseded', 'not-held', 'budget-spent'];
 
 export interface Records {
   /** For those that are still missing after `done`. */

@@ -21,6 +21,7 @@ const MESSAGES: Record<string, Message | undefined> = {
   'expired': ['This link has expired', 'Ask the sender to share the files again.'],
   'withdrawn': ['The sender has withdrawn this link', 'Ask the sender if you still need the files.'],
   'outdated': ['This server has only an older version', 'Try again later.'],
+  'superseded': ['This link has a newer version that this server does not have', `Try again later, or tell the sender. ${USE_MESH}`],
   'future-head': ['This link is dated in the future', 'Check the date on this device.'],
   'not-held': ['This server does not have these files now', 'They may have been updated. Reload the page, or try again later.'],
   'budget-spent': ['The sender’s traffic for this month is used up', `The operator of this server can allow more. ${USE_MESH}`],

@@ -10,6 +10,7 @@ enum Outcome {
     BUDGET_SPENT(403),
     UNKNOWN(404),
     NOT_HELD(404),
+    SUPERSEDED(409),
     WITHDRAWN(410),
     EXPIRED(410),
     LIMITED(429),
@@ -29,6 +30,7 @@ enum Outcome {
             case UNKNOWN -> UNKNOWN;
             case WITHDRAWN -> WITHDRAWN;
             case EXPIRED -> EXPIRED;
+            case SUPERSEDED -> SUPERSEDED;
             case NOT_HELD -> NOT_HELD;
             case BUDGET_SPENT -> BUDGET_SPENT;
         };

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -65,6 +66,7 @@ public final class HeadDirectory {
     /** Heads that a full directory has refused. It still serves them, so filling it once shuts nobody out. */
     private final Map<Bytes32, Listing> overflow;
 
+    private volatile Consumer<ZoneHead> listener = _ -> {};
     private @Nullable ZoneRing lastRing;
     private long nextRingCheckMillis = Long.MIN_VALUE;
 
@@ -83,6 +85,11 @@ public final class HeadDirectory {
                 .forEach(reserve::release);
         this.schedule = new Schedule(context);
         table.keys().forEach(zone -> schedule.wake(zone, context.jitter(Intervals.MINUTE + size() * Intervals.SECOND)));
+    }
+
+    /** After each comparison with the other directories, the listener is given the zone's highest head. */
+    public void reportTo(Consumer<ZoneHead> headListener) {
+        listener = headListener;
     }
 
     public Optional<Listing> find(Bytes32 zone) {
@@ -218,6 +225,7 @@ public final class HeadDirectory {
                 client.sample(listing.get().head(), newcomers.isEmpty() ? directories : newcomers, List.of());
         ZoneHead head = answers.above(listing.get().head()).orElse(listing.get().head());
         put(head, List.of());
+        listener.accept(head);
         if (!head.equals(listing.get().head()) && !answers.directories().equals(directories)) {
             // The other directories may lack it too.
             return 0;

@@ -42,6 +42,7 @@ public final class MirrorResponder {
         this.upkeep = upkeep;
         this.web = web;
         this.early = new EarlyChunks(context, store);
+        directory.reportTo(store::follow);
     }
 
     public ZoneReply answer(ZoneRequest request) {
@@ -97,8 +98,8 @@ public final class MirrorResponder {
         Optional<List<Bytes32>> held = mirrored.filter(it -> it.serves(store.packs()))
                 .flatMap(MirroredZone::head)
                 .map(ZoneHead::packs);
-        return Stream.concat(
-                        listed.map(HeadDirectory.Listing::head).stream(), mirrored.flatMap(MirroredZone::head).stream())
+        return Stream.of(listed.map(HeadDirectory.Listing::head), mirrored.flatMap(MirroredZone::head), store.newerHead(zone))
+                .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
                 .<ZoneReply>map(head -> new ZoneReply.Head(
                         Optional.of(head).filter(it -> !it.hash().equals(known)),
@@ -124,7 +125,7 @@ public final class MirrorResponder {
                 .isPresent()) {
             upkeep.wake(zone, NEWS_DELAY_MILLIS);
         }
-        boolean followed = store.follow(request.head());
+        boolean taken = store.follow(request.head()) || store.newerHead(zone).equals(Optional.of(request.head()));
         ZoneReply listed = directory.put(request.head(), request.holders());
         store.waiters.wake(zone);
         // A withdrawal has nothing to end at a node that stores nothing of the zone, or another withdrawal.
@@ -132,7 +133,7 @@ public final class MirrorResponder {
                 && context.accepts(request.head())
                 && store.find(zone).filter(MirroredZone::isActive).isEmpty()
                 && directory.find(zone).filter(it -> !it.head().isWithdrawn()).isEmpty();
-        return followed || ended ? new ZoneReply.Done() : listed;
+        return taken || ended ? new ZoneReply.Done() : listed;
     }
 
     private ZoneReply keep(ZoneRequest.Keep request) {

@@ -32,6 +32,7 @@ public final class MirrorStore {
     private final DenyList denied;
     private final QuotaLedger ledger;
     private final RecoveryTable recovery;
+    private final NewerHeads newer;
     final HeadWaiters waiters;
     private final Set<Bytes32> withheld = ConcurrentHashMap.newKeySet();
     private final Map<Bytes32, Long> progressAtMillis = new HashMap<>();
@@ -47,6 +48,8 @@ public final class MirrorStore {
         this.waiters = new HeadWaiters(context);
         this.drafts = new DraftTable(context, packs, grants, ledger, denied);
         this.recovery = new RecoveryTable(tables);
+        this.newer = new NewerHeads(context, tables);
+        newer.reviewAll(table);
         table.values().forEach(this::count);
         packs.zones().forEach(this::deleteUnpromised);
     }
@@ -62,7 +65,13 @@ public final class MirrorStore {
     }
 
     public ZoneReply serve(ZoneRequest.GetChunk request) {
-        return withheld.contains(request.zone().hash()) ? ZoneReply.Refusal.NOT_HELD : packs.serve(request);
+        Bytes32 zone = request.zone().hash();
+        return withheld.contains(zone) || newer.withholds(zone, request.id().pack()) ? ZoneReply.Refusal.NOT_HELD : packs.serve(request);
+    }
+
+    /** Returns the published head that has superseded the version that is stored here, if the mirror knows one. */
+    Optional<ZoneHead> newerHead(Bytes32 zone) {
+        return newer.find(zone);
     }
 
     synchronized ZoneReply putKey(ZoneRequest.PutKey request) {
@@ -125,6 +134,9 @@ public final class MirrorStore {
         Optional<MirroredZone> old = table.get(zone);
         if (denied.contains(zone) || !context.accepts(head)) {
             return ZoneReply.Refusal.NO_CONSENT;
+        }
+        if (newer.find(zone).filter(it -> it.version().compareTo(head.version()) > 0).isPresent()) {
+            return ZoneReply.Refusal.OUTDATED;
         }
         int order = old.map(it -> head.compareTo(it.highest())).orElse(1);
         boolean promised = order <= 0
@@ -213,7 +225,10 @@ public final class MirrorStore {
         return new ZoneReply.Done();
     }
 
-    /** Follows a head of a stored zone that needs no new pack. Returns whether it is now the zone's highest. */
+    /**
+     * Takes a published head of a stored zone. The mirror follows one that needs no new pack, and otherwise records that its own
+     * version is superseded. Returns whether the head is now the zone's highest.
+     */
     synchronized boolean follow(ZoneHead head) {
         Bytes32 zone = head.zone().hash();
         table.get(zone)
@@ -233,7 +248,9 @@ public final class MirrorStore {
                                 old.isActive() ? old.untilMillis() : MirroredZone.PERMANENT);
                     }
                 });
-        return table.get(zone).filter(it -> it.highest().equals(head)).isPresent();
+        Optional<MirroredZone> next = table.get(zone);
+        next.filter(it -> it.isActive() && context.accepts(head)).ifPresent(it -> newer.learn(head, it));
+        return next.filter(it -> it.highest().equals(head)).isPresent();
     }
 
     /** Takes a verified chunk. Returns whether the store has it now. */
@@ -302,7 +319,9 @@ public final class MirrorStore {
         Set<Bytes32> promised = next.packs().keySet();
         boolean live = Stream.concat(next.head().stream(), next.pending().stream())
                 .anyMatch(it -> it.isLive(now) && promised.containsAll(it.packs()));
-        return live && now < next.untilMillis() ? next : MirroredZone.deleted(next.grant(), next.head());
+        // The newer head may be a thief's, so a ticket's zone keeps its packs and its key. A seed goes on trying to catch up.
+        boolean superseded = next.grant().equals(Grant.OPEN_ID) && next.pending().isEmpty() && newer.allowsDeletion(zone);
+        return live && !superseded && now < next.untilMillis() ? next : MirroredZone.deleted(next.grant(), next.head());
     }
 
     /** Of its highest version. */
@@ -334,6 +353,7 @@ public final class MirrorStore {
         Optional<MirroredZone> old = table.get(zone);
         recovery.remove(zone);
         table.remove(zone);
+        newer.review(zone, Optional.empty());
         old.ifPresent(it -> ledger.add(it, -1));
         progressAtMillis.remove(zone);
         packs.retain(zone, List.of());
@@ -345,8 +365,9 @@ public final class MirrorStore {
         if (!old.equals(Optional.of(next))) {
             table.put(zone, next);
             count(next);
-            waiters.wake(zone);
             old.ifPresent(it -> ledger.add(it, -1));
+            newer.review(zone, Optional.of(next));
+            waiters.wake(zone);
             packs.retain(zone, next.packs().keySet());
             if (next.bytes() == 0) {
                 recovery.remove(zone);

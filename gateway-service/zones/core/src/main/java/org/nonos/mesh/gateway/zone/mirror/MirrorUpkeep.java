@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.zone.mirror;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +90,7 @@ public final class MirrorUpkeep {
         store.find(zone).flatMap(MirroredZone::head).ifPresent(scrubber::advance);
         Optional<HeadAnswers> answers = store.find(zone)
                 .filter(MirroredZone::isActive)
-                .map(it -> heads.survey(it.highest(), it.highest().mirrors()));
+                .map(it -> heads.survey(it.shown(), it.highest().mirrors()));
         answers.ifPresent(it -> attempt(zone, () -> update(zone, it)));
         Optional<MirroredZone> reviewed = store.review(zone);
         if (answers.isEmpty() || reviewed.filter(MirroredZone::isActive).isEmpty()) {
@@ -120,25 +121,24 @@ public final class MirrorUpkeep {
 
     private void update(Bytes32 zone, HeadAnswers answers) {
         store.find(zone)
-                .ifPresent(old -> answers.above(old.highest())
-                        .filter(head -> !store.follow(head))
-                        .ifPresent(head -> {
-                            try (ReadAhead source = source(head, answers)) {
-                                Map<Bytes32, Integer> chunks = head.packs().stream()
-                                        .collect(Collectors.toMap(
-                                                pack -> pack,
-                                                pack -> old.chunksOf(pack) > 0
-                                                        ? old.chunksOf(pack)
-                                                        : source.chunksOf(pack)));
-                                Seeding.requirePromised(
-                                        store.promise(head, chunks, Optional.empty(), old.untilMillis()));
-                            }
-                        }));
+                .ifPresent(old -> Stream.concat(answers.above(old.shown()).stream(), store.newerHead(zone).stream())
+                        .max(Comparator.naturalOrder())
+                        .filter(head -> !store.follow(head) && head.compareTo(old.highest()) > 0)
+                        .ifPresent(head -> promise(head, old, answers)));
         if (!uploads.contains(zone) || store.idleMillis(zone) >= Intervals.MINUTE) {
             uploads.remove(zone);
             store.find(zone)
                     .filter(it -> it.isActive() && store.missingBytes(it) > 0)
                     .ifPresent(it -> fetchMissing(zone, it, answers));
+        }
+    }
+
+    private void promise(ZoneHead head, MirroredZone old, HeadAnswers answers) {
+        try (ReadAhead source = source(head, answers)) {
+            Map<Bytes32, Integer> chunks = head.packs().stream()
+                    .collect(Collectors.toMap(
+                            pack -> pack, pack -> old.chunksOf(pack) > 0 ? old.chunksOf(pack) : source.chunksOf(pack)));
+            Seeding.requirePromised(store.promise(head, chunks, Optional.empty(), old.untilMillis()));
         }
     }
 
@@ -184,7 +184,7 @@ public final class MirrorUpkeep {
     private void maintain(MirroredZone mirrored, HeadAnswers answers) {
         ZoneHead head = mirrored.head().orElseThrow();
         Bytes32 zone = head.zone().hash();
-        if (answers.above(head).isPresent()) {
+        if (answers.above(head).isPresent() || store.newerHead(zone).isPresent()) {
             return;
         }
         announce(head, answers);

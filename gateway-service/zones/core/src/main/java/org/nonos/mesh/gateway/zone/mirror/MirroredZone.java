@@ -42,6 +42,11 @@ public record MirroredZone(
         return pending.or(() -> head).orElseThrow();
     }
 
+    /** Returns the head that a lookup may name as known. A node could claim to have a pending head that it was only told the hash of. */
+    ZoneHead shown() {
+        return head.orElseGet(this::highest);
+    }
+
     public boolean isActive() {
         return untilMillis > 0;
     }

@@ -14,6 +14,8 @@ public interface WebContent {
         UNKNOWN,
         WITHDRAWN,
         EXPIRED,
+        /** The zone has a newer version, which this mirror does not have. */
+        SUPERSEDED,
         NOT_HELD,
         BUDGET_SPENT
     }

@@ -116,6 +116,10 @@ public final class WebMirror implements WebContent {
         if (budget.isEmpty()) {
             return Refusal.UNKNOWN;
         }
+        Optional<ZoneHead> newer = store.newerHead(hash);
+        if (newer.isPresent()) {
+            return newer.get().isWithdrawn() ? Refusal.WITHDRAWN : Refusal.SUPERSEDED;
+        }
         Answer answer = zone.flatMap(MirroredZone::head)
                 .map(head -> {
                     if (!head.isLive(context.nowMillis())) {
