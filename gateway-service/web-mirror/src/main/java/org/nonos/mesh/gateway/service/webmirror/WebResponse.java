@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,10 +39,12 @@ record WebResponse(HttpServerRequest request, HttpServerResponse response, Visit
         }
         Bytes32 zone = hash(parts.group(1));
         response.header("Content-Type", "application/octet-stream");
+        IntConsumer charge = bytes -> content.charge(zone, bytes);
         return parts.group(2) == null
-                ? send(1, _ -> content.head(zone))
+                ? send(1, charge, _ -> content.head(zone))
                 : send(
                         Integer.parseInt(parts.group(4)),
+charge,
                         i -> content.chunk(
                                 zone, new ChunkId(hash(parts.group(2)), Integer.parseInt(parts.group(3)) + i)));
     }
@@ -60,11 +63,16 @@ record WebResponse(HttpServerRequest request, HttpServerResponse response, Visit
         response.header("Content-Type", asset.type());
         return send(
                 1,
+_ -> {},
                 _ -> new WebContent.Served(asset.encoded().getOrDefault(encoding.orElse("identity"), asset.plain())));
     }
 
-    /** The records have one size. */
-    private Outcome send(int count, IntFunction<WebContent.Answer> records) throws InterruptedException {
+    /**
+     * The records have one size.
+     *
+     * @param sent is given the size of each record that the connection has taken
+     */
+    private Outcome send(int count, IntConsumer sent, IntFunction<WebContent.Answer> records) throws InterruptedException {
         for (int i = 0; i < count; i++) {
             switch (records.apply(i)) {
                 case WebContent.Refusal refusal -> {
@@ -82,6 +90,7 @@ record WebResponse(HttpServerRequest request, HttpServerResponse response, Visit
                     // Reactor would take a single value that it can see for the whole body.
                     response.sendByteArray(Flux.just(bytes).hide()).then().block(WRITE_TIMEOUT);
                     metrics.sentBytes.increment(bytes.length);
+sent.accept(bytes.length);
                 }
             }
         }

@@ -27,8 +27,10 @@ class WebListenerTest {
     private static final String ZONE = "/v1/zones/" + "a".repeat(64);
     private static final String PACK = ZONE + "/packs/" + "b".repeat(64);
 
+    private final AtomicLong chargedBytes = new AtomicLong();
+
     /** A pack of 20 chunks, each a letter. */
-    private static final WebContent LETTERS = new WebContent() {
+    private final WebContent letters = new WebContent() {
         @Override
         public Answer head(Bytes32 zone) {
             return Refusal.WITHDRAWN;
@@ -38,12 +40,17 @@ class WebListenerTest {
         public Answer chunk(Bytes32 zone, ChunkId id) {
             return id.index() < 20 ? new Served(new byte[] {(byte) ('a' + id.index())}) : Refusal.NOT_HELD;
         }
+
+        @Override
+        public void charge(Bytes32 zone, int sentBytes) {
+            chargedBytes.addAndGet(sentBytes);
+        }
     };
 
     private final AtomicLong nowMillis = new AtomicLong();
     private final WebMetrics metrics = new WebMetrics(new SimpleMeterRegistry(), () -> 0);
     private final WebListener listener =
-            new WebListener(properties(0), files("page", "about"), LETTERS, metrics, nowMillis::get);
+            new WebListener(properties(0), files("page", "about"), letters, metrics, nowMillis::get);
 
     private static WebMirrorProperties properties(long bytesPerSecond) {
         return new WebMirrorProperties("https://files.example", "me", "127.0.0.1", 0, 16, 2, bytesPerSecond);
@@ -102,6 +109,16 @@ class WebListenerTest {
         assertThat(ask("GET " + PACK + "/18/3")).contains("content-length: 3").endsWith("\nst");
         assertThat(ask("GET " + PACK + "/20/1")).contains(" 404 ", "mesh-refusal: not-held");
         assertThat(ask("GET " + ZONE + "/head")).contains(" 410 ", "mesh-refusal: withdrawn");
+    }
+
+    @Test
+    void onlyTheBytesOfAZoneThatAreSentAreCharged() throws IOException {
+        assertThat(ask("HEAD " + PACK + "/0/16")).contains(" 200 ", "content-length: 16");
+        ask("GET /");
+        ask("GET " + ZONE + "/head");
+        assertThat(chargedBytes).hasValue(0);
+        assertThat(ask("GET " + PACK + "/18/3")).endsWith("\nst");
+        assertThat(chargedBytes).hasValue(2);
     }
 
     @Test

@@ -21,7 +21,6 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.WorkingKey;
-import org.nonos.mesh.zone.ZoneHead;
 
 class WebConsentTest extends WithMesh {
     private static final WebAddress ADDRESS = new WebAddress("https://files.example/");
@@ -156,8 +155,11 @@ class WebConsentTest extends WithMesh {
     @Test
     void aSpentBudgetOutlastsARestartAndEndsWithTheMonth() {
         allowAndAsk();
-        web().allow(grant, 2L * (ZoneHead.BYTES + PackChunk.BYTES));
+        web().allow(grant, PackChunk.BYTES);
         assertServed();
+        web().charge(zone, PackChunk.BYTES - 1);
+        assertServed();
+        web().charge(zone, 1);
         mesh.advance(2 * Intervals.MINUTE);
         mirror.restart();
 

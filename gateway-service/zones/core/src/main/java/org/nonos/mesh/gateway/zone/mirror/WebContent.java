@@ -23,4 +23,7 @@ public interface WebContent {
     Answer head(Bytes32 zone);
 
     Answer chunk(Bytes32 zone, ChunkId id);
+
+    /** Charges the budget of the zone's ticket for bytes that were sent to a visitor. An answer alone costs nothing. */
+    void charge(Bytes32 zone, int sentBytes);
 }

@@ -120,7 +120,7 @@ public final class WebMirror implements WebContent {
         if (newer.isPresent()) {
             return newer.get().isWithdrawn() ? Refusal.WITHDRAWN : Refusal.SUPERSEDED;
         }
-        Answer answer = zone.flatMap(MirroredZone::head)
+        return zone.flatMap(MirroredZone::head)
                 .map(head -> {
                     if (!head.isLive(context.nowMillis())) {
                         return head.isWithdrawn() ? Refusal.WITHDRAWN : Refusal.EXPIRED;
@@ -128,10 +128,11 @@ public final class WebMirror implements WebContent {
                     return budget.get().isSpent() ? Refusal.BUDGET_SPENT : read.apply(head);
                 })
                 .orElse(Refusal.NOT_HELD);
-        if (answer instanceof Served(byte[] bytes)) {
-            budgets.charge(zone.orElseThrow().grant(), bytes.length);
-        }
-        return answer;
+    }
+
+    @Override
+    public void charge(Bytes32 zone, int sentBytes) {
+        store.find(zone).ifPresent(it -> budgets.charge(it.grant(), sentBytes));
     }
 
     /** From one thread. A crash loses the traffic of at most a minute. */
