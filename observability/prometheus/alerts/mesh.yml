@@ -142,7 +142,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Node {{ $labels.node }} has refused to mirror a zone for lack of room."
-          remedy: "Strangers may fill a tenth of the quota a day. If mesh mirror list shows room, check the disk and mesh.gateway.zones.quota-bytes."
+          remedy: "See mesh mirror list, and raise a quota if you want to store more. Strangers may fill a tenth of theirs a day."
+
+      - alert: MeshMirrorStorageFails
+        expr: sum by (node) (increase(mesh_gateway_zone_events_total{event="storage-failed"}[1h])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} cannot store zones, because its disk is full, read-only or broken."
+          remedy: "Check the disk that holds the gateway's data folder, and mesh.gateway.zones.quota-bytes."
 
       - alert: MeshMirrorAuditFailed
         expr: sum by (node) (increase(mesh_gateway_zone_events_total{event="audit-failed"}[1h])) > 0

@@ -310,6 +310,10 @@ tests:
         values: '0 1x30'
       - series: 'mesh_gateway_zone_events_total{node="d",event="mirror-full"}'
         values: '4x30'
+      - series: 'mesh_gateway_zone_events_total{node="e",event="storage-failed"}'
+        values: '0 1x30'
+      - series: 'mesh_gateway_zone_events_total{node="d",event="storage-failed"}'
+        values: '4x30'
       - series: 'mesh_gateway_zone_events_total{node="b",event="audit-failed"}'
         values: '0 1x30'
       - series: 'mesh_gateway_zone_events_total{node="d",event="audit-failed"}'
@@ -325,7 +329,14 @@ tests:
           - exp_labels: {severity: warning, node: a}
             exp_annotations:
               summary: "Node a has refused to mirror a zone for lack of room."
-              remedy: "Strangers may fill a tenth of the quota a day. If mesh mirror list shows room, check the disk and mesh.gateway.zones.quota-bytes."
+              remedy: "See mesh mirror list, and raise a quota if you want to store more. Strangers may fill a tenth of theirs a day."
+      - eval_time: 20m
+        alertname: MeshMirrorStorageFails
+        exp_alerts:
+          - exp_labels: {severity: warning, node: e}
+            exp_annotations:
+              summary: "Node e cannot store zones, because its disk is full, read-only or broken."
+              remedy: "Check the disk that holds the gateway's data folder, and mesh.gateway.zones.quota-bytes."
       - eval_time: 20m
         alertname: MeshMirrorAuditFailed
         exp_alerts:
