@@ -17,10 +17,15 @@ async function addTicket({ ticket }) {
 }
 
 /** @param {Api.Mirror} mirror */
-const row = ({ node, reached, quotaBytes, address }) => html`
-  <${Item} key=${node} icon="mirror" title="Node ${brief(node)}" aside=${address}
-    detail=${reached ? `Stores up to ${size(quotaBytes)} for you` : 'Did not answer when the ticket was added'}>
-    <${ConfirmedAction} label="Forget" about="mirror ${brief(node)}" work=${() => send('DELETE', `mirrors/${node}`)}
+function offer({ reached, quotaBytes }) {
+  if (!reached) return 'Did not answer when the ticket was added';
+  return quotaBytes === 0 ? 'Has revoked your ticket; ask its operator for a new one' : `Stores up to ${size(quotaBytes)} for you`;
+}
+
+/** @param {Api.Mirror} mirror */
+const row = mirror => html`
+  <${Item} key=${mirror.node} icon="mirror" title="Node ${brief(mirror.node)}" aside=${mirror.address} detail=${offer(mirror)}>
+    <${ConfirmedAction} label="Forget" about="mirror ${brief(mirror.node)}" work=${() => send('DELETE', `mirrors/${mirror.node}`)}
       consequence="Your node forgets the ticket. The mirror keeps the copies that it has." />
   <//>`;
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.zone.JobApi;
 import org.nonos.mesh.admin.zone.JobJson;
+import org.nonos.mesh.admin.zone.MirrorApi;
 import org.nonos.mesh.admin.zone.ReadApi;
 import org.nonos.mesh.admin.zone.ZoneApi;
 import org.nonos.mesh.admin.zone.ZoneJson;
@@ -452,5 +453,14 @@ class PageSharingIT {
         user.sees("#details", "Version 1.3");
         user.sees("#details .state:is(.good, .warn)", " ");
         assertThat(friend.mesh("get", diary + "/day", "-o", "-").done()).isEqualTo("first");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aRevokedTicketIsCalledSo() throws IOException {
+        friend.client().list(MirrorApi.grants()).toList().forEach(it -> friend.mesh("mirror", "revoke", it.grantId()).done());
+        visit(owner);
+        user.press("nav", "Mirrors");
+        user.sees("#my-mirrors", "Has revoked your ticket");
     }
 }

@@ -50,6 +50,16 @@ class CommandOutputTest extends WithFakeNode {
     }
 
     @Test
+    void mirrorListSaysThatAMirrorHasRevokedTheTicket() {
+        node.on("GET mirrors?limit=200", 200, """
+                {"items":[{"node":"%s","reached":true,"quotaBytes":0,"usedBytes":0}]}""".formatted(BOB))
+                .on("GET mirror/grants?limit=200", 200, "{\"items\":[]}")
+                .on("GET mirror/zones?limit=200", 200, "{\"items\":[]}");
+
+        assertThat(mesh("mirror", "list").out()).contains(BOB + "  revoked");
+    }
+
+    @Test
     void ceremonyStatusShowsWhoContributedAndWhatHappensNext() {
         node.on("GET ceremony/" + CAPSULE, 200, """
                 {"ceremonyId":"%s","circuit":"receipt-20","logSize":13,"state":"running","keyId":null,

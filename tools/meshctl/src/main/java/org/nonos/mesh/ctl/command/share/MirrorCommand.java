@@ -193,6 +193,10 @@ public final class MirrorCommand {
         }
     }
 
+    private static String quotaText(long quotaBytes) {
+        return quotaBytes == 0 ? "revoked" : Sizes.bytes(quotaBytes);
+    }
+
     private static String webTraffic(GrantJson grant) {
         return grant.webBytes() == 0 ? "-" : Sizes.bytes(grant.webSentBytes()) + " of " + Sizes.bytes(grant.webBytes());
     }
@@ -234,14 +238,14 @@ public final class MirrorCommand {
             Table used = new Table("MIRROR IN USE", "QUOTA", "ADDRESS");
             mirrors.forEach(it -> used.row(
                     it.node(),
-                    it.reached() ? Sizes.bytes(it.quotaBytes()) : "unknown",
+                    it.reached() ? quotaText(it.quotaBytes()) : "unknown",
                     Objects.requireNonNullElse(it.address(), "-")));
             Table granted = new Table("GRANT", "KIND", "TAKEN", "QUOTA", "ZONES", "WEB THIS MONTH", "NOTE");
             grants.forEach(it -> granted.row(
                     it.grantId(),
                     it.kind(),
                     Sizes.bytes(it.usedBytes()),
-                    it.quotaBytes() == 0 ? "revoked" : Sizes.bytes(it.quotaBytes()),
+                    quotaText(it.quotaBytes()),
                     String.valueOf(it.zones()),
                     webTraffic(it),
                     PeerText.plain(it.note())));
