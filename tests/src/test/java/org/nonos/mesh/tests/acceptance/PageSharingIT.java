@@ -458,7 +458,10 @@ class PageSharingIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void aRevokedTicketIsCalledSo() throws IOException {
-        friend.client().list(MirrorApi.grants()).toList().forEach(it -> friend.mesh("mirror", "revoke", it.grantId()).done());
+        friend.client()
+                .list(MirrorApi.grants())
+                .toList()
+                .forEach(it -> friend.mesh("mirror", "revoke", it.grantId()).done());
         visit(owner);
         user.press("nav", "Mirrors");
         user.sees("#my-mirrors", "Has revoked your ticket");

@@ -44,7 +44,7 @@ record WebResponse(HttpServerRequest request, HttpServerResponse response, Visit
                 ? send(1, charge, _ -> content.head(zone))
                 : send(
                         Integer.parseInt(parts.group(4)),
-charge,
+                        charge,
                         i -> content.chunk(
                                 zone, new ChunkId(hash(parts.group(2)), Integer.parseInt(parts.group(3)) + i)));
     }
@@ -63,7 +63,7 @@ charge,
         response.header("Content-Type", asset.type());
         return send(
                 1,
-_ -> {},
+                _ -> {},
                 _ -> new WebContent.Served(asset.encoded().getOrDefault(encoding.orElse("identity"), asset.plain())));
     }
 
@@ -72,7 +72,8 @@ _ -> {},
      *
      * @param sent is given the size of each record that the connection has taken
      */
-    private Outcome send(int count, IntConsumer sent, IntFunction<WebContent.Answer> records) throws InterruptedException {
+    private Outcome send(int count, IntConsumer sent, IntFunction<WebContent.Answer> records)
+            throws InterruptedException {
         for (int i = 0; i < count; i++) {
             switch (records.apply(i)) {
                 case WebContent.Refusal refusal -> {
@@ -90,7 +91,7 @@ _ -> {},
                     // Reactor would take a single value that it can see for the whole body.
                     response.sendByteArray(Flux.just(bytes).hide()).then().block(WRITE_TIMEOUT);
                     metrics.sentBytes.increment(bytes.length);
-sent.accept(bytes.length);
+                    sent.accept(bytes.length);
                 }
             }
         }

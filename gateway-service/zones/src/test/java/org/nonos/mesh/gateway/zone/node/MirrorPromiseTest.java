@@ -89,7 +89,8 @@ class MirrorPromiseTest extends WithLoneMirror {
 
         byte[] replacement = ticket(MB);
         store(second, replacement);
-        assertThat(row(second).orElseThrow().grant()).isEqualTo(grantOf(replacement).id());
+        assertThat(row(second).orElseThrow().grant())
+                .isEqualTo(grantOf(replacement).id());
     }
 
     @Test

@@ -41,7 +41,8 @@ class SupersededTest extends WithLoneMirror {
     private List<WebContent.Answer> browse(Version version) {
         WebMirror web = mirror.roles.webMirror();
         Bytes32 zone = version.head().zone().hash();
-        return List.of(web.head(zone), web.chunk(zone, version.chunks().getFirst().id()));
+        return List.of(
+                web.head(zone), web.chunk(zone, version.chunks().getFirst().id()));
     }
 
     private ZoneReply publish(Version version) {
@@ -49,7 +50,8 @@ class SupersededTest extends WithLoneMirror {
     }
 
     private ZoneReply getChunk(Version version) {
-        return ask(new ZoneRequest.GetChunk(version.head().zone(), version.chunks().getFirst().id()));
+        return ask(new ZoneRequest.GetChunk(
+                version.head().zone(), version.chunks().getFirst().id()));
     }
 
     private void assertShows(Version version, boolean holds) {
@@ -118,7 +120,8 @@ class SupersededTest extends WithLoneMirror {
         Version first = onTheWeb();
         ask(new ZoneRequest.PutKey(ticket, first.head().zone(), new byte[NamedKey.SEALED_BYTES]));
         Version second = write(100_000);
-        assertThat(second.head().packs()).doesNotContainAnyElementsOf(first.head().packs());
+        assertThat(second.head().packs())
+                .doesNotContainAnyElementsOf(first.head().packs());
         publish(second);
         letTimePass(23 * Intervals.HOUR);
         assertThat(getChunk(first)).isInstanceOf(ZoneReply.Chunk.class);
@@ -128,7 +131,8 @@ class SupersededTest extends WithLoneMirror {
         letTimePass(80 * Intervals.DAY);
         assertThat(mirror.storage.mirroredPacks().hasAll(first.head())).isTrue();
         assertThat(ask(new ZoneRequest.GetKey(ticket, Bytes32.ZERO)))
-                .isInstanceOfSatisfying(ZoneReply.Key.class, it -> assertThat(it.sealed()).isNotEmpty());
+                .isInstanceOfSatisfying(
+                        ZoneReply.Key.class, it -> assertThat(it.sealed()).isNotEmpty());
     }
 
     @Test

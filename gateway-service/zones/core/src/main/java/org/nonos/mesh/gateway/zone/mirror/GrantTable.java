@@ -59,9 +59,12 @@ public final class GrantTable {
     List<Grant> usableFor(ZoneHead head, Optional<MirroredZone> old, Optional<Bytes32> offered) {
         Optional<Grant> own = old.flatMap(it -> find(it.grant())
                 .filter(grant -> grant.kind() != Grant.Kind.OPEN && (grant.quotaBytes() > 0 || it.isActive())));
-        boolean hasTicket = own.filter(it -> it.kind() == Grant.Kind.TICKET && it.quotaBytes() > 0).isPresent();
+        boolean hasTicket = own.filter(it -> it.kind() == Grant.Kind.TICKET && it.quotaBytes() > 0)
+                .isPresent();
         Optional<Grant> other = offered.flatMap(this::find).filter(it -> !hasTicket || it.kind() == Grant.Kind.TICKET);
-        boolean addsNoPack = old.filter(it -> it.isActive() && it.packs().keySet().containsAll(head.packs())).isPresent();
+        boolean addsNoPack = old.filter(
+                        it -> it.isActive() && it.packs().keySet().containsAll(head.packs()))
+                .isPresent();
         Optional<Grant> strangers = Optional.of(open()).filter(_ -> own.isEmpty() && (offered.isEmpty() || addsNoPack));
         return Stream.of(own, other, strangers)
                 .flatMap(Optional::stream)

@@ -98,7 +98,10 @@ public final class MirrorResponder {
         Optional<List<Bytes32>> held = mirrored.filter(it -> it.serves(store.packs()))
                 .flatMap(MirroredZone::head)
                 .map(ZoneHead::packs);
-        return Stream.of(listed.map(HeadDirectory.Listing::head), mirrored.flatMap(MirroredZone::head), store.newerHead(zone))
+        return Stream.of(
+                        listed.map(HeadDirectory.Listing::head),
+                        mirrored.flatMap(MirroredZone::head),
+                        store.newerHead(zone))
                 .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
                 .<ZoneReply>map(head -> new ZoneReply.Head(
@@ -151,7 +154,8 @@ public final class MirrorResponder {
         long untilMillis = request.mode() == ZoneRequest.Mode.TEMPORARY
                 ? context.nowMillis() + Intervals.DAY
                 : MirroredZone.PERMANENT;
-        Optional<Bytes32> ticket = Optional.of(request.ticket()).filter(it -> it.length > 0).map(Grant::idOfTicket);
+        Optional<Bytes32> ticket =
+                Optional.of(request.ticket()).filter(it -> it.length > 0).map(Grant::idOfTicket);
         ZoneReply reply = store.promise(request.head(), chunks, ticket, untilMillis);
         if (reply instanceof ZoneReply.Stored && request.mode() == ZoneRequest.Mode.FETCH) {
             upkeep.wake(zone, NEWS_DELAY_MILLIS);

@@ -66,7 +66,9 @@ public final class MirrorStore {
 
     public ZoneReply serve(ZoneRequest.GetChunk request) {
         Bytes32 zone = request.zone().hash();
-        return withheld.contains(zone) || newer.withholds(zone, request.id().pack()) ? ZoneReply.Refusal.NOT_HELD : packs.serve(request);
+        return withheld.contains(zone) || newer.withholds(zone, request.id().pack())
+                ? ZoneReply.Refusal.NOT_HELD
+                : packs.serve(request);
     }
 
     /** Returns the published head that has superseded the version that is stored here, if the mirror knows one. */
@@ -135,7 +137,9 @@ public final class MirrorStore {
         if (denied.contains(zone) || !context.accepts(head)) {
             return ZoneReply.Refusal.NO_CONSENT;
         }
-        if (newer.find(zone).filter(it -> it.version().compareTo(head.version()) > 0).isPresent()) {
+        if (newer.find(zone)
+                .filter(it -> it.version().compareTo(head.version()) > 0)
+                .isPresent()) {
             return ZoneReply.Refusal.OUTDATED;
         }
         int order = old.map(it -> head.compareTo(it.highest())).orElse(1);
@@ -319,8 +323,10 @@ public final class MirrorStore {
         Set<Bytes32> promised = next.packs().keySet();
         boolean live = Stream.concat(next.head().stream(), next.pending().stream())
                 .anyMatch(it -> it.isLive(now) && promised.containsAll(it.packs()));
-        // The newer head may be a thief's, so a ticket's zone keeps its packs and its key. A seed goes on trying to catch up.
-        boolean superseded = next.grant().equals(Grant.OPEN_ID) && next.pending().isEmpty() && newer.allowsDeletion(zone);
+        // The newer head may be a thief's, so a ticket's zone keeps its packs and its key. A seed goes on trying to
+        // catch up.
+        boolean superseded =
+                next.grant().equals(Grant.OPEN_ID) && next.pending().isEmpty() && newer.allowsDeletion(zone);
         return live && !superseded && now < next.untilMillis() ? next : MirroredZone.deleted(next.grant(), next.head());
     }
 

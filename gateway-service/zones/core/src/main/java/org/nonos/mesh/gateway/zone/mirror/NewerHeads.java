@@ -41,7 +41,8 @@ final class NewerHeads {
     void learn(ZoneHead head, MirroredZone stored) {
         Bytes32 zone = head.zone().hash();
         Optional<Row> old = row(zone);
-        if (supersedes(head, stored) && old.filter(it -> it.head().compareTo(head) >= 0).isEmpty()) {
+        if (supersedes(head, stored)
+                && old.filter(it -> it.head().compareTo(head) >= 0).isEmpty()) {
             table.put(zone, new Row(head, old.map(Row::sinceMillis).orElseGet(context::nowMillis)));
         }
     }
@@ -49,7 +50,8 @@ final class NewerHeads {
     /** Forgets the zone's newer head if the mirror has caught up with it, or has forgotten the zone. */
     void review(Bytes32 zone, Optional<MirroredZone> stored) {
         if (table.keys().contains(zone)
-                && stored.flatMap(it -> table.get(zone).filter(row -> supersedes(row.head(), it))).isEmpty()) {
+                && stored.flatMap(it -> table.get(zone).filter(row -> supersedes(row.head(), it)))
+                        .isEmpty()) {
             table.remove(zone);
         }
     }
@@ -62,7 +64,8 @@ final class NewerHeads {
     /** Whether only superseded versions list this pack, and their day of grace is over. */
     boolean withholds(Bytes32 zone, Bytes32 pack) {
         return row(zone)
-                .filter(it -> it.isPastGrace(context.nowMillis()) && !it.head().packs().contains(pack))
+                .filter(it -> it.isPastGrace(context.nowMillis())
+                        && !it.head().packs().contains(pack))
                 .isPresent();
     }
 
@@ -81,7 +84,8 @@ final class NewerHeads {
     private static boolean supersedes(ZoneHead head, MirroredZone stored) {
         return stored.head()
                 .map(held -> head.compareTo(held) > 0
-                        && !(head.version().equals(held.version()) && head.packs().equals(held.packs())))
+                        && !(head.version().equals(held.version())
+                                && head.packs().equals(held.packs())))
                 .orElse(true);
     }
 }
