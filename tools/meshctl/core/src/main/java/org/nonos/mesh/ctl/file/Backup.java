@@ -36,6 +36,13 @@ public final class Backup {
      * @param file for its owner alone; an earlier one stays until the new one is whole
      */
     public static void write(Path data, Path file, boolean identityOnly, LongConsumer progress) throws IOException {
+        write(data, file, identityOnly, Map.of(), progress);
+    }
+
+    /** @param texts the lines of further files by their names, which the selection must not have */
+    public static void write(
+            Path data, Path file, boolean identityOnly, Map<String, List<String>> texts, LongConsumer progress)
+            throws IOException {
         if (!Files.isReadable(data.resolve(KEY))) {
             throw new CtlFailure(
                     ExitCode.CONFIG,
@@ -56,6 +63,9 @@ public final class Backup {
                         archive,
                         scratch.path().resolve("copy"));
                 addFiles(contents(data, selection, wanted.and(database.negate())), archive);
+                for (Map.Entry<String, List<String>> text : texts.entrySet()) {
+                    archive.add(text.getKey(), Files.write(scratch.path().resolve("text"), text.getValue()));
+                }
             }
             DurableFiles.sync(part);
             DurableFiles.rename(part, file);

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -27,6 +28,10 @@ public record FolderSettings(Path data, List<String> lines, List<String> argumen
 
     private static final String SETTINGS = "mesh.properties";
     private static final String ARGUMENTS = "start-options";
+
+    /** A command creates this file before it starts a node on demand. */
+    static final String COMMANDS_LOCK = "commands.lock";
+
     private static final int MAX_FILE_BYTES = 1 << 20;
 
     /** The folder need not exist. */
@@ -53,9 +58,27 @@ public record FolderSettings(Path data, List<String> lines, List<String> argumen
         }
     }
 
-    /** Whether its user runs a node on purpose, and so may count on circuits. */
+    /**
+     * Whether its user runs a node on purpose, and so may count on circuits. Release 0.2.0 remembered no options, and an export may
+     * lack them, so a node that has run counts as well unless a command has started it.
+     */
     public boolean wasStartedByHand() {
-        return Files.exists(data.resolve(ARGUMENTS));
+        return Files.exists(data.resolve(ARGUMENTS))
+                || (Files.exists(data.resolve("gateway/realm")) && !Files.exists(data.resolve(COMMANDS_LOCK)));
+    }
+
+    /** Keeps {@link #wasStartedByHand} true although a command is about to start the node. */
+    void rememberStartByHand() throws IOException {
+        if (wasStartedByHand() && !Files.exists(data.resolve(ARGUMENTS))) {
+            Files.write(data.resolve(ARGUMENTS), List.of());
+        }
+    }
+
+    /** Returns the file with the options that an identity export carries. The others, such as ports, belong to this machine. */
+    public Map<String, List<String>> exported() {
+        return wasStartedByHand()
+                ? Map.of(ARGUMENTS, only(letters(DialPolicy.SETTING) + ".*").arguments())
+                : Map.of();
     }
 
     /** Only the settings that match. */

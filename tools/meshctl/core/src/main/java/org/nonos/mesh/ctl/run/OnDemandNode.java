@@ -55,7 +55,7 @@ public final class OnDemandNode implements AutoCloseable {
     /** Returns once the node answers. */
     public static OnDemandNode open(OwnNode own) throws IOException, InterruptedException {
         OnDemandNode node = new OnDemandNode(own);
-        Path file = own.data().resolve("commands.lock");
+        Path file = own.data().resolve(FolderSettings.COMMANDS_LOCK);
         try {
             if (isNeeded(own) || (!own.remote() && Files.isWritable(file))) {
                 node.join(file);
@@ -76,6 +76,7 @@ public final class OnDemandNode implements AutoCloseable {
         NodeFolder.make(own.data());
         if (isNeeded(own)) {
             requireOwner(own.data());
+            FolderSettings.of(own.data()).rememberStartByHand();
         }
         FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);

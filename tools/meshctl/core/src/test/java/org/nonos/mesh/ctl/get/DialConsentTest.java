@@ -15,14 +15,20 @@ class DialConsentTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', false, false, true", "'', true, false, false", "'', true, true, true",
-                "Always # at home, true, false, true",
-        "never, false, false, false", "never, true, true, true", "ask, false, false, false", "nope, false, false, false"
+        "'', false, NOTHING, true",
+        "'', true, NOTHING, false",
+        "'', true, TYPED, true",
+        "'', true, AGREED, true",
+        "Always # at home, true, NOTHING, true",
+        "never, false, NOTHING, false",
+        "never, true, AGREED, false",
+        "never, true, TYPED, true",
+        "ask, false, NOTHING, false",
+        "nope, false, NOTHING, false"
     })
     void withoutATerminalFlagAndSettingDecideAndOnlyANewcomerNeedsNeither(
-            String setting, boolean member, boolean flag, boolean dials) {
-        DialConsent consent = new DialConsent();
-        consent.given = flag;
+            String setting, boolean member, DialConsent.Given given, boolean dials) {
+        DialConsent consent = new DialConsent(given);
         FolderSettings settings = new FolderSettings(
                 Path.of("data"),
                 setting.isEmpty() ? List.of() : List.of(DialPolicy.SETTING + " = " + setting),
@@ -34,6 +40,6 @@ class DialConsentTest {
             assertThatThrownBy(() -> consent.require(settings, member, "a server"))
                     .isInstanceOf(CtlFailure.class);
         }
-        assertThat(consent.given).isEqualTo(dials);
+        assertThat(consent.given()).as("a dial is no consent").isEqualTo(given);
     }
 }

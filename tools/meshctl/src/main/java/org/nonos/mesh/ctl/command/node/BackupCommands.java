@@ -3,9 +3,11 @@ package org.nonos.mesh.ctl.command.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.Backup;
+import org.nonos.mesh.ctl.run.FolderSettings;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
@@ -32,7 +34,7 @@ public final class BackupCommands {
 
         int write(boolean identityOnly) throws IOException {
             ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "writing");
-            Backup.write(data, file, identityOnly, bar);
+            Backup.write(data, file, identityOnly, identityOnly ? FolderSettings.of(data).exported() : Map.of(), bar);
             bar.clear();
             System.out.println("wrote " + file + ", " + Sizes.bytes(Files.size(file)));
             boolean opens =

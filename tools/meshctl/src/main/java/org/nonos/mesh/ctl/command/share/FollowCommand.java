@@ -31,6 +31,7 @@ import org.nonos.mesh.ctl.option.TypedDuration;
 import org.nonos.mesh.ctl.view.ChangeText;
 import org.nonos.mesh.ctl.view.PeerText;
 import org.nonos.mesh.ctl.view.ZoneText;
+import org.nonos.mesh.zone.DialPolicy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,7 +51,7 @@ public final class FollowCommand implements Callable<Integer> {
     NodeOptions node = new NodeOptions();
 
     @Mixin
-    DialConsent consent = new DialConsent();
+    DialOption dial = new DialOption();
 
     @Mixin
     DirectOption direct = new DirectOption();
@@ -85,6 +86,7 @@ public final class FollowCommand implements Callable<Integer> {
     @Mixin
     KeepOption job = new KeepOption();
 
+    private DialConsent consent = new DialConsent();
     private boolean reported;
 
     @Override
@@ -98,10 +100,11 @@ public final class FollowCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--live waits for each version, so it does not go with --once or --every");
         }
         job.check(node);
+        consent = dial.consent(job.supervised);
         if (once || job.keep) {
             follow(target, (folder, session) -> update(folder, session, target, false));
             if (job.keep) {
-                job.save(node, !node.own().isStopped(), asJob(target));
+                keep(target);
             }
             return ExitCode.OK;
         }
@@ -123,6 +126,14 @@ public final class FollowCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    private void keep(ReadTarget target) throws IOException {
+        job.save(node, !node.own().isStopped(), asJob(target));
+        if (consent.hasDialledUnasked()) {
+            System.err.println("note: the job dials the link's addresses only while " + DialPolicy.SETTING
+                    + " is always; give this command again with --dial to let it do so in any case");
+        }
+    }
+
     private Job asJob(ReadTarget target) {
         String folder = output.toAbsolutePath().normalize().toString();
         List<String> arguments = new ArrayList<>(List.of("follow", "-", "--output=" + folder));
@@ -133,9 +144,7 @@ public final class FollowCommand implements Callable<Integer> {
         if (live) {
             arguments.add("--live");
         }
-        if (consent.isGiven()) {
-            arguments.add("--dial");
-        }
+        arguments.addAll(DialOption.arguments(consent));
         return new Job("follow", folder, arguments, target.text());
     }
 

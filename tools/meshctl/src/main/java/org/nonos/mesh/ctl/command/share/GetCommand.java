@@ -15,7 +15,6 @@ import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.get.Destination;
-import org.nonos.mesh.ctl.get.DialConsent;
 import org.nonos.mesh.ctl.get.ReadSession;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.get.Withdrawal;
@@ -42,7 +41,7 @@ public final class GetCommand implements Callable<Integer> {
     NodeOptions node = new NodeOptions();
 
     @Mixin
-    DialConsent consent = new DialConsent();
+    DialOption dial = new DialOption();
 
     @Mixin
     DirectOption direct = new DirectOption();
@@ -74,7 +73,7 @@ public final class GetCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         ReadTarget target = ReadTarget.parse(TextInput.pasted(words));
         GetOutput to = new GetOutput(output, force, node);
-        try (ReadSession session = new ReadSession(node.own(), target, stale, whole, consent)) {
+        try (ReadSession session = new ReadSession(node.own(), target, stale, whole, dial.consent(false))) {
             session.chooseDirect(direct.chosen);
             if (target.capsuleId().isPresent()) {
                 session.connect();

@@ -1,0 +1,30 @@
+package org.nonos.mesh.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.ctl.run.FolderSettings;
+import org.nonos.mesh.zone.DialPolicy;
+
+class ExportedDialPolicyTest {
+    @Test
+    void anIdentityExportCarriesTheDialPolicyButNoPorts(@TempDir Path work) throws IOException {
+        Path data = work.resolve("data");
+        Files.writeString(Files.createDirectories(data.resolve("gateway")).resolve("identity.key"), "key");
+        String never = "--" + DialPolicy.SETTING + "=never";
+        FolderSettings.remember(data, List.of("--mesh.gateway.link-port=1", never));
+        String file = work.resolve("id.zip").toString();
+        Path copy = work.resolve("copy");
+
+        WithFakeZone.done(Ran.of("identity", "export", file, "--data", data.toString()));
+        WithFakeZone.done(Ran.of("restore", file, "--data", copy.toString()));
+
+        assertThat(FolderSettings.of(copy).dialPolicy()).contains(DialPolicy.NEVER);
+        assertThat(FolderSettings.of(copy).arguments()).containsExactly(never);
+    }
+}
