@@ -153,4 +153,18 @@ class FollowCommandTest extends WithFakeZone {
         }
         assertThat(tree(out())).containsExactly("a=1");
     }
+
+    @Test
+    void aRoundThatNoOtherNodeConfirmsEndsWithStatus75() throws IOException {
+        follow(1, "a=1");
+        confirmed = false;
+        serveFolder(1, "a=1");
+
+        Ran ran = follow();
+        assertFails(ran, 75, "there may be a newer version");
+        assertThat(ran.out()).contains("still at version 1.1");
+        Ran json = mesh("follow", LINK, "-o", out().toString(), "--once", "--json");
+        assertFails(json, 75, "there may be a newer version");
+        assertThat(json.out()).contains("\"confirmed\":false");
+    }
 }

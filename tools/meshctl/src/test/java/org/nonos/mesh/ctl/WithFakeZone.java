@@ -29,6 +29,9 @@ abstract class WithFakeZone extends WithFakeNode {
     @TempDir
     Path work;
 
+    /** Whether the versions that are served from now on count as confirmed by another node. */
+    boolean confirmed = true;
+
     /** Entries are written "folder/", "file=text", "*executable=text" or "@link". */
     static byte[] tar(String... entries) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -67,7 +70,7 @@ abstract class WithFakeZone extends WithFakeNode {
                 "zone:0a",
                 "1." + revision,
                 0,
-                true,
+                confirmed,
                 "c" + revision,
                 entries.length,
                 bytes,

@@ -10,7 +10,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param kind {@code folder}, {@code file}, {@code labels} (a zone without files), {@code capsule}, {@code service} or {@code node}
  * @param target the id or address of a capsule, service or node
  * @param path within the zone or capsule, chosen by a stranger; for a zone of one file, its name
- * @param confirmed false if no other node confirmed the version that this node remembers
+ * @param confirmed false if no other node confirmed this version, or that of a zone whose label led to it
  * @param contentId equal for two reads if they give the same archive
  * @param entries files and folders in the archive
  * @param fetchedBytes from other nodes so far

@@ -17,6 +17,7 @@ import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
+import org.nonos.mesh.gateway.zone.reader.NameLookup;
 import org.nonos.mesh.gateway.zone.remote.ZoneNode;
 import org.nonos.mesh.gateway.zone.remote.ZoneRing;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -27,6 +28,7 @@ import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.WorkingKey;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneId;
+import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneVersion;
 import org.springframework.util.FileSystemUtils;
 
@@ -213,5 +215,32 @@ class NamesTest extends WithMesh {
                 .containsAll(nodes.stream().limit(5).map(ZoneNode::id).toList());
         assertThat(new ZoneRing(VirtualMesh.REALM, nodes.subList(5, 200)).directories(zone))
                 .hasSize(6);
+    }
+
+    @Test
+    void aReaderThatIsCutOffDoesNotConfirmItsOwnCopyOfTheHead() {
+        String link = owner.share("blog", FIRST);
+        assertThat(reader.open(link).zone().confirmed()).isTrue();
+        owner.online = false;
+        mirror.online = false;
+
+        assertThat(reader.roles.resolver().find(reader.roles.resolver().linkOf(link), false).confirmed())
+                .isFalse();
+    }
+
+    @Test
+    void whatAnUnconfirmedLabelLeadsToIsUnconfirmed() {
+        ZoneLink first = reader.roles.resolver().linkOf(owner.share("first", FIRST));
+        ZoneLink second = reader.roles.resolver().linkOf(owner.share("second", SECOND));
+        NameLookup lookup = new NameLookup(link -> reader.roles.resolver().find(link, false));
+        owner.online = false;
+        mirror.online = false;
+        lookup.find(first);
+        owner.online = true;
+        mirror.online = true;
+
+        assertThat(reader.roles.resolver().find(second, false).confirmed()).isTrue();
+        assertThat(lookup.find(second).confirmed()).isFalse();
+        assertThat(lookup.isConfirmed()).isFalse();
     }
 }

@@ -46,6 +46,8 @@ import tools.jackson.databind.node.ObjectNode;
         footerHeading = "%nExample:%n",
         footer = {"  mesh follow alice -o photos --every 1h"})
 public final class FollowCommand implements Callable<Integer> {
+    private static final String UNCONFIRMED =
+            "No other node that has the zone can be reached, so there may be a newer version; mesh doctor checks the connection.";
 
     @Mixin
     NodeOptions node = new NodeOptions();
@@ -88,6 +90,7 @@ public final class FollowCommand implements Callable<Integer> {
 
     private DialConsent consent = new DialConsent();
     private boolean reported;
+    private boolean confirmed;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -105,6 +108,9 @@ public final class FollowCommand implements Callable<Integer> {
             follow(target, (folder, session) -> update(folder, session, target, false));
             if (job.keep) {
                 keep(target);
+            }
+            if (once && !confirmed) {
+                throw new CtlFailure(ExitCode.TRY_LATER, UNCONFIRMED);
             }
             return ExitCode.OK;
         }
@@ -158,7 +164,7 @@ public final class FollowCommand implements Callable<Integer> {
                 if (read.get().confirmed()) {
                     report.succeeded(String.valueOf(read.get().version()));
                 } else {
-                    report.failed("No node that has the zone can be reached, so there may be a newer version.");
+                    report.failed(UNCONFIRMED);
                 }
             } catch (CtlFailure e) {
                 handle(e);
@@ -212,6 +218,7 @@ public final class FollowCommand implements Callable<Integer> {
                 .ifPresent(path -> System.err.println("what was replaced or removed stays for up to "
                         + FollowedFolder.RETENTION.toDays() + " days in " + path));
         reported = true;
+        confirmed = read.confirmed();
         return read;
     }
 
@@ -226,7 +233,8 @@ public final class FollowCommand implements Callable<Integer> {
     }
 
     private String describe(ReadJson read, FollowOutcome outcome) {
-        return output + (outcome.updated() ? " is now at version " : " is already at version ") + read.version() + ", "
+        String unchanged = read.confirmed() ? " is already at version " : " is still at version ";
+        return output + (outcome.updated() ? " is now at version " : unchanged) + read.version() + ", "
                 + ZoneText.size(read.entries(), read.bytes())
                 + (outcome.updated() ? "; " + ChangeText.of(outcome.added(), outcome.changed(), outcome.removed()) : "")
                 + (outcome.kept().isEmpty()

@@ -12,7 +12,7 @@ import org.nonos.mesh.zone.ZoneHead;
 /**
  * The version of a zone that a reader uses.
  *
- * @param confirmed whether an answer of the lookup was as high
+ * @param confirmed whether another node showed this head, and those of the zones whose labels led to it
  * @param holders best first
  * @param direct the mirror that is read without relays
  * @param isolation of the lookup; if it has vanguards, so has the read
@@ -26,6 +26,10 @@ public record FoundZone(
         Optional<NodeId> direct,
         Isolation isolation,
         List<NodeId> witnesses) {
+
+    FoundZone unconfirmed() {
+        return new FoundZone(head, content, false, holders, direct, isolation, witnesses);
+    }
 
     FoundZone directFrom(NodeId mirror) {
         return new FoundZone(

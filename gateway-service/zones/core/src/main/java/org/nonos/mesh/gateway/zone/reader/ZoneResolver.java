@@ -127,11 +127,8 @@ public final class ZoneResolver {
                 .filter(_ -> head.isLive(context.nowMillis()))
                 .ifPresent(service -> holders.add(
                         answers.holding(head).isEmpty() ? 0 : holders.size(), new Destination.Owner(service)));
-        List<NodeId> witnesses = answers.byNode().keySet().stream()
-                .filter(node -> !node.equals(context.self())
-                        && answers.answered(node, it -> it.head().equals(head)))
-                .toList();
-        return new FoundZone(head, content, selector.isConfirmed(), holders, Optional.empty(), isolation, witnesses);
+        List<NodeId> witnesses = answers.witnesses(head);
+        return new FoundZone(head, content, !witnesses.isEmpty(), holders, Optional.empty(), isolation, witnesses);
     }
 
     /** The highest head that a lookup has found. */

@@ -58,6 +58,14 @@ public record HeadAnswers(
         return answer != null && test.test(answer);
     }
 
+    /** Returns the other nodes that showed this head. This node's own answer confirms nothing, since it may be cut off. */
+    public List<NodeId> witnesses(ZoneHead head) {
+        return byNode.keySet().stream()
+                .filter(node -> !node.equals(context.self())
+                        && answered(node, it -> it.head().equals(head)))
+                .toList();
+    }
+
     /** The nodes that said themselves that they have this head's packs. */
     public List<NodeId> holding(ZoneHead head) {
         return byNode.keySet().stream()

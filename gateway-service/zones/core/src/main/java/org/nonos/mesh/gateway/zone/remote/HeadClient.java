@@ -75,7 +75,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
         int quorum = Math.min(READ_QUORUM, majority(answers.directories()));
         Set<NodeId> counted = new HashSet<>();
 
-        while (needsMore(request, answers.directories(), counted, quorum) || needsMore(request, mirrors, counted, 1)) {
+        while (needsMore(request, answers.directories(), counted, quorum) || needsMore(request, mirrors, counted, 1) || needsWitness(request, answers, mirrors)) {
             Optional<ParallelRequest.Outcome> next = request.next(TIMEOUT_MILLIS);
             if (next.isEmpty()) {
                 break;
@@ -155,6 +155,14 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
             ParallelRequest request, Collection<NodeId> group, Set<NodeId> counted, int quorum) {
         return request.awaitsAny(group)
                 && group.stream().filter(counted::contains).count() < quorum;
+    }
+
+    /** This node's own answer may complete both quorums before another node has confirmed it. */
+    private static boolean needsWitness(ParallelRequest request, HeadAnswers answers, Collection<NodeId> mirrors) {
+        return (request.awaitsAny(answers.directories()) || request.awaitsAny(mirrors))
+                && answers.highest()
+                        .filter(it -> answers.witnesses(it).isEmpty())
+                        .isPresent();
     }
 
     private static int majority(List<NodeId> nodes) {

@@ -1,6 +1,5 @@
 package org.nonos.mesh.gateway.service.web.zone.reader;
 
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.zone.ReadJson;
@@ -9,8 +8,8 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
-import org.nonos.mesh.gateway.zone.reader.FoundZone;
 import org.nonos.mesh.gateway.zone.reader.LookupMode;
+import org.nonos.mesh.gateway.zone.reader.NameLookup;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.zone.Resolution;
 import org.nonos.mesh.zone.ZoneLink;
@@ -39,12 +38,12 @@ record OpenRead(NodeRoles roles) {
         }
         DirectChoice choice = whole ? DirectChoice.CIRCUITS : DirectChoice.of(direct);
         LookupMode full = follow ? LookupMode.FOLLOW : LookupMode.SINGLE;
-        Function<ZoneLink, FoundZone> lookup =
-                link -> roles.lookup().find(link, stale, choice, recheck ? LookupMode.RECHECK : full);
-        return ZoneCalls.call(() -> switch (roles.resolver().resolve(ZoneCalls.text(body), lookup)) {
+        NameLookup lookup = new NameLookup(
+                link -> roles.lookup().find(link, stale, choice, recheck ? LookupMode.RECHECK : full));
+        return ZoneCalls.call(() -> switch (roles.resolver().resolve(ZoneCalls.text(body), lookup::find)) {
             case Resolution.Zone(ZoneLink link) ->
-                ReadMapper.of(roles.reads().open(lookup.apply(link), link.path(), whole));
-            case Resolution.Target target -> ReadMapper.of(target);
+                ReadMapper.of(roles.reads().open(lookup.find(link), link.path(), whole));
+            case Resolution.Target target -> ReadMapper.of(target, lookup.isConfirmed());
             case Resolution.Pending _ -> throw new IllegalStateException("a label is unresolved");
         });
     }

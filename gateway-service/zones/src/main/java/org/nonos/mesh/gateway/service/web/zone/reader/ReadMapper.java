@@ -41,7 +41,7 @@ final class ReadMapper {
                 zone.direct().map(it -> it.onionAddress().text()).orElse(null));
     }
 
-    static ReadJson of(Resolution.Target target) {
+    static ReadJson of(Resolution.Target target, boolean confirmed) {
         String kind = switch (target.target()) {
             case LabelTarget.Capsule _ -> "capsule";
             case LabelTarget.Service _ -> "service";
@@ -56,7 +56,7 @@ final class ReadMapper {
                 null,
                 null,
                 0,
-                true,
+                confirmed,
                 "",
                 0,
                 0,
