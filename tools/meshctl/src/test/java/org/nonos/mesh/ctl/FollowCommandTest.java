@@ -114,10 +114,10 @@ class FollowCommandTest extends WithFakeZone {
         done(mesh("get", LINK, "-o", out().toString()));
         Files.setPosixFilePermissions(out().resolve("a"), PosixFilePermissions.fromString("rw-------"));
         done(mesh("get", LINK, "-o", out().toString(), "--force"));
-        done(follow());
-        follow(2, "a=2");
+        assertThat(done(follow()).err()).contains("adopted 2 files that the folder had already: a, d/gone.");
+        assertThat(follow(2, "a=2").err()).contains("keeping d/gone");
 
-        assertThat(tree(out())).containsExactly("a=2");
+        assertThat(tree(out())).containsExactly("a=2", "d/", "d/gone=1");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(out().resolve("a"))))
                 .isEqualTo("rw-------");
     }

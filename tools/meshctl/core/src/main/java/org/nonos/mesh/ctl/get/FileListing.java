@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.nonos.mesh.admin.zone.ReadJson;
@@ -26,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param entries each path with its {@link #fingerprint}, or with {@link #FOREIGN}
  * @param origins what the zone says of each path, where that identifies its content
  * @param stamps the {@link LocalTree#stamp} that a file had with that fingerprint
+ * @param adopted the files that were there before the first update, and that no version has rewritten; they are never deleted
  */
 record FileListing(
         String zoneId,
@@ -33,9 +35,10 @@ record FileListing(
         String contentId,
         Map<String, String> entries,
         Map<String, String> origins,
-        Map<String, String> stamps) {
+        Map<String, String> stamps,
+        Set<String> adopted) {
 
-    static final FileListing EMPTY = new FileListing("", "", "", Map.of(), Map.of(), Map.of());
+    static final FileListing EMPTY = new FileListing("", "", "", Map.of(), Map.of(), Map.of(), Set.of());
 
     static final String FOLDER = "folder";
 
@@ -44,10 +47,11 @@ record FileListing(
 
     private static final int BUFFER_BYTES = 64 * 1024;
 
-    /** Release 0.2.0 wrote neither origins nor stamps. */
+    /** Release 0.2.0 wrote neither origins nor stamps, and release 0.3.0 did not list what it adopted. */
     FileListing {
         origins = Objects.requireNonNullElse(origins, Map.of());
         stamps = Objects.requireNonNullElse(stamps, Map.of());
+        adopted = Objects.requireNonNullElse(adopted, Set.of());
     }
 
     /** Size and two checksums. They are to notice the user's edits, not forgeries. */

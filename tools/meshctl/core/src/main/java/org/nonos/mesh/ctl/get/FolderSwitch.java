@@ -56,6 +56,7 @@ final class FolderSwitch {
                 changed,
                 removed,
                 kept,
+                tree.listing().equals(FileListing.EMPTY) ? new TreeSet<>(next.adopted()) : Set.of(),
                 replaced.finish(tree.listing().version()));
     }
 
@@ -67,7 +68,7 @@ final class FolderSwitch {
             return;
         }
         Path path = tree.root().resolve(name);
-        if (tree.isOurs(name) && (!Files.isDirectory(path) || PathUtils.isEmptyDirectory(path))) {
+        if (tree.isRemovable(name) && (!Files.isDirectory(path) || PathUtils.isEmptyDirectory(path))) {
             if (!Files.isDirectory(path)) {
                 replaced.save(name, path);
                 removed++;
@@ -94,7 +95,8 @@ final class FolderSwitch {
     }
 
     private void replaceIfOurs(String name, Path from, Path to) throws IOException {
-        if (Files.isDirectory(to) || !tree.isOurs(name)) {
+        // A file that is still in the place of a new folder is one that must not be deleted.
+        if (Files.isDirectory(to) || Files.isDirectory(from) || !tree.isOurs(name)) {
             keep(name);
             return;
         }

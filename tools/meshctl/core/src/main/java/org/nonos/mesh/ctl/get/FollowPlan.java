@@ -34,6 +34,7 @@ final class FollowPlan {
     private final Map<String, String> entries = new HashMap<>();
     private final Map<String, String> origins = new HashMap<>();
     private final Map<String, String> stamps = new HashMap<>();
+    private final Set<String> adopted = new HashSet<>();
 
     /** By the sender's paths. All else here, and the listing, goes by local paths. */
     private final Map<String, String> localPaths = new HashMap<>();
@@ -88,7 +89,8 @@ final class FollowPlan {
                 read.contentId(),
                 entries,
                 origins,
-                stamps);
+                stamps,
+                adopted);
     }
 
     private String localPath(EntryJson entry) {
@@ -110,13 +112,22 @@ final class FollowPlan {
         Path staged = tree.staging().content().resolve(name);
         String earlier = currentSpelling(name);
         // What the owner has renamed from Readme to README is removed before the new one is placed.
-        boolean present = tree.has(earlier) && (earlier.equals(name) || !tree.isOurs(earlier));
+        boolean present = tree.has(earlier) && (earlier.equals(name) || !tree.isRemovable(earlier));
         boolean same = present && tree.isInside(name) && tree.equalsStaged(name);
         // As after mesh get, or in a renamed folder. Later on, an equal file is one that the user has added.
-        boolean adopted = same && current.equals(FileListing.EMPTY);
-        boolean foreign = !adopted && present && !tree.isOurs(name);
-        entries.put(name, foreign ? FileListing.FOREIGN : FileListing.fingerprint(staged));
-        origins.put(name, Files.isDirectory(staged) ? FileListing.FOLDER : "");
+        boolean adopts = same && current.equals(FileListing.EMPTY);
+        boolean folder = Files.isDirectory(staged);
+        // A file is deleted before a folder can take its place.
+        boolean foreign = !adopts && present && !(folder ? tree.isRemovable(name) : tree.isOurs(name));
+        String fingerprint = foreign ? FileListing.FOREIGN : FileListing.fingerprint(staged);
+        entries.put(name, fingerprint);
+        origins.put(name, folder ? FileListing.FOLDER : "");
+        boolean staysAdopted = present
+                && current.adopted().contains(name)
+                && fingerprint.equals(current.entries().get(name));
+        if ((adopts && !folder) || staysAdopted) {
+            adopted.add(name);
+        }
         stamp(name, same ? tree.root().resolve(name) : staged);
         if (same && !foreign) {
             staying.add(name);
@@ -168,6 +179,9 @@ final class FollowPlan {
         }
         entries.put(name, current.entries().getOrDefault(name, FileListing.FOREIGN));
         Optional.ofNullable(current.stamps().get(name)).ifPresent(stamp -> stamps.put(name, stamp));
+        if (current.adopted().contains(name)) {
+            adopted.add(name);
+        }
         if (states.get(name) == LocalTree.State.INTACT) {
             staying.add(name);
         }

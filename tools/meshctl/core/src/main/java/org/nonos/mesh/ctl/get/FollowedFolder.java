@@ -72,7 +72,7 @@ public final class FollowedFolder implements AutoCloseable {
                     "only version " + read.version() + " was found; the folder stays at " + current.version());
         }
         Map<String, LocalTree.State> states = tree().survey();
-        FollowOutcome done = new FollowOutcome(false, 0, 0, 0, Set.of(), Optional.empty());
+        FollowOutcome done = new FollowOutcome(false, 0, 0, 0, Set.of(), Set.of(), Optional.empty());
         if (!current.contentId().equals(read.contentId())
                 || states.containsValue(LocalTree.State.MISSING)
                 || !Files.exists(root)) {
@@ -92,7 +92,7 @@ public final class FollowedFolder implements AutoCloseable {
                 kept.accept(name);
             }
         });
-        return new FollowOutcome(done.updated(), done.added(), done.changed(), done.removed(), all, done.replaced());
+        return new FollowOutcome(done.updated(), done.added(), done.changed(), done.removed(), all, done.adopted(), done.replaced());
     }
 
     private LocalTree tree() {

@@ -108,6 +108,11 @@ record LocalTree(Path root, Staging staging, FileListing listing, Map<String, Ch
         return written != null && isInside(name) && written.equals(FileListing.fingerprint(root.resolve(name)));
     }
 
+    /** Whether it may be deleted. An adopted file may be the user's original, of which the owner had a copy. */
+    boolean isRemovable(String name) throws IOException {
+        return !listing.adopted().contains(name) && isOurs(name);
+    }
+
     /** Whether only real folders lead to the path. */
     boolean isInside(String name) throws IOException {
         for (Path parent = root.getFileSystem().getPath(name).getParent();

@@ -96,4 +96,23 @@ class FollowedFolderTest {
         assertThat(work.resolve("out/e")).hasContent("3");
         assertThat(work.resolve("out/d/x")).hasContent("1");
     }
+
+    @Test
+    void anAdoptedFileIsDeletedOnlyAfterAVersionHasRewrittenIt() throws IOException, InterruptedException {
+        Path out = Files.createDirectory(work.resolve("out"));
+        for (String name : List.of("mine", "rewritten", "then-a-folder")) {
+            Files.writeString(out.resolve(name), "1");
+            files.put(name, "1");
+        }
+        follow();
+        files.put("rewritten", "2");
+        follow();
+        files.clear();
+        files.putAll(Map.of("then-a-folder", "", "then-a-folder/x", "3"));
+        follow();
+        files.clear();
+        follow();
+
+        assertThat(OnAnyDisk.contents(out)).isEqualTo(Map.of("mine", "1", "then-a-folder", "1"));
+    }
 }

@@ -7,7 +7,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.zone.ReadApi;
@@ -46,6 +48,7 @@ import tools.jackson.databind.node.ObjectNode;
         footerHeading = "%nExample:%n",
         footer = {"  mesh follow alice -o photos --every 1h"})
 public final class FollowCommand implements Callable<Integer> {
+    private static final int MAX_NAMED_FILES = 10;
     private static final String UNCONFIRMED =
             "No other node that has the zone can be reached, so there may be a newer version; mesh doctor checks the connection.";
 
@@ -185,7 +188,7 @@ public final class FollowCommand implements Callable<Integer> {
                         output,
                         InstantSource.system(),
                         path -> System.err.println("warning: keeping " + PeerText.plain(path)
-                                + ", which was changed or added here; delete it to follow the owner's"));
+                                + ", which was changed, added or adopted here; delete it to follow the owner's"));
                 ReadSession session = new ReadSession(node.own(), target, false, false, consent)) {
             session.chooseDirect(direct.chosen);
             folder.recover();
@@ -214,12 +217,22 @@ public final class FollowCommand implements Callable<Integer> {
         if (outcome.updated() || !reported) {
             System.out.println(node.json ? toJson((ObjectNode) answer.json(), outcome) : describe(read, outcome));
         }
+        noteAdopted(outcome.adopted());
         outcome.replaced()
                 .ifPresent(path -> System.err.println("what was replaced or removed stays for up to "
                         + FollowedFolder.RETENTION.toDays() + " days in " + path));
         reported = true;
         confirmed = read.confirmed();
         return read;
+    }
+
+    private static void noteAdopted(Set<String> adopted) {
+        if (!adopted.isEmpty()) {
+            System.err.println("note: adopted " + ChangeText.files(adopted.size()) + " that the folder had already: "
+                    + PeerText.plain(adopted.stream().limit(MAX_NAMED_FILES).collect(Collectors.joining(", ")))
+                    + (adopted.size() > MAX_NAMED_FILES ? " and others" : "")
+                    + ". A later version may change such a file, but until then none deletes it");
+        }
     }
 
     private String toJson(ObjectNode read, FollowOutcome outcome) {
@@ -229,6 +242,7 @@ public final class FollowCommand implements Callable<Integer> {
                 .put("changedFiles", outcome.changed())
                 .put("removedFiles", outcome.removed())
                 .put("keptFiles", outcome.kept().size())
+                .put("adoptedFiles", outcome.adopted().size())
                 .toString();
     }
 
