@@ -182,6 +182,21 @@ class UpdateIT {
     }
 
     @Test
+    void whatWasReplacedExpiresOnceThePeersAgreeOnTheTime() throws IOException {
+        write("a", "1");
+        share();
+        follow();
+        write("a", "2");
+        share();
+        String said = mesh.node(2).mesh("follow", link, "--once", "-o", copy).err();
+        Path replaced = Path.of(said.replaceFirst("(?s).* days in ", "").strip());
+        Path old = Files.move(replaced, replaced.resolveSibling("20190501T100001.000Z_1.1_1"));
+        follow();
+
+        assertThat(old).doesNotExist();
+    }
+
+    @Test
     void zerosArriveAsHoles() throws IOException {
         Path sparse = write("sparse", "a" + "\0".repeat(4 << 20) + "b" + "\0".repeat((4 << 20) - 2));
         share();

@@ -16,6 +16,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param fetchedBytes from other nodes so far
  * @param failure why the last download broke off
  * @param directMirror the mirror that is read without relays, and so sees this node
+ * @param confirmedTimeMillis the node's time of day if its peers agree with it, else 0
  */
 public record ReadJson(
         String readId,
@@ -32,7 +33,17 @@ public record ReadJson(
         long fetchedBytes,
         Map<String, String> labels,
         @Nullable String failure,
-        @Nullable String directMirror) {
+        @Nullable String directMirror,
+        long confirmedTimeMillis) {
+
+    /** The node's clock counts as unconfirmed. */
+    public ReadJson(
+            String readId, String kind, @Nullable String target, String path, @Nullable String zoneId, @Nullable String version,
+            long expiresAtMillis, boolean confirmed, String contentId, int entries, long bytes, long fetchedBytes,
+            Map<String, String> labels, @Nullable String failure, @Nullable String directMirror) {
+        this(readId, kind, target, path, zoneId, version, expiresAtMillis, confirmed, contentId, entries, bytes, fetchedBytes,
+                labels, failure, directMirror, 0);
+    }
 
     /** Over circuits. */
     public ReadJson(

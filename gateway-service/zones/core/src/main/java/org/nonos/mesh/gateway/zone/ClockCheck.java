@@ -36,6 +36,11 @@ public final class ClockCheck {
         return confirmedMillis() > 0;
     }
 
+    /** Like {@link #confirmedMillis}, but an {@link #assume assumed} clock does not count: a command's files may be older than the node. */
+    public long agreedMillis() {
+        return peersAgree.getAsBoolean() ? confirmedMillis() : 0;
+    }
+
     /** The time of day; 0 while it is unconfirmed, so that nothing seems old. */
     public synchronized long confirmedMillis() {
         long wall = wallClock.getAsLong();

@@ -81,7 +81,7 @@ public final class FollowedFolder implements AutoCloseable {
             done = switchTo(next);
             states = tree().survey();
         }
-        replaced.prune();
+        replaced.prune(read.confirmedTimeMillis());
         return withKept(done, states);
     }
 

@@ -66,10 +66,14 @@ record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
         return Optional.of(DurableFiles.move(pending, folder.resolve(TIME.format(time) + suffix)));
     }
 
-    /** Deletes what has expired, and the oldest updates beyond the limits. The newest stays whatever its size. */
-    void prune() throws IOException {
+    /**
+     * Deletes what has expired, and the oldest updates beyond the limits. The newest stays whatever its size.
+     *
+     * @param confirmedMillis the time on which the node and its peers agree; with 0 nothing has expired, since the clock may be wrong
+     */
+    void prune(long confirmedMillis) throws IOException {
         List<Update> updates = newestFirst();
-        String oldest = TIME.format(clock.instant().minus(RETENTION));
+        String oldest = TIME.format(Instant.ofEpochMilli(Math.min(clock.millis(), confirmedMillis)).minus(RETENTION));
         Optional<Update> largest = updates.stream()
                 .filter(it -> it.time().compareTo(oldest) >= 0)
                 .max(Comparator.comparingLong(Update::bytes));

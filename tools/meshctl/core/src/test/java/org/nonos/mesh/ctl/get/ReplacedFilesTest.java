@@ -24,7 +24,7 @@ class ReplacedFilesTest {
         replaced.save("d/file", file);
         Files.delete(file);
         Path saved = replaced.finish("1.1").orElseThrow().resolve("d/file");
-        replaced.prune();
+        replaced.prune(now.toEpochMilli());
         return saved;
     }
 
@@ -42,5 +42,18 @@ class ReplacedFilesTest {
 
         replaceAfterDays(1, 1);
         assertThat(largest).doesNotExist();
+    }
+
+    @Test
+    void aClockThatIsAheadDeletesNothingUntilTheNodeConfirmsIt() throws IOException {
+        Path saved = replaceAfterDays(0, 1);
+        Instant ahead = now.plus(Duration.ofDays(31));
+        ReplacedFiles replaced = new ReplacedFiles(work.resolve("replaced"), () -> ahead, 100);
+
+        replaced.prune(0);
+        replaced.prune(now.toEpochMilli());
+        assertThat(saved).exists();
+        replaced.prune(ahead.toEpochMilli());
+        assertThat(saved).doesNotExist();
     }
 }

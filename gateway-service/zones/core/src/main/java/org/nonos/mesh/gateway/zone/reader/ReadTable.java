@@ -120,6 +120,11 @@ public final class ReadTable {
         return read;
     }
 
+    /** Returns the time by which a reader may delete old files; it is 0 unless peers agree with this node's clock. */
+    public long confirmedTimeMillis() {
+        return context.clock().agreedMillis();
+    }
+
     /** Empty for a zone without files. */
     public Optional<BrowsedZone> browse(FoundZone zone) {
         ChunkFetcher fetcher = fetcherOf(zone);

@@ -42,7 +42,7 @@ record OpenRead(NodeRoles roles) {
                 link -> roles.lookup().find(link, stale, choice, recheck ? LookupMode.RECHECK : full));
         return ZoneCalls.call(() -> switch (roles.resolver().resolve(ZoneCalls.text(body), lookup::find)) {
             case Resolution.Zone(ZoneLink link) ->
-                ReadMapper.of(roles.reads().open(lookup.find(link), link.path(), whole));
+                ReadMapper.of(roles.reads().open(lookup.find(link), link.path(), whole), roles.reads().confirmedTimeMillis());
             case Resolution.Target target -> ReadMapper.of(target, lookup.isConfirmed());
             case Resolution.Pending _ -> throw new IllegalStateException("a label is unresolved");
         });

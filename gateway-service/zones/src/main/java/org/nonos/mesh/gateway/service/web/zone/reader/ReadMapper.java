@@ -17,7 +17,7 @@ import org.nonos.mesh.zone.Resolution;
 final class ReadMapper {
     private ReadMapper() {}
 
-    static ReadJson of(ReadTable.Read read) {
+    static ReadJson of(ReadTable.Read read, long confirmedTimeMillis) {
         FoundZone zone = read.zone();
         Selection selection = read.selection().orElse(new Selection("", Optional.empty(), 0, 0));
         String failure = String.valueOf(read.failure().get());
@@ -38,7 +38,8 @@ final class ReadMapper {
                 read.fetcher().fetchedBytes(),
                 ZoneCalls.labels(zone.content()),
                 failure.isEmpty() ? null : failure,
-                zone.direct().map(it -> it.onionAddress().text()).orElse(null));
+                zone.direct().map(it -> it.onionAddress().text()).orElse(null),
+                confirmedTimeMillis);
     }
 
     static ReadJson of(Resolution.Target target, boolean confirmed) {
