@@ -177,9 +177,8 @@ public final class NodeClient implements AutoCloseable {
                     throw late;
                 }
                 if (attempt == 2) {
-                    String layer = String.valueOf(late.getMessage()).replaceFirst("(; try again)?\\.$", "");
-                    System.err.println(
-                            layer + "; trying again for up to " + BUSY_TIMEOUT.toSeconds() + " s, or while it works");
+                    System.err.println("The node is busy; trying again for up to " + BUSY_TIMEOUT.toSeconds()
+                            + " s, or while it works");
                 }
                 Polling.sleep(Math.min(late.retryAfter().toMillis(), BUSY_TIMEOUT.toMillis()));
             }

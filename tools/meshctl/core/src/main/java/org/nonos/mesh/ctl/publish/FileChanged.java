@@ -1,12 +1,11 @@
 package org.nonos.mesh.ctl.publish;
 
 import java.nio.file.Path;
-import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.view.PeerText;
 
 /** A file was written, replaced or deleted while it was read. */
-public final class FileChanged extends CtlFailure {
+public final class FileChanged extends CheckFailure {
 
     private static final long serialVersionUID = 1;
 
@@ -15,8 +14,8 @@ public final class FileChanged extends CtlFailure {
     FileChanged(Path path) {
         super(
                 ExitCode.FAILED,
-                PeerText.plain(path.toString())
-                        + " changed while it was read, so nothing was published; try again when no program writes to it");
+                done -> PeerText.plain(path.toString())
+                        + " changed while it was read, so nothing was " + done + "; try again when no program writes to it");
         this.path = path;
     }
 

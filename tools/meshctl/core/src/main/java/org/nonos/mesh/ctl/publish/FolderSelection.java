@@ -76,10 +76,10 @@ public final class FolderSelection {
      */
     public static FolderSelection of(Path folder, List<String> excludes, boolean includeSecrets) throws IOException {
         if (NodeSecrets.isDataFolder(folder)) {
-            throw new CtlFailure(
+            throw new CheckFailure(
                     ExitCode.FAILED,
-                    folder
-                            + " is a node's data folder, which is never published; mesh backup makes a private copy of it");
+                    done -> folder
+                            + " is a node's data folder, which is never " + done + "; mesh backup makes a private copy of it");
         }
         FolderSelection selection = new FolderSelection(excludes, includeSecrets);
         selection.walk(folder.toRealPath(), "", selection.options, List.of());
@@ -179,9 +179,9 @@ public final class FolderSelection {
             }
         }
         if (!problems.isEmpty()) {
-            throw new CtlFailure(
+            throw new CheckFailure(
                     ExitCode.FAILED,
-                    "the folder has links that cannot be followed, so nothing was published; put copies in their place (cp -RL), or leave them out with --exclude:\n  "
+                    done -> "the folder has links that cannot be followed, so nothing was " + done + "; put copies in their place (cp -RL), or leave them out with --exclude:\n  "
                             + String.join("\n  ", problems));
         }
     }
@@ -259,9 +259,9 @@ public final class FolderSelection {
                 name -> !intended.matchingOptions(name, folders.contains(name)).isEmpty()
                         && options.matchingOptions(name, folders.contains(name)).isEmpty();
         if (Stream.concat(folders.stream(), files.keySet().stream()).anyMatch(missed)) {
-            throw new CtlFailure(
+            throw new CheckFailure(
                     ExitCode.USAGE,
-                    "--exclude takes patterns relative to the published folder; write \"/" + meant + "\" for \""
+                    done -> "--exclude takes patterns relative to the " + done + " folder; write \"/" + meant + "\" for \""
                             + pattern + "\"");
         }
     }

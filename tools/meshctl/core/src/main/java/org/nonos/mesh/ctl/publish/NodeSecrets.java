@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.protocol.secret.FoundSecret;
@@ -52,10 +51,10 @@ public final class NodeSecrets {
 
     static void refuse(Path file, Optional<FoundSecret> secret) {
         if (secret.isPresent()) {
-            throw new CtlFailure(
+            throw new CheckFailure(
                     ExitCode.FAILED,
-                    (file.equals(Source.STANDARD_INPUT) ? "standard input" : file) + " contains "
-                            + secret.get().describe() + ", so nothing was published; remove the secret and try again");
+                    done -> (file.equals(Source.STANDARD_INPUT) ? "standard input" : file) + " contains "
+                            + secret.get().describe() + ", so nothing was " + done + "; remove the secret and try again");
         }
     }
 

@@ -78,14 +78,13 @@ public record ScannedFolder(
     }
 
     private static CtlFailure refusal(List<String> secrets) {
-        StringBuilder text = new StringBuilder(
-                "the folder holds a node's secrets, so nothing was published; move them away, or leave them out with --exclude:");
+        StringBuilder text = new StringBuilder();
         secrets.stream()
                 .limit(MAX_LISTED_SECRETS)
                 .forEach(it -> text.append("\n  ").append(PeerText.plain(it)));
         if (secrets.size() > MAX_LISTED_SECRETS) {
             text.append("\n  and ").append(secrets.size() - MAX_LISTED_SECRETS).append(" more");
         }
-        return new CtlFailure(ExitCode.FAILED, text.toString());
+        return new CheckFailure(ExitCode.FAILED, done -> "the folder holds a node's secrets, so nothing was " + done + "; move them away, or leave them out with --exclude:" + text);
     }
 }

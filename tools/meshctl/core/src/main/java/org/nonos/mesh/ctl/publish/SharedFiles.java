@@ -118,14 +118,6 @@ public final class SharedFiles implements AutoCloseable {
         };
     }
 
-    /** The checks word their refusals for a publication. */
-    public static CtlFailure reworded(CtlFailure failure) {
-        return new CtlFailure(
-                failure.exitCode(),
-                String.valueOf(failure.getMessage())
-                        .replaceAll("(?<=so nothing was |which is never |relative to the )published", "shared"));
-    }
-
     /** Says what its pages will not be allowed to load. */
     public void warnOfOutsideResources(PrintStream out) throws IOException {
         OutsideResources.warn(checked.content(), out);

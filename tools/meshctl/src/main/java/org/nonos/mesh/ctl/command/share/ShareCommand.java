@@ -26,6 +26,7 @@ import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.job.Watch;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.option.TypedDuration;
+import org.nonos.mesh.ctl.publish.CheckFailure;
 import org.nonos.mesh.ctl.publish.FileChanged;
 import org.nonos.mesh.ctl.publish.Preview;
 import org.nonos.mesh.ctl.publish.ReadPolicy;
@@ -154,7 +155,7 @@ public final class ShareCommand implements Callable<Integer> {
             }
             return job.supervised ? watchKept() : share();
         } catch (CtlFailure e) {
-            throw SharedFiles.reworded(e);
+            throw CheckFailure.ofShare(e);
         }
     }
 

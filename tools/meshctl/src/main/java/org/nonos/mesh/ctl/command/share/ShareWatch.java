@@ -22,6 +22,7 @@ import org.nonos.mesh.ctl.job.JobEnded;
 import org.nonos.mesh.ctl.job.JobReport;
 import org.nonos.mesh.ctl.job.Watch;
 import org.nonos.mesh.ctl.option.NodeOptions;
+import org.nonos.mesh.ctl.publish.CheckFailure;
 import org.nonos.mesh.ctl.publish.FileChanged;
 import org.nonos.mesh.ctl.publish.ReadPolicy;
 import org.nonos.mesh.ctl.publish.ShareSource;
@@ -125,7 +126,7 @@ final class ShareWatch {
             settling.changed(e.path(), false, polling.elapsedMillis());
             settling.rescanAt(polling.elapsedMillis());
         } catch (CtlFailure e) {
-            String problem = String.valueOf(SharedFiles.reworded(e).getMessage());
+            String problem = String.valueOf(CheckFailure.ofShare(e).getMessage());
             if (report.failed(problem)) {
                 System.err.println("warning: " + name + " is not up to date, trying again later: " + problem);
             }
