@@ -38,11 +38,38 @@ public record ReadJson(
 
     /** The node's clock counts as unconfirmed. */
     public ReadJson(
-            String readId, String kind, @Nullable String target, String path, @Nullable String zoneId, @Nullable String version,
-            long expiresAtMillis, boolean confirmed, String contentId, int entries, long bytes, long fetchedBytes,
-            Map<String, String> labels, @Nullable String failure, @Nullable String directMirror) {
-        this(readId, kind, target, path, zoneId, version, expiresAtMillis, confirmed, contentId, entries, bytes, fetchedBytes,
-                labels, failure, directMirror, 0);
+            String readId,
+            String kind,
+            @Nullable String target,
+            String path,
+            @Nullable String zoneId,
+            @Nullable String version,
+            long expiresAtMillis,
+            boolean confirmed,
+            String contentId,
+            int entries,
+            long bytes,
+            long fetchedBytes,
+            Map<String, String> labels,
+            @Nullable String failure,
+            @Nullable String directMirror) {
+        this(
+                readId,
+                kind,
+                target,
+                path,
+                zoneId,
+                version,
+                expiresAtMillis,
+                confirmed,
+                contentId,
+                entries,
+                bytes,
+                fetchedBytes,
+                labels,
+                failure,
+                directMirror,
+                0);
     }
 
     /** Over circuits. */

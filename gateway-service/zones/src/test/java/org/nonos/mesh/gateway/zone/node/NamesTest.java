@@ -224,7 +224,10 @@ class NamesTest extends WithMesh {
         owner.online = false;
         mirror.online = false;
 
-        assertThat(reader.roles.resolver().find(reader.roles.resolver().linkOf(link), false).confirmed())
+        assertThat(reader.roles
+                        .resolver()
+                        .find(reader.roles.resolver().linkOf(link), false)
+                        .confirmed())
                 .isFalse();
     }
 

@@ -13,4 +13,10 @@ import java.util.Set;
  * @param replaced the folder that now holds what was changed and removed
  */
 public record FollowOutcome(
-        boolean updated, int added, int changed, int removed, Set<String> kept, Set<String> adopted, Optional<Path> replaced) {}
+        boolean updated,
+        int added,
+        int changed,
+        int removed,
+        Set<String> kept,
+        Set<String> adopted,
+        Optional<Path> replaced) {}

@@ -92,7 +92,8 @@ public final class FollowedFolder implements AutoCloseable {
                 kept.accept(name);
             }
         });
-        return new FollowOutcome(done.updated(), done.added(), done.changed(), done.removed(), all, done.adopted(), done.replaced());
+        return new FollowOutcome(
+                done.updated(), done.added(), done.changed(), done.removed(), all, done.adopted(), done.replaced());
     }
 
     private LocalTree tree() {

@@ -73,7 +73,8 @@ record ReplacedFiles(Path folder, InstantSource clock, long maxBytes) {
      */
     void prune(long confirmedMillis) throws IOException {
         List<Update> updates = newestFirst();
-        String oldest = TIME.format(Instant.ofEpochMilli(Math.min(clock.millis(), confirmedMillis)).minus(RETENTION));
+        String oldest = TIME.format(
+                Instant.ofEpochMilli(Math.min(clock.millis(), confirmedMillis)).minus(RETENTION));
         Optional<Update> largest = updates.stream()
                 .filter(it -> it.time().compareTo(oldest) >= 0)
                 .max(Comparator.comparingLong(Update::bytes));

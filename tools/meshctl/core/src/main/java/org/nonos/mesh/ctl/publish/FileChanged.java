@@ -14,8 +14,8 @@ public final class FileChanged extends CheckFailure {
     FileChanged(Path path) {
         super(
                 ExitCode.FAILED,
-                done -> PeerText.plain(path.toString())
-                        + " changed while it was read, so nothing was " + done + "; try again when no program writes to it");
+                done -> PeerText.plain(path.toString()) + " changed while it was read, so nothing was " + done
+                        + "; try again when no program writes to it");
         this.path = path;
     }
 

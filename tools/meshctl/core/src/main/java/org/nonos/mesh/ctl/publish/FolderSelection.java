@@ -78,8 +78,8 @@ public final class FolderSelection {
         if (NodeSecrets.isDataFolder(folder)) {
             throw new CheckFailure(
                     ExitCode.FAILED,
-                    done -> folder
-                            + " is a node's data folder, which is never " + done + "; mesh backup makes a private copy of it");
+                    done -> folder + " is a node's data folder, which is never " + done
+                            + "; mesh backup makes a private copy of it");
         }
         FolderSelection selection = new FolderSelection(excludes, includeSecrets);
         selection.walk(folder.toRealPath(), "", selection.options, List.of());
@@ -181,7 +181,8 @@ public final class FolderSelection {
         if (!problems.isEmpty()) {
             throw new CheckFailure(
                     ExitCode.FAILED,
-                    done -> "the folder has links that cannot be followed, so nothing was " + done + "; put copies in their place (cp -RL), or leave them out with --exclude:\n  "
+                    done -> "the folder has links that cannot be followed, so nothing was " + done
+                            + "; put copies in their place (cp -RL), or leave them out with --exclude:\n  "
                             + String.join("\n  ", problems));
         }
     }
@@ -261,8 +262,8 @@ public final class FolderSelection {
         if (Stream.concat(folders.stream(), files.keySet().stream()).anyMatch(missed)) {
             throw new CheckFailure(
                     ExitCode.USAGE,
-                    done -> "--exclude takes patterns relative to the " + done + " folder; write \"/" + meant + "\" for \""
-                            + pattern + "\"");
+                    done -> "--exclude takes patterns relative to the " + done + " folder; write \"/" + meant
+                            + "\" for \"" + pattern + "\"");
         }
     }
 

@@ -54,7 +54,8 @@ public final class NodeSecrets {
             throw new CheckFailure(
                     ExitCode.FAILED,
                     done -> (file.equals(Source.STANDARD_INPUT) ? "standard input" : file) + " contains "
-                            + secret.get().describe() + ", so nothing was " + done + "; remove the secret and try again");
+                            + secret.get().describe() + ", so nothing was " + done
+                            + "; remove the secret and try again");
         }
     }
 

@@ -85,6 +85,9 @@ public record ScannedFolder(
         if (secrets.size() > MAX_LISTED_SECRETS) {
             text.append("\n  and ").append(secrets.size() - MAX_LISTED_SECRETS).append(" more");
         }
-        return new CheckFailure(ExitCode.FAILED, done -> "the folder holds a node's secrets, so nothing was " + done + "; move them away, or leave them out with --exclude:" + text);
+        return new CheckFailure(
+                ExitCode.FAILED,
+                done -> "the folder holds a node's secrets, so nothing was " + done
+                        + "; move them away, or leave them out with --exclude:" + text);
     }
 }

@@ -34,7 +34,12 @@ public final class BackupCommands {
 
         int write(boolean identityOnly) throws IOException {
             ProgressBar bar = new ProgressBar(System.err, Terminal.isInteractive(), "writing");
-            Backup.write(data, file, identityOnly, identityOnly ? FolderSettings.of(data).exported() : Map.of(), bar);
+            Backup.write(
+                    data,
+                    file,
+                    identityOnly,
+                    identityOnly ? FolderSettings.of(data).exported() : Map.of(),
+                    bar);
             bar.clear();
             System.out.println("wrote " + file + ", " + Sizes.bytes(Files.size(file)));
             boolean opens =

@@ -17,7 +17,8 @@ class DialOptionTest {
     @Test
     void aKeptJobGetsTheConsentThatItsUserGave() {
         for (DialConsent.Given given : DialConsent.Given.values()) {
-            assertThat(given(DialOption.arguments(new DialConsent(given)), true)).isEqualTo(given);
+            assertThat(given(DialOption.arguments(new DialConsent(given)), true))
+                    .isEqualTo(given);
         }
     }
 

@@ -75,7 +75,9 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
         int quorum = Math.min(READ_QUORUM, majority(answers.directories()));
         Set<NodeId> counted = new HashSet<>();
 
-        while (needsMore(request, answers.directories(), counted, quorum) || needsMore(request, mirrors, counted, 1) || needsWitness(request, answers, mirrors)) {
+        while (needsMore(request, answers.directories(), counted, quorum)
+                || needsMore(request, mirrors, counted, 1)
+                || needsWitness(request, answers, mirrors)) {
             Optional<ParallelRequest.Outcome> next = request.next(TIMEOUT_MILLIS);
             if (next.isEmpty()) {
                 break;

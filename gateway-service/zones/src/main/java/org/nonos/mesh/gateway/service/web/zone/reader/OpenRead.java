@@ -38,11 +38,13 @@ record OpenRead(NodeRoles roles) {
         }
         DirectChoice choice = whole ? DirectChoice.CIRCUITS : DirectChoice.of(direct);
         LookupMode full = follow ? LookupMode.FOLLOW : LookupMode.SINGLE;
-        NameLookup lookup = new NameLookup(
-                link -> roles.lookup().find(link, stale, choice, recheck ? LookupMode.RECHECK : full));
+        NameLookup lookup =
+                new NameLookup(link -> roles.lookup().find(link, stale, choice, recheck ? LookupMode.RECHECK : full));
         return ZoneCalls.call(() -> switch (roles.resolver().resolve(ZoneCalls.text(body), lookup::find)) {
             case Resolution.Zone(ZoneLink link) ->
-                ReadMapper.of(roles.reads().open(lookup.find(link), link.path(), whole), roles.reads().confirmedTimeMillis());
+                ReadMapper.of(
+                        roles.reads().open(lookup.find(link), link.path(), whole),
+                        roles.reads().confirmedTimeMillis());
             case Resolution.Target target -> ReadMapper.of(target, lookup.isConfirmed());
             case Resolution.Pending _ -> throw new IllegalStateException("a label is unresolved");
         });

@@ -13,6 +13,7 @@ record ShowRead(NodeRoles roles) {
 
     @GetMapping("/reads/{id}")
     Mono<ReadJson> showRead(@PathVariable String id) {
-        return ZoneCalls.call(() -> ReadMapper.of(roles.reads().require(id), roles.reads().confirmedTimeMillis()));
+        return ZoneCalls.call(
+                () -> ReadMapper.of(roles.reads().require(id), roles.reads().confirmedTimeMillis()));
     }
 }
