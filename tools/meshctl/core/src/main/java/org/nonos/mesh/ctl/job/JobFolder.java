@@ -16,6 +16,7 @@ import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.run.NodeFolder;
 import org.nonos.mesh.platform.file.DurableFiles;
+import org.nonos.mesh.platform.file.FileLocks;
 
 /** The kept jobs of a data folder: {@code jobs/ID.json}, and {@code ID.ok} with the version and the time of the last success. */
 public record JobFolder(Path data) {
@@ -66,7 +67,7 @@ public record JobFolder(Path data) {
         synchronized (JobFolder.class) {
             try (FileChannel channel = FileChannel.open(
                             folder().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                    FileLock _ = channel.lock()) {
+                    FileLock _ = FileLocks.lockByte(channel, 0, false)) {
                 return change.make();
             }
         }
