@@ -36,7 +36,7 @@ declare namespace Api {
   interface Zone {
     zoneId: string; name?: string; link: string; version: string; state: string; expiresAtMillis: number; entries: number; bytes: number;
     retainedBytes: number; mirrors: string[]; sentBytes: number; totalBytes: number; warnings: string[]; reach: string; anonymity: string; title: string;
-    changes?: { added: number; changed: number; removed: number; identical: boolean };
+    incomplete: boolean; changes?: { added: number; changed: number; removed: number; identical: boolean };
   }
   interface KeptVersion { version: string; current: boolean; sharedAtMillis: number; entries: number; bytes: number }
   interface History { versions: KeptVersion[]; keptDays: number; budgetBytes: number }

@@ -26,5 +26,5 @@ function describe({ state, name, mirrors, expiresAtMillis, sentBytes, totalBytes
  */
 export function Availability({ zone }) {
   const [level, sentence] = describe(zone);
-  return html`<p class="state ${level}">${sentence}</p>${zone.warnings.map(warning => html`<p class="quiet">${warning}</p>`)}`;
+  return html`<p class="state ${zone.incomplete && level === 'good' ? 'warn' : level}">${sentence}</p>${zone.warnings.map(warning => html`<p class="quiet">${warning}</p>`)}`;
 }

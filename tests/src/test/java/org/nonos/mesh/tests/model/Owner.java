@@ -1,7 +1,5 @@
 package org.nonos.mesh.tests.model;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +19,7 @@ import java.util.stream.Stream;
 import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.ctl.publish.FolderSelection;
 import org.nonos.mesh.ctl.publish.ShareSource;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.node.VirtualNode;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.ShareAttempt;
@@ -101,6 +100,11 @@ final class Owner {
         ShareAttempt attempt = new ShareAttempt().overwriting(step.kind() == Step.Kind.OVERWRITE);
         boolean force = step.kind() == Step.Kind.FORCE;
         boolean killed = false;
+        node.beforeRequest = request -> {
+            if (step.kind() == Step.Kind.CANCEL && request instanceof ZoneRequest.Keep) {
+                attempt.cancel();
+            }
+        };
         try {
             upload(name, excludes, force, attempt);
         } catch (VirtualNode.Killed e) {
@@ -118,8 +122,7 @@ final class Owner {
         if (force || !files.isEmpty() || told.possible.isEmpty() || told.intended.contains(files)) {
             told.tried(files);
         }
-        if (step.kind() == Step.Kind.CANCEL) {
-            assertThat(attempt.cancel()).isNotEqualTo(ShareAttempt.Outcome.TOO_LATE);
+        if (step.kind() == Step.Kind.CANCEL && attempt.cancel() == ShareAttempt.Outcome.CANCELLED) {
             if (!wasPossible && node.status(told.link).warnings().isEmpty()) {
                 told.possible.remove(files);
             }

@@ -35,11 +35,14 @@ class PlantedFaultsTest {
         return List.of(
                 new Fault(
                         "an exclusion is forgotten",
-                        ZONES + "owner/ZoneOwner",
-                        "store.remember(target.name(), it)",
-                        "{}"),
+                        ZONES + "owner/OwnerStore",
+                        "saveSource(share.next().name(), share.source());",
+                        ""),
                 new Fault(
-                        "an empty source empties the zone", ZONES + "owner/ZoneOwner", "next.empties(before)", "false"),
+                        "an empty source empties the zone",
+                        ZONES + "owner/ZoneOwner",
+                        "version.empties(before)",
+                        "false"),
                 new Fault(
                         "another link replaces a followed folder",
                         COMMAND + "get/FollowedFolder",
@@ -58,10 +61,11 @@ class PlantedFaultsTest {
                 new Fault("a wrong clock deletes", ZONES + "ClockCheck", "confirmed ? wall : 0", "wall"),
                 new Fault(
                         "an offline withdrawal is called done",
-                        ZONES + "owner/OwnerVisit",
-                        "!stored.containsAll(mirrors)",
+                        ZONES + "owner/ZoneFacts",
+                        "!awaitedMirrors().isEmpty() && !zone.isWaiting()",
                         "false"),
-                new Fault("Ctrl-C does not cancel", ZONES + "owner/ShareAttempt", "undo = step.get();", "step.get();"),
+                new Fault(
+                        "Ctrl-C does not cancel", ZONES + "owner/ShareAttempt", "discard = step.get();", "step.get();"),
                 new Fault(
                         "an interrupted download is shared",
                         "libs/zone/src/main/java/org/nonos/mesh/zone/selection/SelectionRules",

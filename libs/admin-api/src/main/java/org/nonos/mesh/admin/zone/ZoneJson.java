@@ -27,6 +27,8 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param title what the files were called; empty if unknown
  * @param checkedAtMillis when {@code mirrors} was last checked; 0 if unknown
  * @param changes only in the answer to a share
+ * @param incomplete whether a mirror may still serve files that were withdrawn or purged, or the mirror for browsers lacks this
+ *     version; {@code warnings} then says which
  */
 public record ZoneJson(
         String zoneId,
@@ -52,7 +54,62 @@ public record ZoneJson(
         String anonymity,
         String title,
         long checkedAtMillis,
-        @Nullable ChangesJson changes) {
+        @Nullable ChangesJson changes,
+        boolean incomplete) {
+
+    /** This constructor has the fields of release 0.3.0. */
+    public ZoneJson(
+            String zoneId,
+            @Nullable String name,
+            String link,
+            String version,
+            String state,
+            long expiresAtMillis,
+            int entries,
+            long bytes,
+            long addedBytes,
+            long retainedBytes,
+            int wantedCopies,
+            List<String> mirrors,
+            int directories,
+            long sentBytes,
+            long totalBytes,
+            boolean hasRootKey,
+            Map<String, String> labels,
+            List<String> warnings,
+            String bareLink,
+            String reach,
+            String anonymity,
+            String title,
+            long checkedAtMillis,
+            @Nullable ChangesJson changes) {
+        this(
+                zoneId,
+                name,
+                link,
+                version,
+                state,
+                expiresAtMillis,
+                entries,
+                bytes,
+                addedBytes,
+                retainedBytes,
+                wantedCopies,
+                mirrors,
+                directories,
+                sentBytes,
+                totalBytes,
+                hasRootKey,
+                labels,
+                warnings,
+                bareLink,
+                reach,
+                anonymity,
+                title,
+                checkedAtMillis,
+                changes,
+                false);
+    }
 
     /** With the fields of release 0.2.0. */
     public ZoneJson(

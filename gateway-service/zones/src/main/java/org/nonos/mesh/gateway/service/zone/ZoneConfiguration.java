@@ -21,6 +21,7 @@ import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.nonos.mesh.kit.health.OperatorError;
@@ -130,6 +131,11 @@ public class ZoneConfiguration {
         network.connect(roles);
         outside.connect(network);
         return roles;
+    }
+
+    @Bean
+    OwnerService gatewayZoneOwner(NodeRoles roles) {
+        return new OwnerService(roles);
     }
 
     @Bean

@@ -27,6 +27,7 @@ import org.nonos.mesh.gateway.zone.mirror.GrantTable;
 import org.nonos.mesh.gateway.zone.owner.ShareAttempt;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
 import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
+import org.nonos.mesh.gateway.zone.owner.ZoneSource;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.remote.Destination;
@@ -271,19 +272,6 @@ class MistakesTest extends WithMesh {
     }
 
     @Test
-    void aCancelledShareIsNeverPlaced() throws IOException {
-        mirror.online = false;
-        ShareAttempt attempt = new ShareAttempt();
-        share(SECOND, true, attempt);
-        assertThat(attempt.cancel()).isEqualTo(ShareAttempt.Outcome.CANCELLED);
-        assertThatThrownBy(() -> share(THIRD, false, attempt)).hasMessageContaining("cancelled");
-        mirror.online = true;
-        mesh.advance(Intervals.HOUR);
-        assertThat(owner.status(link).state()).isEqualTo(ZoneStatus.State.MIRRORED);
-        assertThat(reader.get(link)).isEqualTo(FIRST);
-    }
-
-    @Test
     void earlierVersionsAreKeptFromReadersForThirtyDaysOrUntilAFreshShare() throws IOException {
         ZoneHead first = owner.owned(link).head();
         owner.share("x", SECOND);
@@ -335,6 +323,31 @@ class MistakesTest extends WithMesh {
         byte[] otherTicket = mirror.roles.mirror().grants().invite(MB, "").secret();
         assertThat(mirror.roles.responder().answer(new ZoneRequest.GetKey(otherTicket, Bytes32.ZERO)))
                 .isEqualTo(ZoneReply.Refusal.NOT_HELD);
+    }
+
+    @Test
+    void recoveringOneZoneByNameAlsoKeepsLaterZonesFromAStolenBackup() throws IOException {
+        restore();
+        owner.roles.owner().recovery().adopt(owner.owned("x"));
+        owner.share("diary", SECOND);
+
+        restore();
+        assertThat(owner.roles.owner().recovery().fetchKeys())
+                .singleElement()
+                .asString()
+                .contains("1 more");
+        assertThat(owner.roles.typed().owned("diary")).isEmpty();
+    }
+
+    @Test
+    void anUploadThatNamesNoSourceClearsThePathsAndKeepsTheExclusions() throws IOException {
+        ZoneSource watched = new ZoneSource(List.of("/notes"), List.of("*.key"), false);
+        share(SECOND, false, new ShareAttempt().from(watched));
+        owner.roles.owner().restore(owner.owned(link), "1.1", false);
+        assertThat(owner.roles.owned().sourceOf("x")).isEqualTo(watched);
+
+        share(THIRD, false, new ShareAttempt());
+        assertThat(owner.roles.owned().sourceOf("x")).isEqualTo(new ZoneSource(List.of(), List.of("*.key"), false));
     }
 
     @Test

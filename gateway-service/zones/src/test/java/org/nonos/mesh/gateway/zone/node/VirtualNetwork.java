@@ -60,6 +60,7 @@ record VirtualNetwork(VirtualMesh mesh, VirtualNode from) implements ZoneNetwork
     }
 
     private Optional<ZoneReply> answer(Destination destination, ZoneRequest request) {
+        from.beforeRequest.accept(request);
         VirtualNode to = switch (destination) {
             case Destination.Directory it -> mesh.nodes.get(it.node());
             case Destination.Mirror it -> mesh.nodes.get(it.node());

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.nonos.mesh.gateway.service.zone.disk.ZoneDisk;
 import org.nonos.mesh.gateway.zone.ClockCheck;
@@ -24,6 +25,7 @@ import org.nonos.mesh.gateway.zone.InlineExecutor;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
+import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.mirror.Grant;
 import org.nonos.mesh.gateway.zone.owner.HiddenServices;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
@@ -74,6 +76,9 @@ public final class VirtualNode implements HiddenServices {
 
     /** For packs, from the next restart; 0: no limit. */
     long diskBytes;
+
+    /** This runs before each request of this node is delivered, so that a test can interrupt a command at any point. */
+    public volatile Consumer<ZoneRequest> beforeRequest = _ -> {};
 
     public long clockAheadMillis;
     public int writesUntilKilled;

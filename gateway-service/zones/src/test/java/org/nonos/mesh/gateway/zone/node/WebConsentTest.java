@@ -15,12 +15,12 @@ import org.nonos.mesh.gateway.zone.mirror.Grant;
 import org.nonos.mesh.gateway.zone.mirror.WebContent;
 import org.nonos.mesh.gateway.zone.mirror.WebMirror;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
-import org.nonos.mesh.gateway.zone.owner.WebLinks;
 import org.nonos.mesh.gateway.zone.store.RowFormat;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.WebConsent;
 import org.nonos.mesh.zone.WorkingKey;
+import org.springframework.util.FileSystemUtils;
 
 class WebConsentTest extends WithMesh {
     private static final WebAddress ADDRESS = new WebAddress("https://files.example/");
@@ -187,7 +187,11 @@ class WebConsentTest extends WithMesh {
     @Test
     void anOwnerThatHasLostItsRecordStillEndsIt() {
         allowAndAsk();
-        new WebLinks(owner.roles.ownerUpkeep(), reader.storage.keys()).disable(owner.owned("blog"));
+        FileSystemUtils.deleteRecursively(
+                owner.folder().resolve("zone-keys/web-links").toFile());
+        owner.restart();
+        assertThat(owner.roles.webLinks().of(owner.owned("blog").hash())).isEmpty();
+        owner.roles.webLinks().disable(owner.owned("blog"));
         assertRefused(WebContent.Refusal.UNKNOWN);
     }
 }

@@ -18,18 +18,19 @@ class StatusTableTest {
     @Test
     void onlyThePlacingOfTheLastChangeEndsTheWait() {
         StatusTable.Change replaced = table.current(ZONE);
-        table.begin(ZONE, ZoneStatus.placing(0, 0));
-        time.afterMillis(
-                10, () -> assertThat(table.report(ZONE, replaced, MIRRORED)).isFalse());
-        time.afterMillis(20, () -> table.report(ZONE, table.current(ZONE), ZoneStatus.placing(1, 2)));
-        time.afterMillis(30, () -> table.report(ZONE, table.current(ZONE), MIRRORED));
+        table.begin(ZONE);
+        assertThat(table.isCurrent(ZONE, replaced)).isFalse();
+        time.afterMillis(10, () -> table.finish(ZONE, replaced, MIRRORED));
+        time.afterMillis(20, () -> table.progress(table.current(ZONE), 1, 2));
+        time.afterMillis(30, () -> table.finish(ZONE, table.current(ZONE), MIRRORED));
+
         table.awaitPlaced(ZONE);
         assertThat(time.nowMillis()).isEqualTo(30);
     }
 
     @Test
     void nobodyWaitsForARemovedZone() {
-        table.begin(ZONE, ZoneStatus.placing(0, 0));
+        table.begin(ZONE);
         time.afterMillis(10, () -> table.remove(ZONE));
         table.awaitPlaced(ZONE);
         assertThat(time.nowMillis()).isEqualTo(10);

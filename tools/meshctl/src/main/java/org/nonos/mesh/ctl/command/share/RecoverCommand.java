@@ -75,7 +75,7 @@ final class RecoverCommand implements Callable<Integer> {
                         System.out,
                         result,
                         () -> System.out.println("zones recovered: " + items.size()
-                                + (names.isEmpty()
+                                + (names.isEmpty() || !items.isEmpty()
                                         ? "; make a new backup, since earlier ones do not recover zones made from now on"
                                         : "")));
                 return complete ? ExitCode.OK : ExitCode.TRY_LATER;

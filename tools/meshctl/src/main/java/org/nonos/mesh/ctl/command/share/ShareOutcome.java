@@ -82,10 +82,16 @@ final class ShareOutcome {
             return ExitCode.TRY_LATER;
         }
         explain(zone, serves);
+        if (zone.incomplete()) {
+            System.err.println("version " + zone.version() + " is stored, but the share is not complete; "
+                    + (onDemand && !serves
+                            ? "no node runs to try again, so repeat this command later"
+                            : "the node keeps trying, and mesh zone show says when no warning is left"));
+        }
         if (serves) {
             serve(zone.zoneId());
         }
-        return zone.knownState() == ZoneJson.State.UNAVAILABLE ? ExitCode.TRY_LATER : ExitCode.OK;
+        return zone.knownState() == ZoneJson.State.UNAVAILABLE || zone.incomplete() ? ExitCode.TRY_LATER : ExitCode.OK;
     }
 
     private CtlFailure abandon(ZoneJson zone) {

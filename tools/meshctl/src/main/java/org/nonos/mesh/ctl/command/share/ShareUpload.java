@@ -15,7 +15,7 @@ import org.nonos.mesh.ctl.publish.ShareSource;
 import org.nonos.mesh.ctl.publish.SharedFiles;
 import org.nonos.mesh.ctl.view.ProgressBar;
 
-/** Brings one version to the node, and waits until its mirrors have been asked. Ctrl-C cancels it until then. */
+/** Brings one version to the node, and waits until its mirrors have been asked. Ctrl-C cancels it until its last chunk is sent. */
 record ShareUpload(NodeOptions node, NodeClient client) {
     /** Of a name; a node of release 0.2.0 remembers nothing. */
     SourceJson remembered(String name) {
@@ -34,11 +34,11 @@ record ShareUpload(NodeOptions node, NodeClient client) {
                 answer = files.share(client, options, call -> call.header(ZoneApi.SHARE_HEADER, cancellation.id), bar);
             }
             stored.accept(answer.value());
-            return awaitPlacement(answer);
+            return awaitPlacement(answer, cancellation);
         }
     }
 
-    private Answer<ZoneJson> awaitPlacement(Answer<ZoneJson> stored) {
+    private Answer<ZoneJson> awaitPlacement(Answer<ZoneJson> stored, Cancellation cancellation) {
         Answer<ZoneJson> zone = stored;
         Polling polling = new Polling();
         try (ProgressBar bar = ProgressBar.logging(node.showsBars(), "mirroring")) {
@@ -53,8 +53,10 @@ record ShareUpload(NodeOptions node, NodeClient client) {
                 zone = client.exchange(ZoneApi.show(stored.value().zoneId()));
             }
         } catch (CtlFailure e) {
-            System.err.println("the node has stored the files; mesh zone show "
-                    + stored.value().zoneId() + " prints their link and state");
+            if (!cancellation.isRequested()) {
+                System.err.println("the node has stored the files; mesh zone show "
+                        + stored.value().zoneId() + " prints their link and state");
+            }
             throw e;
         }
         return zone;

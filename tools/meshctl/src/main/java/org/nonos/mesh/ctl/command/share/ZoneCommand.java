@@ -256,6 +256,11 @@ public final class ZoneCommand {
                     ExitCode.TRY_LATER,
                     "the withdrawal is not complete; keep this node running and online, and repeat this command to check");
         }
+        if (zone.incomplete()) {
+            throw new CtlFailure(
+                    ExitCode.TRY_LATER,
+                    "the change is stored, but a mirror has not confirmed it; keep this node running and online");
+        }
     }
 
     /** A link is a secret, so URLs have the zone's id. */

@@ -14,11 +14,14 @@ import org.nonos.mesh.gateway.zone.mirror.Seeding;
 import org.nonos.mesh.gateway.zone.mirror.WebMirror;
 import org.nonos.mesh.gateway.zone.owner.HiddenServices;
 import org.nonos.mesh.gateway.zone.owner.KeyDeposits;
+import org.nonos.mesh.gateway.zone.owner.MirrorAccess;
+import org.nonos.mesh.gateway.zone.owner.OwnerParts;
 import org.nonos.mesh.gateway.zone.owner.OwnerStore;
 import org.nonos.mesh.gateway.zone.owner.OwnerUpkeep;
 import org.nonos.mesh.gateway.zone.owner.SelfHosting;
 import org.nonos.mesh.gateway.zone.owner.SettledZones;
 import org.nonos.mesh.gateway.zone.owner.TicketTable;
+import org.nonos.mesh.gateway.zone.owner.WebHosts;
 import org.nonos.mesh.gateway.zone.owner.WebLinks;
 import org.nonos.mesh.gateway.zone.owner.ZoneHistory;
 import org.nonos.mesh.gateway.zone.owner.ZoneOwner;
@@ -72,23 +75,13 @@ public record NodeRoles(
         Auditor auditor = new Auditor(context, network, storage.records(), storage.mirroredPacks());
         MirrorUpkeep mirrorUpkeep = new MirrorUpkeep(context, network, mirror, auditor, limits.repair());
 
-        OwnerStore owned = new OwnerStore(
-                context,
-                storage.keys(),
-                storage.ownPacks(),
-                new ZoneHistory(context, storage.records(), storage.ownPacks(), limits.historyBytes()));
         WebMirror webMirror = new WebMirror(context, storage.keys(), storage.records(), mirror);
         MirrorResponder responder = new MirrorResponder(context, directory, mirror, mirrorUpkeep, webMirror);
 
-        TicketTable tickets = new TicketTable(context, network, storage.keys());
-        OwnerUpkeep ownerUpkeep = new OwnerUpkeep(
-                context,
-                network,
-                owned,
-                tickets,
-                new SelfHosting(context, services, owned, limits.maxSelfHosted()),
-                new KeyDeposits(context, network, tickets, storage.keys(), limits.depositKeys()),
-                new SettledZones(context, tickets, storage.records(), limits.metered()));
+        OwnerParts parts = openOwner(context, network, services, storage, limits);
+        OwnerStore owned = parts.store();
+        TicketTable tickets = parts.tickets();
+        OwnerUpkeep ownerUpkeep = new OwnerUpkeep(parts);
         PetnameTable names = new PetnameTable(storage.keys());
         ZoneResolver resolver = new ZoneResolver(
                 context,
@@ -104,7 +97,7 @@ public record NodeRoles(
                 auditor,
                 mirrorUpkeep,
                 webMirror,
-                new WebLinks(ownerUpkeep, storage.keys()),
+                new WebLinks(parts, ownerUpkeep.statuses()),
                 responder,
                 new ZoneServer(
                         context,
@@ -116,7 +109,7 @@ public record NodeRoles(
                 owned,
                 tickets,
                 ownerUpkeep,
-                new ZoneOwner(ownerUpkeep),
+                new ZoneOwner(parts, ownerUpkeep),
                 names,
                 resolver,
                 new DirectLookup(
@@ -131,6 +124,28 @@ public record NodeRoles(
         // A crash may have come between listing and deleting.
         denied.all().forEach(roles::delete);
         return roles;
+    }
+
+    private static OwnerParts openOwner(
+            ZoneContext context, ZoneNetwork network, HiddenServices services, ZoneStorage storage, ZoneLimits limits) {
+        TicketTable tickets = new TicketTable(context, network, storage.keys());
+        OwnerStore store = new OwnerStore(
+                context,
+                storage.keys(),
+                storage.ownPacks(),
+                new ZoneHistory(context, storage.records(), storage.ownPacks(), limits.historyBytes()),
+                tickets);
+        WebHosts webHosts = new WebHosts(storage.keys());
+        return new OwnerParts(
+                context,
+                network,
+                store,
+                tickets,
+                webHosts,
+                new MirrorAccess(context, network, tickets, webHosts, storage.ownPacks()),
+                new SelfHosting(context, services, store, limits.maxSelfHosted()),
+                new KeyDeposits(context, network, tickets, storage.keys(), limits.depositKeys()),
+                new SettledZones(context, tickets, storage.records(), limits.metered()));
     }
 
     public TypedNames typed() {
@@ -148,7 +163,7 @@ public record NodeRoles(
     /** Deletes what the node stores for others or has read of these zones, and refuses them from now on. */
     public void deny(Collection<Bytes32> zones) {
         if (zones.stream()
-                .flatMap(zone -> owned.find(zone).stream())
+                .flatMap(zone -> owned.latest(zone).stream())
                 .anyMatch(it -> !it.head().isWithdrawn())) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
@@ -173,10 +188,7 @@ public record NodeRoles(
 
     /** Zones that exist are placed there too. */
     public TicketTable.HeldTicket useMirror(Ticket ticket) {
-        ownerUpkeep.deposits().prepare();
-        TicketTable.HeldTicket held = tickets.add(ticket);
-        ownerUpkeep.visitAllWithin(0);
-        return held;
+        return owner.useMirror(ticket);
     }
 
     /** Petnames and the names of own zones are one namespace. */

@@ -50,7 +50,7 @@ public record TypedNames(NodeRoles roles) {
                                 && roles.names().find(name).isEmpty())
                         .isPresent()
                 ? Optional.empty()
-                : Optional.of(roles.owned().require(zone(typed)));
+                : Optional.of(roles.owned().latest(zone(typed)).orElseThrow(OwnerStore::notOwned));
     }
 
     public OwnedZone requireOwned(String typed) {

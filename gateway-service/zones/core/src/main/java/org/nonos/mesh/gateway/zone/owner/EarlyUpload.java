@@ -46,7 +46,7 @@ final class EarlyUpload implements AutoCloseable {
         pack = Optional.of(pack.orElse(id));
     }
 
-    /** Never the last chunk, so that only the ordinary upload, which can be cancelled, completes a version. */
+    /** The last chunk is never read, because only the ordinary upload commits the share before it completes the version. */
     private Optional<byte[]> read(int index) {
         return index >= chunks - 1
                 ? Optional.empty()

@@ -22,14 +22,16 @@ import org.nonos.mesh.zone.ZoneVersion;
 final class HeadWriter {
     private static final long SETTLE_MILLIS = 15 * Intervals.SECOND;
 
+    private final OwnerParts parts;
     private final OwnerUpkeep upkeep;
     private final ZoneContext context;
     private final OwnerStore store;
 
-    HeadWriter(OwnerUpkeep upkeep) {
+    HeadWriter(OwnerParts parts, OwnerUpkeep upkeep) {
+        this.parts = parts;
         this.upkeep = upkeep;
-        this.context = upkeep.context;
-        this.store = upkeep.store;
+        this.context = parts.context();
+        this.store = parts.store();
     }
 
     /** @param write is given the lookup's answers, unless the zone is new */
@@ -42,10 +44,11 @@ final class HeadWriter {
     }
 
     Optional<HeadAnswers> lookUp(Bytes32 zone) {
-        upkeep.tickets.connect();
+        store.commit(zone);
+        parts.tickets().connect();
         return store.find(zone).map(old -> {
             HeadAnswers answers = find(old);
-            store.learn(zone, answers);
+            store.update(zone, it -> store.afterLookup(it, answers));
             store.update(
                     zone,
                     it -> answers.isLost(it.published())
@@ -60,10 +63,11 @@ final class HeadWriter {
     private HeadAnswers find(OwnedZone zone) {
         long endMillis = context.steadyMillis() + SETTLE_MILLIS;
         while (true) {
-            HeadAnswers answers = upkeep.heads(zone.hash()).find(zone.head().zone(), ZoneVersion.FIRST, zone.mirrors());
+            HeadAnswers answers =
+                    parts.mirrors().heads(zone.hash()).find(zone.head().zone(), ZoneVersion.FIRST, zone.mirrors());
             if (answers.hasQuorum(zone.mirrors())
                     || context.steadyMillis() >= endMillis
-                    || Collections.disjoint(upkeep.tickets.connect().answered(), zone.mirrors())) {
+                    || Collections.disjoint(parts.tickets().connect().answered(), zone.mirrors())) {
                 return answers;
             }
             context.executor().newMailbox().take(Intervals.SECOND);
@@ -99,58 +103,62 @@ final class HeadWriter {
                         + " If a thief did, mesh zone rotate with --adopt or --overwrite makes the link work again.");
     }
 
+    /** Signs the next version and stores it at once, for changes that upload nothing and so cannot be cancelled. */
+    void publish(ZoneOwner.Target target, WrittenVersion version, Optional<HeadAnswers> found) {
+        store.atomically(() -> {
+            OwnedZone next = next(target, version, ShareRequest.UNCHANGED, found);
+            store.saveVersion(next, target.root(), false);
+            return next;
+        });
+    }
+
     /**
-     * Signs the next version with the target's key, which may begin a new epoch.
+     * Signs the next version with the target's key, which may begin a new epoch. It stores nothing, and the caller holds the
+     * store's lock.
      *
      * @param found what the lookup before this change has found
      */
-    OwnedZone publish(
-            ZoneOwner.Target target, WrittenVersion version, ShareRequest request, Optional<HeadAnswers> found) {
+    OwnedZone next(ZoneOwner.Target target, WrittenVersion version, ShareRequest request, Optional<HeadAnswers> found) {
         Bytes32 zone = target.zone();
         ZoneAddress address = target.key().address();
         ZoneContent content = new ZoneContent(
                 version.content().files(),
-                version.content().files().map(_ -> upkeep.hosting.services().addressOf(zone)),
+                version.content().files().map(_ -> parts.hosting().services().addressOf(zone)),
                 version.content().labels());
-        Optional<ZoneHead> foreign = found.flatMap(HeadAnswers::highest);
-        List<NodeId> earlier = store.find(zone)
-                .map(OwnedZone::head)
-                .or(() -> foreign)
-                .map(ZoneHead::mirrors)
-                .orElse(List.of());
+        Optional<OwnedZone> old = store.find(zone);
+        Optional<ZoneHead> latest = old.map(OwnedZone::head).or(() -> found.flatMap(HeadAnswers::highest));
+        List<NodeId> earlier = latest.map(ZoneHead::mirrors).orElse(List.of());
         boolean hasPacks =
                 version.packs().stream().allMatch(pack -> store.packs().has(zone, pack));
-        List<NodeId> mirrors = hasPacks ? upkeep.tickets.candidates(address.id(), earlier) : earlier;
-        target.root().ifPresent(store::saveRoot);
-        store.find(zone).ifPresent(store.history()::add);
-        OwnedZone next = store.compute(zone, old -> {
-            // A rotation drops the settings of a foreign head, which may be a thief's.
-            HeadSettings settings = request.settings(
-                    context.realm(),
-                    !target.name().isEmpty(),
-                    old.filter(it -> it.head().version().epoch() == target.key().epoch() || !it.isOvertaken()),
-                    count -> mirrors.stream().limit(count).toList());
-            ZoneHead head = signed(target.key()
-                    .publish(
-                            old.map(OwnedZone::head).or(() -> foreign),
-                            content,
-                            settings,
-                            context.nowMillis(),
-                            context.random()));
-            return new OwnedZone(
-                    target.name(),
-                    address,
-                    target.key().encodeSecret(),
-                    head,
-                    version.with(content),
-                    old.map(it -> it.holdersOf(head)).orElse(List.of()),
-                    old.flatMap(OwnedZone::mirrored).flatMap(it -> mirroredAfter(it.followedBy(content), head, found)));
-        });
-        if (request.fresh()) {
-            store.history().purge(zone);
-        }
-        store.history().add(next);
-        return next;
+        List<NodeId> mirrors = hasPacks ? parts.mirrors().candidates(address.id(), earlier) : earlier;
+        // A rotation drops the settings of a foreign head, which may be a thief's.
+        HeadSettings settings = request.settings(
+                context.realm(),
+                !target.name().isEmpty(),
+                old.filter(it -> it.head().version().epoch() == target.key().epoch() || !it.isOvertaken()),
+                count -> mirrors.stream().limit(count).toList());
+        ZoneHead head = signed(target.key().publish(latest, content, settings, context.nowMillis(), context.random()));
+        return new OwnedZone(
+                target.name(),
+                address,
+                target.key().encodeSecret(),
+                head,
+                version.with(content),
+                old.map(it -> it.holdersOf(head)).orElse(List.of()),
+                old.flatMap(OwnedZone::mirrored).flatMap(it -> mirroredAfter(it.followedBy(content), head, found)),
+                old.map(it -> request.fresh() ? awaitingAll(it, head) : it.possibleHoldersAfter(head))
+                        .orElse(PossibleHolders.NONE));
+    }
+
+    /**
+     * A named zone that has used mirrors may have reached any of its invited ones without this node's knowledge: before a backup was
+     * restored, from a second machine, or under a release that did not remember them.
+     */
+    private PossibleHolders awaitingAll(OwnedZone zone, ZoneHead next) {
+        boolean usedMirrors =
+                !zone.mirrors().isEmpty() || !zone.possibleHolders().byMirror().isEmpty();
+        return zone.awaitingAllBefore(
+                next, usedMirrors && !zone.name().isEmpty() ? parts.tickets().invitedFor(zone.hash()) : List.of());
     }
 
     /** A version waits for a mirror if it has new packs, or if nobody could say whether a newer one exists. A rotation never waits. */
@@ -167,30 +175,28 @@ final class HeadWriter {
         return Optional.of(before).filter(_ -> !rotates && usesMirrors);
     }
 
-    /** Signs the same version with a new date and the request's settings. */
-    void renew(Bytes32 zone, ShareRequest request) {
-        store.update(zone, old -> {
-            if (old.name().isEmpty() && context.nowMillis() >= old.head().expiresAtMillis()) {
-                throw new ZoneFailure(
-                        ZoneFailure.Reason.EXPIRED,
-                        "The link has expired, and its files are deleted; share them again.");
-            }
-            HeadSettings settings = request.settings(
-                    context.realm(),
-                    !old.name().isEmpty(),
-                    Optional.of(old),
-                    _ -> old.head().mirrors());
-            return old.with(signed(old.key().renew(old.head(), settings, context.nowMillis(), context.random())));
-        });
+    /** Returns the zone with the same version, signed with a new date and the request's settings. */
+    OwnedZone renewed(OwnedZone old, ShareRequest request) {
+        if (old.name().isEmpty() && context.nowMillis() >= old.head().expiresAtMillis()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.EXPIRED, "The link has expired, and its files are deleted; share them again.");
+        }
+        HeadSettings settings = request.settings(
+                context.realm(),
+                !old.name().isEmpty(),
+                Optional.of(old),
+                _ -> old.head().mirrors());
+        return old.with(signed(old.key().renew(old.head(), settings, context.nowMillis(), context.random())));
     }
 
     void withdraw(Bytes32 zone) {
-        store.update(
-                zone,
-                old -> old.withdrawn(
-                        old.head().isWithdrawn() && !context.isMisdated(old.head())
-                                ? old.head()
-                                : signed(store.withdrawal(old, old.head()))));
+        store.update(zone, old -> {
+            if (old.head().isWithdrawn() && !context.isMisdated(old.head())) {
+                return old.withdrawn(old.head());
+            }
+            ZoneHead withdrawal = signed(store.withdrawal(old, old.head()));
+            return old.withdrawn(withdrawal).withPossibleHolders(awaitingAll(old, withdrawal));
+        });
         context.count(ZoneEvent.WITHDRAWN);
     }
 

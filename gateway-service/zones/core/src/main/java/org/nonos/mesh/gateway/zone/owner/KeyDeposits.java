@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.owner;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,9 @@ public final class KeyDeposits {
     private final boolean enabled;
     private final Map<Sent, ZoneVersion> sent = Collections.synchronizedMap(new BoundedMap<>(MAX_ZONES));
 
+    /** This is true once a recovery or rotation in this process has replaced the secret, which then comes from no restored backup. */
+    private boolean replaced;
+
     public KeyDeposits(
             ZoneContext context, ZoneNetwork network, TicketTable tickets, RowTable.Source tables, boolean enabled) {
         this.context = context;
@@ -59,12 +63,24 @@ public final class KeyDeposits {
     /** Before a ticket is stored, so that every backup with the ticket has a secret. */
     public synchronized void prepare() {
         if (secrets.get(CURRENT).isEmpty()) {
-            replaceSecret();
+            makeSecret();
         }
     }
 
     /** After a loss or a theft: whoever has the earlier secret gets no key that is made from now on. */
     synchronized void replaceSecret() {
+        makeSecret();
+        replaced = true;
+    }
+
+    /** A recovery adopts many zones, and every earlier secret is kept, so only its first zone replaces the secret. */
+    synchronized void replaceRestoredSecret() {
+        if (!replaced) {
+            replaceSecret();
+        }
+    }
+
+    private void makeSecret() {
         secrets.get(CURRENT).ifPresent(old -> secrets.put(Hashes.sha256(old.toArray()), old));
         byte[] next = new byte[32];
         context.random().nextBytes(next);
@@ -72,40 +88,41 @@ public final class KeyDeposits {
     }
 
     /**
-     * Returns whether every invited holder has answered.
+     * Returns the invited holders that have not stored the key. A mirror of release 0.2.0 stores no keys, and is not among them.
      *
      * @param audited holders that have not lost the zone since the last call
      */
-    boolean deposit(OwnedZone zone, List<NodeId> audited, Isolation isolation) {
+    List<NodeId> deposit(OwnedZone zone, List<NodeId> audited, Isolation isolation) {
         List<NodeId> lacking = zone.holders().stream()
                 .filter(tickets.invitedFor(zone.hash())::contains)
                 .filter(it ->
                         !audited.contains(it) || !zone.head().version().equals(sent.get(new Sent(it, zone.hash()))))
                 .toList();
         if (!enabled || zone.name().isEmpty() || lacking.isEmpty()) {
-            return true;
+            return List.of();
         }
         WorkingKey key = zone.key();
         if (!key.canFollow(zone.head())) {
-            return true;
+            return List.of();
         }
         prepare();
         byte[] sealed = new NamedKey(new Petname(zone.name()), key)
                 .seal(secrets.get(CURRENT).orElseThrow(), context.random());
-        boolean all = true;
+        List<NodeId> failed = new ArrayList<>();
         for (NodeId mirror : lacking) {
-            if (network.ask(
-                            new Destination.Mirror(mirror),
-                            isolation,
-                            new ZoneRequest.PutKey(
-                                    tickets.secretFor(mirror), zone.head().zone(), sealed))
+            Optional<ZoneReply> reply = network.ask(
+                    new Destination.Mirror(mirror),
+                    isolation,
+                    new ZoneRequest.PutKey(
+                            tickets.secretFor(mirror), zone.head().zone(), sealed));
+            if (reply.filter(it -> it instanceof ZoneReply.Done || it == ZoneReply.Refusal.NOT_UNDERSTOOD)
                     .isPresent()) {
                 sent.put(new Sent(mirror, zone.hash()), zone.head().version());
             } else {
-                all = false;
+                failed.add(mirror);
             }
         }
-        return all;
+        return failed;
     }
 
     /** Asks every invited mirror for all that it keeps. Returns those that did not answer to the end. */

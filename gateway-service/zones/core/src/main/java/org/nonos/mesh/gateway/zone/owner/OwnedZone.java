@@ -26,6 +26,7 @@ import org.nonos.mesh.zone.ZoneLink;
  * @param head the highest that is known, whoever signed it
  * @param holders the mirrors that had its packs at the last check
  * @param mirrored empty if readers depend on this node
+ * @param possibleHolders the mirrors that may hold this version or an earlier one
  */
 public record OwnedZone(
         String name,
@@ -34,7 +35,8 @@ public record OwnedZone(
         ZoneHead head,
         WrittenVersion written,
         List<NodeId> holders,
-        Optional<MirroredHead> mirrored) {
+        Optional<MirroredHead> mirrored,
+        PossibleHolders possibleHolders) {
     static final RowFormat<OwnedZone> FORMAT = new RowFormat<>(OwnedZone::write, OwnedZone::read);
 
     public Bytes32 hash() {
@@ -61,7 +63,7 @@ public record OwnedZone(
         return isWaiting() ? mirrored.orElseThrow().head() : head;
     }
 
-    /** All that may have a copy of any version. */
+    /** Returns the mirrors that keep the zone now. Mirrors of earlier versions are among the {@link #possibleHolders}. */
     List<NodeId> mirrors() {
         return Stream.of(head.mirrors(), holders, published().mirrors())
                 .flatMap(List::stream)
@@ -95,7 +97,54 @@ public record OwnedZone(
     }
 
     OwnedZone withdrawn(ZoneHead withdrawal) {
-        return new OwnedZone(name, address, keyBytes, withdrawal, WrittenVersion.EMPTY, mirrors(), Optional.empty());
+        return new OwnedZone(
+                name,
+                address,
+                keyBytes,
+                withdrawal,
+                WrittenVersion.EMPTY,
+                mirrors(),
+                Optional.empty(),
+                possibleHoldersAfter(withdrawal));
+    }
+
+    /** No mirror is forgotten when a head is replaced, and a withdrawal awaits all of them. */
+    PossibleHolders possibleHoldersAfter(ZoneHead next) {
+        if (next.equals(head)) {
+            return possibleHolders;
+        }
+        if (next.isWithdrawn()) {
+            return awaitingAllBefore(next, List.of());
+        }
+        // A first head names mirrors before they are asked, and a renewal then drops those that never had the version.
+        return possibleHolders.plus(
+                next.version().equals(head.version()) ? holders : mirrors(),
+                Math.max(head.expiresAtMillis(), published().expiresAtMillis()));
+    }
+
+    /**
+     * Returns the possible holders for a head that removes files. Each of them must confirm that head. This node may run from a
+     * backup and not know the latest renewal, so it waits for the current mirrors for a whole lifetime of the zone.
+     *
+     * @param others further mirrors that may hold a version
+     */
+    PossibleHolders awaitingAllBefore(ZoneHead next, Collection<NodeId> others) {
+        long untilMillis = Math.max(
+                next.signedAtMillis() + lifetimeMillis(),
+                Math.max(head.expiresAtMillis(), published().expiresAtMillis()));
+        return possibleHolders
+                .plus(mirrors(), untilMillis)
+                .plus(others, untilMillis)
+                .awaitingAll();
+    }
+
+    OwnedZone withPossibleHolders(PossibleHolders others) {
+        return new OwnedZone(name, address, keyBytes, head, written, holders, mirrored, others);
+    }
+
+    /** Records mirrors that have agreed to store the head, and so may hold its version even without an audit. */
+    OwnedZone promisedBy(Collection<NodeId> mirrors) {
+        return withPossibleHolders(possibleHolders.plus(mirrors, head.expiresAtMillis()));
     }
 
     OwnedZone withPublished(ZoneHead next) {
@@ -103,15 +152,15 @@ public record OwnedZone(
     }
 
     OwnedZone mirroredAs(Optional<MirroredHead> other) {
-        return new OwnedZone(name, address, keyBytes, head, written, holders, other);
+        return new OwnedZone(name, address, keyBytes, head, written, holders, other, possibleHolders);
     }
 
     OwnedZone unnamed() {
-        return new OwnedZone("", address, keyBytes, head, written, holders, mirrored);
+        return new OwnedZone("", address, keyBytes, head, written, holders, mirrored, possibleHolders);
     }
 
     OwnedZone adopting(WrittenVersion version) {
-        return new OwnedZone(name, address, keyBytes, head, version, holders, mirrored);
+        return new OwnedZone(name, address, keyBytes, head, version, holders, mirrored, possibleHolders);
     }
 
     /** Whether the mesh has other content than this node wrote: after a restored backup, a second writer, or a theft. */
@@ -135,10 +184,15 @@ public record OwnedZone(
                 next,
                 written,
                 holdersOf(next),
-                isWaiting() ? mirrored : mirrored.flatMap(_ -> MirroredHead.of(next)));
+                isWaiting() ? mirrored : mirrored.flatMap(_ -> MirroredHead.of(next)),
+                possibleHoldersAfter(next));
     }
 
+    /** A mirror that has the packs of a live head shows no earlier version, so it counts as having confirmed that head. */
     OwnedZone heldBy(Collection<NodeId> mirrors) {
+        PossibleHolders possible = head.isWithdrawn()
+                ? possibleHolders
+                : promisedBy(holders).promisedBy(mirrors).possibleHolders.confirmedBy(mirrors);
         return new OwnedZone(
                 name,
                 address,
@@ -146,7 +200,8 @@ public record OwnedZone(
                 head,
                 written,
                 List.copyOf(mirrors),
-                mirrors.isEmpty() ? mirrored : MirroredHead.of(head));
+                mirrors.isEmpty() ? mirrored : MirroredHead.of(head),
+                possible);
     }
 
     List<NodeId> holdersOf(ZoneHead next) {
@@ -157,6 +212,7 @@ public record OwnedZone(
         written.write(out.text(name).text(address.secretText()).var(keyBytes).bytes(head.encode()));
         Fields.writeList(out, holders, it -> out.bytes32(it.key()));
         Fields.writeList(out, mirrored.stream().toList(), it -> it.write(out));
+        possibleHolders.write(out);
     }
 
     private static OwnedZone read(ByteReader in) {
@@ -167,12 +223,17 @@ public record OwnedZone(
                 RowFormat.readHead(in),
                 WrittenVersion.read(in),
                 Fields.readList(in, RowFormat.MAX_LENGTH, () -> new NodeId(in.bytes32())),
-                Optional.empty());
-        // Rows of release 0.2.0 end here.
-        return in.remaining() == 0
+                Optional.empty(),
+                PossibleHolders.NONE);
+        // Rows of release 0.2.0 end here, and rows of release 0.3.0 end after the next field.
+        zone = in.remaining() == 0
                 ? zone.heldBy(zone.holders)
                 : zone.mirroredAs(Fields.readList(in, 1, () -> MirroredHead.read(in)).stream()
                         .findFirst());
+        if (in.remaining() > 0) {
+            return zone.withPossibleHolders(PossibleHolders.read(in));
+        }
+        return zone.head.isWithdrawn() ? zone.withPossibleHolders(zone.awaitingAllBefore(zone.head, List.of())) : zone;
     }
 
     @Override

@@ -29,7 +29,10 @@ import org.nonos.mesh.zone.Snapshot;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneReader;
 
-/** The owner's keys, heads and packs, kept in step. */
+/**
+ * The owner's keys, heads and packs, kept in step. {@link #find} returns what is committed. The methods that users' lists and names
+ * rely on also see a {@link StagedShare}. Every other change of a zone commits its staged share first.
+ */
 public final class OwnerStore {
     private static final int MAX_ZONES = 4_096;
 
@@ -46,10 +49,13 @@ public final class OwnerStore {
     private final RowTable<ZoneSource> sources;
     private final ZoneHistory history;
     private final PackStore packs;
+    private final TicketTable tickets;
+    private final StagedShares staged;
     private final Map<String, Bytes32> byName = new ConcurrentHashMap<>();
     private final Map<Bytes32, String> writing = new HashMap<>();
 
-    public OwnerStore(ZoneContext context, RowTable.Source tables, PackStore packs, ZoneHistory history) {
+    public OwnerStore(
+            ZoneContext context, RowTable.Source tables, PackStore packs, ZoneHistory history, TicketTable tickets) {
         this.context = context;
         this.table = tables.open("owned", OwnedZone.FORMAT);
         this.roots = tables.open(
@@ -61,7 +67,10 @@ public final class OwnerStore {
         this.sources = tables.open("sources", ZoneSource.FORMAT);
         this.history = history;
         this.packs = packs;
+        this.tickets = tickets;
+        this.staged = new StagedShares(tables, this::apply);
         table.values().forEach(this::index);
+        staged.zones().forEach(staged::tryCommit);
         packs.zones().stream().filter(zone -> !table.keys().contains(zone)).forEach(this::deleteUnused);
     }
 
@@ -79,6 +88,18 @@ public final class OwnerStore {
         return table.get(zone);
     }
 
+    /** Returns the zones including new ones that are still staged. */
+    public Set<Bytes32> listed() {
+        Set<Bytes32> all = new HashSet<>(staged.zones());
+        all.addAll(table.keys());
+        return all;
+    }
+
+    /** Returns the zone as it will be once its staged share is committed. */
+    public Optional<OwnedZone> latest(Bytes32 zone) {
+        return staged.of(zone).map(StagedShare::next).or(() -> find(zone));
+    }
+
     public OwnedZone require(Bytes32 zone) {
         return find(zone).orElseThrow(OwnerStore::notOwned);
     }
@@ -90,7 +111,11 @@ public final class OwnerStore {
     }
 
     public Optional<OwnedZone> named(Petname name) {
-        return Optional.ofNullable(byName.get(name.text())).flatMap(this::find);
+        return staged.named(name.text()).map(StagedShare::next).or(() -> storedAs(name.text()));
+    }
+
+    private Optional<OwnedZone> storedAs(String name) {
+        return Optional.ofNullable(byName.get(name)).flatMap(this::find);
     }
 
     public PackStore packs() {
@@ -103,32 +128,45 @@ public final class OwnerStore {
 
     /** It belongs to the name, so exclusions also apply to the zone that replaces a withdrawn one. */
     public ZoneSource sourceOf(String name) {
+        return staged.named(name).map(StagedShare::source).orElseGet(() -> storedSourceOf(name));
+    }
+
+    private ZoneSource storedSourceOf(String name) {
         return sources.get(Hashes.sha256(name.getBytes(UTF_8))).orElse(ZoneSource.NONE);
     }
 
-    public void remember(String name, ZoneSource source) {
-        if (!name.isEmpty() && !source.equals(sourceOf(name))) {
+    public synchronized void remember(String name, ZoneSource source) {
+        commitNamed(name);
+        saveSource(name, source);
+    }
+
+    private void saveSource(String name, ZoneSource source) {
+        if (!name.isEmpty() && !source.equals(storedSourceOf(name))) {
             sources.put(Hashes.sha256(name.getBytes(UTF_8)), source);
         }
     }
 
     public ZoneNotes notesOf(Bytes32 zone) {
-        return notes.get(zone).orElse(ZoneNotes.NONE);
+        return staged.of(zone).map(StagedShare::notes).or(() -> notes.get(zone)).orElse(ZoneNotes.NONE);
     }
 
     synchronized void annotate(Bytes32 zone, UnaryOperator<ZoneNotes> change) {
         try {
-            notes.put(zone, change.apply(notesOf(zone)));
+            if (table.keys().contains(zone)) {
+                notes.put(zone, change.apply(notes.get(zone).orElse(ZoneNotes.NONE)));
+            }
         } catch (ZoneFailure e) {
             // A full disk must not fail a change that is stored already.
         }
     }
 
     public boolean hasRoot(Bytes32 zone) {
-        return roots.keys().contains(zone);
+        return staged.of(zone).flatMap(StagedShare::root).isPresent()
+                || roots.keys().contains(zone);
     }
 
     public RootKey root(Bytes32 zone) {
+        commit(zone);
         return roots.get(zone)
                 .orElseThrow(() -> new ZoneFailure(
                         ZoneFailure.Reason.CONFLICT,
@@ -136,22 +174,89 @@ public final class OwnerStore {
     }
 
     public void forgetRoot(Bytes32 zone) {
+        commit(zone);
         roots.remove(zone);
     }
 
-    void saveRoot(RootKey root) {
-        roots.put(root.address().id().hash(), root);
+    Optional<StagedShare> staged(Bytes32 zone) {
+        return staged.of(zone);
+    }
+
+    synchronized void stage(StagedShare share) {
+        staged.stage(share);
+    }
+
+    /** Commits the zone's staged share, if it has one. */
+    synchronized void commit(Bytes32 zone) {
+        staged.commit(zone);
+    }
+
+    synchronized void commitNamed(String name) {
+        staged.named(name).map(StagedShare::zone).ifPresent(staged::commit);
+    }
+
+    /** Deletes the zone's staged share, and returns false if it is too late for that. */
+    synchronized boolean discard(Bytes32 zone) {
+        boolean inTime = staged.discard(zone);
+        if (inTime) {
+            tickets.discard(zone);
+        }
+        return inTime;
+    }
+
+    /** Exclusions and the route are stored before the head, so that no version is ever stored without them. */
+    private void apply(StagedShare share) {
+        Bytes32 zone = share.zone();
+        tickets.commit(zone, share.choice());
+        saveSource(share.next().name(), share.source());
+        saveVersion(share.next(), share.root(), share.purges());
+        annotate(zone, _ -> share.notes());
+    }
+
+    /**
+     * Stores a version that this node has signed, and records it in the history.
+     *
+     * @param root the root key, if the zone is new
+     * @param purges whether the earlier versions are deleted from the history
+     */
+    synchronized void saveVersion(OwnedZone next, Optional<RootKey> root, boolean purges) {
+        Bytes32 zone = next.hash();
+        root.ifPresent(it -> roots.put(zone, it));
+        find(zone).ifPresent(history::add);
+        save(next);
+        if (purges) {
+            history.purge(zone);
+        }
+        history.add(next);
+    }
+
+    /** A withdrawn zone gives its name up to a new zone, since its link may have leaked. */
+    private void save(OwnedZone next) {
+        storedAs(next.name())
+                .filter(it -> !it.hash().equals(next.hash()))
+                .ifPresent(it -> table.put(it.hash(), it.unnamed()));
+        if (!find(next.hash()).equals(Optional.of(next))) {
+            table.put(next.hash(), next);
+            index(next);
+        }
+    }
+
+    /** Returns the zone that has the name and does not give it up. */
+    Optional<OwnedZone> holderOf(String name) {
+        return storedAs(name).filter(it -> it.name().equals(name) && (!it.head().isWithdrawn() || it.isOvertaken()));
     }
 
     synchronized WriteLock lock(Bytes32 zone, String name) {
-        if (writing.containsKey(zone)
-                || (!name.isEmpty()
-                        && (writing.containsValue(name)
-                                || !byName.getOrDefault(name, zone).equals(zone)))) {
+        commit(zone);
+        commitNamed(name);
+        boolean nameIsTaken = !name.isEmpty()
+                && (writing.containsValue(name)
+                        || holderOf(name).filter(it -> !it.hash().equals(zone)).isPresent());
+        if (writing.containsKey(zone) || nameIsTaken) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT, "Another command is changing this zone; try again when it has ended.");
         }
-        if (!table.keys().contains(zone) && table.keys().size() >= MAX_ZONES) {
+        if (!table.keys().contains(zone) && table.keys().size() + staged.zones().size() >= MAX_ZONES) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.NO_ROOM,
                     "This node owns " + MAX_ZONES + " zones; update one with --as, or wait until some have expired.");
@@ -167,13 +272,18 @@ public final class OwnerStore {
 
     /** Atomic, and durable when it returns. */
     synchronized OwnedZone compute(Bytes32 zone, Function<Optional<OwnedZone>, OwnedZone> change) {
-        Optional<OwnedZone> old = table.get(zone);
-        OwnedZone next = change.apply(old);
-        if (!old.equals(Optional.of(next))) {
-            table.put(zone, next);
-            index(next);
-        }
+        commit(zone);
+        OwnedZone next = change.apply(table.get(zone));
+        save(next);
         return next;
+    }
+
+    /** Changes the zone for a visit. Returns nothing, and changes nothing, if the zone has another head by now or a staged share. */
+    synchronized Optional<OwnedZone> revise(ZoneHead known, UnaryOperator<OwnedZone> change) {
+        Bytes32 zone = known.zone().hash();
+        return find(zone)
+                .filter(it -> it.head().equals(known) && staged.of(zone).isEmpty())
+                .map(_ -> update(zone, change));
     }
 
     /** No other change and no deletion comes between its steps. */
@@ -185,21 +295,19 @@ public final class OwnerStore {
         return compute(zone, old -> change.apply(old.orElseThrow(OwnerStore::notOwned)));
     }
 
-    /** Remembers the highest head that a lookup has found. A withdrawal counts however old it is, and this node's own stands. */
-    OwnedZone learn(Bytes32 zone, HeadAnswers answers) {
-        return update(
-                zone,
-                old -> answers.heads()
-                        .filter(it -> context.accepts(it) || (it.isWithdrawn() && context.isObsolete(it)))
-                        .max(Comparator.naturalOrder())
-                        .filter(it -> it.compareTo(old.published()) > 0)
-                        .map(higher -> old.head().isWithdrawn() && !old.isOvertaken() && !higher.isWithdrawn()
-                                ? withdrawal(old, higher)
-                                        .asOptional()
-                                        .map(old::withdrawn)
-                                        .orElseGet(() -> old.after(higher))
-                                : old.after(higher))
-                        .orElse(old));
+    /** Returns the zone with the highest head that a lookup has found. A withdrawal counts however old it is, and this node's own stands. */
+    OwnedZone afterLookup(OwnedZone old, HeadAnswers answers) {
+        return answers.heads()
+                .filter(it -> context.accepts(it) || (it.isWithdrawn() && context.isObsolete(it)))
+                .max(Comparator.naturalOrder())
+                .filter(it -> it.compareTo(old.published()) > 0)
+                .map(higher -> old.head().isWithdrawn() && !old.isOvertaken() && !higher.isWithdrawn()
+                        ? withdrawal(old, higher)
+                                .asOptional()
+                                .map(old::withdrawn)
+                                .orElseGet(() -> old.after(higher))
+                        : old.after(higher))
+                .orElse(old);
     }
 
     /** Final if the root key is here; otherwise only a rotation can follow it. */
@@ -212,16 +320,9 @@ public final class OwnerStore {
                 .orElseGet(() -> zone.key().withdrawEpoch(latest, now, context.random()));
     }
 
-    synchronized void releaseIfWithdrawn(Petname name) {
-        named(name).filter(it -> it.head().isWithdrawn() && !it.isOvertaken()).ifPresent(it -> {
-            table.put(it.hash(), it.unnamed());
-            byName.remove(name.text());
-        });
-    }
-
     /** What this node wrote stays even when it is overtaken, so that a rotation can bring it back. */
     synchronized void deleteUnused(Bytes32 zone) {
-        if (writing.containsKey(zone)) {
+        if (writing.containsKey(zone) || staged.of(zone).isPresent()) {
             return;
         }
         long now = context.confirmedMillis();
@@ -241,7 +342,7 @@ public final class OwnerStore {
         packs.retain(zone, history.prune(zone, used));
     }
 
-    /** Only for a plain share. */
+    /** Deletes a plain share, or what a cancelled share has left of a new zone. */
     synchronized void remove(Bytes32 zone) {
         roots.remove(zone);
         notes.remove(zone);

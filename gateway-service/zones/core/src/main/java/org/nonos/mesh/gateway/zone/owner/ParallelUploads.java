@@ -54,12 +54,9 @@ final class ParallelUploads {
         return results;
     }
 
-    /** The end of an upload is always reported: from then on a mirror has the version. */
     private synchronized void report(NodeId mirror, Sent sent) {
         running.put(mirror, sent);
-        Sent shown = sent.bytes() == sent.totalBytes()
-                ? sent
-                : Collections.max(running.values(), Comparator.comparingLong(it -> it.totalBytes() - it.bytes()));
+        Sent shown = Collections.max(running.values(), Comparator.comparingLong(it -> it.totalBytes() - it.bytes()));
         progress.sent(shown.bytes(), shown.totalBytes());
     }
 

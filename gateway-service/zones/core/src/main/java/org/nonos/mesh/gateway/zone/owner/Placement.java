@@ -1,16 +1,17 @@
 package org.nonos.mesh.gateway.zone.owner;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.mirror.QuotaLedger;
@@ -19,142 +20,169 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.zone.HeadSettings;
 import org.nonos.mesh.zone.ZoneHead;
 
-/** One round of asking mirrors to store a version. The owner uploads to two; the others fetch from those. */
+/**
+ * The part of {@link OwnerCore} that decides which mirrors are asked to store a version. The owner uploads to two mirrors, and the
+ * others fetch the version from those.
+ */
 final class Placement {
     static final int UPLOADS = 2;
 
-    /** Each costs a timeout. */
+    /** Each unreachable mirror costs a timeout. */
     private static final int MAX_UNREACHABLE_OPEN = 4;
 
     private static final int MAX_PROBED = 16;
 
-    private static final String ABSENT = "cannot be reached; this node tries again while it runs";
-
-    final Set<NodeId> holders;
-    final List<String> warnings = new ArrayList<>();
-
-    private final MirrorClient client;
-    private final TicketTable tickets;
-    private final Optional<EarlyUpload> early;
-    private final Map<NodeId, MirrorClient.Result> uploaded = new HashMap<>();
-    private final Set<NodeId> fetching = new LinkedHashSet<>();
-    private final Set<NodeId> absentFriends = new LinkedHashSet<>();
+    private final ZoneHead head;
+    private final OwnerInput.Candidates candidates;
+    private final Deque<NodeId> untried;
+    private final Set<NodeId> holders;
+    private final Map<NodeId, MirrorClient.Result> answers = new LinkedHashMap<>();
+    private final Set<NodeId> promised = new HashSet<>();
+    private final Set<NodeId> fetching = new HashSet<>();
     private final boolean isRepairedByMirrors;
+    private int placed;
     private int unreachableOpen;
+    private boolean probed;
 
-    /** @param holders that have the version already; they replace lost open mirrors themselves */
-    Placement(MirrorClient client, TicketTable tickets, Collection<NodeId> holders, Optional<EarlyUpload> early) {
-        this.client = client;
-        this.tickets = tickets;
-        this.early = early;
+    /**
+     * @param holders the mirrors that have the version already; they replace lost open mirrors themselves
+     * @param excluded the mirrors that have failed an audit
+     */
+    Placement(
+            ZoneHead head, OwnerInput.Candidates candidates, Collection<NodeId> holders, Collection<NodeId> excluded) {
+        this.head = head;
+        this.candidates = candidates;
         this.holders = new LinkedHashSet<>(holders);
-        this.isRepairedByMirrors = holders.stream().anyMatch(client.head().mirrors()::contains);
+        this.isRepairedByMirrors = holders.stream().anyMatch(head.mirrors()::contains);
+        this.untried = new ArrayDeque<>(candidates.mirrors());
+        untried.removeAll(excluded);
     }
 
-    /** @param excluded have failed an audit */
-    void run(Collection<NodeId> excluded, MirrorClient.Progress progress) {
-        ZoneHead head = client.head();
+    /** Returns the next request, or nothing when enough mirrors have agreed or none is left to ask. */
+    Optional<OwnerEffect> next() {
         int wanted = Math.min(head.copies(), HeadSettings.MAX_MIRRORS);
-        boolean asksOpen = !isRepairedByMirrors
-                && head.packs().stream()
-                                .mapToInt(pack ->
-                                        client.packs().storedChunks(head.zone().hash(), pack))
-                                .sum()
-                        <= QuotaLedger.MAX_OPEN_CHUNKS;
-        int placed = 0;
-        Deque<NodeId> candidates = new ArrayDeque<>(tickets.candidates(head.zone(), head.mirrors()));
-        candidates.removeAll(excluded);
-        if (holders.isEmpty()) {
-            List<NodeId> friends = candidates.stream()
-                    .filter(tickets::isInvitedBy)
+        if (holders.isEmpty() && answers.isEmpty()) {
+            List<NodeId> first = untried.stream()
+                    .filter(this::isInvited)
                     .limit(Math.min(wanted, UPLOADS))
                     .toList();
-            uploaded.putAll(new ParallelUploads(client.context().executor(), progress)
-                    .run(friends, (node, own) -> keep(node, ZoneRequest.Mode.UPLOAD, own)));
+            if (!first.isEmpty()) {
+                return Optional.of(new OwnerEffect.Keep(first, ZoneRequest.Mode.UPLOAD));
+            }
         }
-        while (placed < wanted && !candidates.isEmpty()) {
-            NodeId node = candidates.remove();
-            int unreachableBefore = unreachableOpen;
-            boolean usable = tickets.isInvitedBy(node) || (asksOpen && unreachableOpen < MAX_UNREACHABLE_OPEN);
-            if (usable && (holders.contains(node) || ask(node, progress))) {
+        while (placed < wanted && !untried.isEmpty()) {
+            if (unreachableOpen > 0 && !probed) {
+                // Where one mirror is offline, more are. Those are asked last, so that they share one timeout.
+                return Optional.of(
+                        new OwnerEffect.Probe(untried.stream().limit(MAX_PROBED).toList()));
+            }
+            NodeId mirror = untried.element();
+            if (mayUse(mirror) && !holders.contains(mirror) && !answers.containsKey(mirror)) {
+                return Optional.of(new OwnerEffect.Keep(
+                        List.of(mirror), holders.size() < UPLOADS ? ZoneRequest.Mode.UPLOAD : ZoneRequest.Mode.FETCH));
+            }
+            untried.remove();
+            if (mayUse(mirror) && hasAgreed(mirror)) {
                 placed++;
-            } else if (unreachableBefore == 0 && unreachableOpen == 1) {
-                // Where one is offline, more are. Those come last, so that they share one timeout.
-                List<NodeId> silent =
-                        client.silentAmong(candidates.stream().limit(MAX_PROBED).toList());
-                candidates.removeAll(silent);
-                candidates.addAll(silent);
             }
         }
+        return Optional.empty();
     }
 
-    private MirrorClient.Result keep(NodeId node, ZoneRequest.Mode mode, MirrorClient.Progress progress) {
-        early.ifPresent(it -> it.complete(node, client.head()));
-        MirrorClient.Result result = client.keep(node, mode, tickets.secretFor(node), progress);
-        // The owner leaves on the strength of this answer, so it is checked.
-        boolean unproven = result == MirrorClient.Result.COMPLETE
-                && client.audit(node, client.context().random().nextLong()) != MirrorClient.Verdict.PASSED;
-        return unproven ? MirrorClient.Result.UNREACHABLE : result;
+    private boolean mayUse(NodeId mirror) {
+        return isInvited(mirror)
+                || (!isRepairedByMirrors
+                        && candidates.chunks() <= QuotaLedger.MAX_OPEN_CHUNKS
+                        && unreachableOpen < MAX_UNREACHABLE_OPEN);
     }
 
-    private boolean ask(NodeId node, MirrorClient.Progress progress) {
-        ZoneRequest.Mode mode = holders.size() < UPLOADS ? ZoneRequest.Mode.UPLOAD : ZoneRequest.Mode.FETCH;
-        switch (Objects.requireNonNullElseGet(uploaded.get(node), () -> keep(node, mode, progress))) {
-            case COMPLETE -> holders.add(node);
-            case FETCHING -> fetching.add(node);
-            case FULL -> warn(node, "is full; withdraw something, or ask its operator for a larger quota");
-            case REFUSED -> warn(node, "refuses this zone; its ticket may be revoked");
-            case UNREACHABLE -> {
-                warn(node, ABSENT);
-                if (tickets.isInvitedBy(node)) {
-                    absentFriends.add(node);
-                } else {
-                    unreachableOpen++;
-                }
+    private boolean isInvited(NodeId mirror) {
+        return candidates.invited().contains(mirror);
+    }
+
+    private boolean hasAgreed(NodeId mirror) {
+        return holders.contains(mirror) || fetching.contains(mirror);
+    }
+
+    void kept(OwnerInput.Kept kept) {
+        promised.addAll(kept.promised());
+        new TreeMap<>(kept.results()).forEach((mirror, result) -> {
+            answers.put(mirror, result);
+            if (result == MirrorClient.Result.COMPLETE) {
+                holders.add(mirror);
+            } else if (result == MirrorClient.Result.FETCHING) {
+                fetching.add(mirror);
+            } else if (result == MirrorClient.Result.UNREACHABLE && !isInvited(mirror)) {
+                unreachableOpen++;
             }
-        }
-        return holders.contains(node) || fetching.contains(node);
+        });
     }
 
-    private void warn(NodeId node, String clause) {
-        if (tickets.isInvitedBy(node)) {
-            warnings.add(sentence(node, clause));
-        }
+    void probed(List<NodeId> silent) {
+        probed = true;
+        untried.removeAll(silent);
+        untried.addAll(silent);
     }
 
-    private static String sentence(NodeId node, String clause) {
-        return "The mirror " + node.shortName() + " " + clause + ".";
+    /** Returns whether an upload has ended because the zone was changed again, or the share was cancelled. */
+    boolean wasStopped() {
+        return answers.containsValue(MirrorClient.Result.STOPPED);
     }
 
-    static List<String> warningsOf(List<NodeId> absent) {
-        return absent.stream().map(it -> sentence(it, ABSENT)).toList();
+    Set<NodeId> holders() {
+        return Set.copyOf(holders);
     }
 
-    /** The invited mirrors that did not answer. */
-    List<NodeId> absent() {
-        return List.copyOf(absentFriends);
+    Set<NodeId> promised() {
+        return Set.copyOf(promised);
     }
 
     boolean awaitsFetches() {
         return !fetching.isEmpty();
     }
 
-    /** Whether another round should follow soon. */
-    boolean isUnfinished() {
-        return !fetching.isEmpty() || !absentFriends.isEmpty();
+    /** Returns the invited mirrors that were asked. */
+    List<NodeId> askedInvited() {
+        return answers.keySet().stream().filter(this::isInvited).toList();
     }
 
-    /** The mirrors for the head to name. Volunteers are left out, since being named would make them count. */
-    List<NodeId> named() {
-        ZoneHead head = client.head();
-        List<NodeId> candidates = tickets.candidates(head.zone(), head.mirrors());
-        Stream<NodeId> accepted = candidates.stream()
-                .filter(node -> holders.contains(node) || fetching.contains(node) || absentFriends.contains(node));
-        return (isRepairedByMirrors
-                        ? Stream.concat(accepted.filter(tickets::isInvitedBy), head.mirrors().stream())
-                        : accepted)
+    List<NodeId> invitedWith(MirrorClient.Result result) {
+        return askedInvited().stream().filter(it -> answers.get(it) == result).toList();
+    }
+
+    /** Only invited mirrors cause warnings, because the user can do nothing about open ones. */
+    List<OwnerWarning> warnings() {
+        return askedInvited().stream()
+                .flatMap(mirror -> warningOf(Objects.requireNonNull(answers.get(mirror))).stream()
+                        .map(kind -> new OwnerWarning(kind, mirror)))
+                .toList();
+    }
+
+    private static Optional<OwnerWarning.Kind> warningOf(MirrorClient.Result result) {
+        return switch (result) {
+            case COMPLETE, FETCHING, STOPPED -> Optional.empty();
+            case FULL -> Optional.of(OwnerWarning.Kind.MIRROR_FULL);
+            case STORAGE_FAILED -> Optional.of(OwnerWarning.Kind.MIRROR_STORAGE_FAILED);
+            case REFUSED -> Optional.of(OwnerWarning.Kind.MIRROR_REFUSES);
+            case UNREACHABLE -> Optional.of(OwnerWarning.Kind.MIRROR_ABSENT);
+        };
+    }
+
+    /**
+     * Returns the mirrors that the head should name, unless it names them already. Mirrors that the owner did not ask are omitted,
+     * because a listed mirror counts as a copy and could suppress repair. Having reached nobody may be this node's own fault, and
+     * is no reason to drop mirrors from the head.
+     */
+    Optional<List<NodeId>> mirrorsToName() {
+        List<NodeId> absent = invitedWith(MirrorClient.Result.UNREACHABLE);
+        Stream<NodeId> agreed = candidates.mirrors().stream().filter(it -> hasAgreed(it) || absent.contains(it));
+        List<NodeId> named = (isRepairedByMirrors
+                        ? Stream.concat(agreed.filter(this::isInvited), head.mirrors().stream())
+                        : agreed)
                 .distinct()
                 .limit(HeadSettings.MAX_MIRRORS)
                 .toList();
+        return Optional.of(named)
+                .filter(it -> !holders.isEmpty() && !Set.copyOf(it).equals(Set.copyOf(head.mirrors())));
     }
 }

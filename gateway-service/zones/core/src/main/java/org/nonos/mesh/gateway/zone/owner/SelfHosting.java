@@ -99,8 +99,8 @@ public final class SelfHosting {
         }
     }
 
-    String limitSentence() {
-        return "This node serves " + maxZones + " zones itself, and can take no more; use a mirror, or withdraw one.";
+    int maxZones() {
+        return maxZones;
     }
 
     private ZoneReply answer(Bytes32 zone, ZoneRequest request) {

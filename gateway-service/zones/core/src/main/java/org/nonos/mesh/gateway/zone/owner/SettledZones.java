@@ -69,9 +69,9 @@ public final class SettledZones {
         return table.get(zone.hash()).filter(it -> it.state().equals(stateOf(zone)));
     }
 
-    /** Also if the clock has been set back. */
-    boolean isDue(Bytes32 zone, Row row) {
-        long leftMillis = row.dueMillis() - context.nowMillis();
+    /** Returns whether a spot check is due, which it also is if the clock has been set back. */
+    boolean isDue(Bytes32 zone) {
+        long leftMillis = table.get(zone).map(Row::dueMillis).orElse(0L) - context.nowMillis();
         return leftMillis <= 0 || leftMillis > checkMillis || unchecked.contains(zone);
     }
 

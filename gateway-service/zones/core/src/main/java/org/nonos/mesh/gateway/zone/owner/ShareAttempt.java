@@ -1,6 +1,7 @@
 package org.nonos.mesh.gateway.zone.owner;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -9,27 +10,25 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 public final class ShareAttempt {
     /** What a cancellation has achieved. */
     public enum Outcome {
-        /** No reader can have seen the files. */
+        /** Nothing has changed, and no mirror can show the files. */
         CANCELLED,
-        /** The link has the earlier files again, but the new ones may have been readable for a moment. */
-        REVERTED,
-        /** The earlier files are gone, or a later change has followed. */
+        /** The share has passed its commit point, and stays. */
         TOO_LATE
     }
 
     private Optional<ZoneSource> source = Optional.empty();
     private boolean overwrite;
     private Optional<Bytes32> zone = Optional.empty();
-    private Supplier<Outcome> undo = () -> Outcome.CANCELLED;
-    private boolean cancelled;
+    private BooleanSupplier discard = () -> true;
+    private Optional<Outcome> outcome = Optional.empty();
 
-    /** Replaces what the zone remembers. */
+    /** Replaces what the zone remembers of its source. */
     public synchronized ShareAttempt from(ZoneSource other) {
         source = Optional.of(other);
         return this;
     }
 
-    /** Whether to go on even if the newest version was written elsewhere. */
+    /** Sets whether to go on even if the newest version was written elsewhere. */
     public synchronized ShareAttempt overwriting(boolean chosen) {
         overwrite = chosen;
         return this;
@@ -43,25 +42,30 @@ public final class ShareAttempt {
         return overwrite;
     }
 
-    /** Present once the version is stored. */
+    /** Returns the zone once the share is staged. */
     public synchronized Optional<Bytes32> zone() {
         return zone;
     }
 
-    /** Runs the step that stores the version and returns how to undo it, unless the upload is cancelled. */
-    synchronized void commit(Bytes32 hash, Supplier<Supplier<Outcome>> step) {
-        if (cancelled) {
-            throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, "The upload was cancelled, so nothing was shared.");
-        }
-        undo = step.get();
+    /** Runs the step that stages the share, unless the share is cancelled. The step returns the action that discards it. */
+    synchronized void stage(Bytes32 hash, Supplier<BooleanSupplier> step) {
+        requireNotCancelled();
+        discard = step.get();
         zone = Optional.of(hash);
     }
 
-    /** May be called at any time, and again. */
+    /** @throws ZoneFailure if the share has been cancelled */
+    public synchronized void requireNotCancelled() {
+        if (outcome.equals(Optional.of(Outcome.CANCELLED))) {
+            throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, "The upload was cancelled, so nothing was shared.");
+        }
+    }
+
+    /** This may be called at any time, and again. */
     public synchronized Outcome cancel() {
-        cancelled = true;
-        Outcome outcome = undo.get();
-        undo = () -> outcome;
-        return outcome;
+        if (outcome.isEmpty()) {
+            outcome = Optional.of(discard.getAsBoolean() ? Outcome.CANCELLED : Outcome.TOO_LATE);
+        }
+        return outcome.get();
     }
 }

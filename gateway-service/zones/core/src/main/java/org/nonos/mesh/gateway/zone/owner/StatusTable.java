@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.nonos.mesh.gateway.zone.Mailbox;
 import org.nonos.mesh.gateway.zone.ZoneExecutor;
@@ -11,15 +13,29 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** The status of each owned zone. What a visit reports counts only if the zone has not been changed since the visit began. */
 public final class StatusTable {
-
-    /** Compared by identity: each change of a zone makes a new one. */
+    /** One change of a zone, until the next. Instances are compared by identity. */
     static final class Change {
-        private ZoneStatus status;
+        private final OwnerCore.Trigger trigger;
 
-        private Change(ZoneStatus status) {
+        /** A cancellation shows this status again. */
+        private final ZoneStatus before;
+
+        private ZoneStatus status;
+        private boolean visited;
+        private volatile boolean cancelled;
+
+        private Change(OwnerCore.Trigger trigger, ZoneStatus before, ZoneStatus status) {
+            this.trigger = trigger;
+            this.before = before;
             this.status = status;
         }
+
+        boolean isCancelled() {
+            return cancelled;
+        }
     }
+
+    private static final ZoneStatus PLACING = ZoneStatus.placing(0, 0);
 
     private final Map<Bytes32, Change> changes = new HashMap<>();
     private final List<Mailbox<Bytes32>> waiting = new ArrayList<>();
@@ -29,19 +45,51 @@ public final class StatusTable {
         this.executor = executor;
     }
 
-    synchronized void begin(Bytes32 zone, ZoneStatus status) {
-        changes.put(zone, new Change(status));
+    /** Sets the status that a zone has when the node starts. Nobody waits for its first visit. */
+    synchronized void start(Bytes32 zone, ZoneStatus status) {
+        Change stored = new Change(OwnerCore.Trigger.SCHEDULE, status, status);
+        stored.visited = true;
+        changes.put(zone, stored);
+    }
+
+    synchronized Change begin(Bytes32 zone) {
+        Change change = new Change(OwnerCore.Trigger.CHANGE, of(zone), PLACING);
+        changes.put(zone, change);
+        return change;
+    }
+
+    /** The next visit finishes whatever the cancelled share has interrupted. */
+    synchronized void cancel(Bytes32 zone, Change change) {
+        change.cancelled = true;
+        changes.put(zone, new Change(OwnerCore.Trigger.SCHEDULE, change.before, change.before));
     }
 
     synchronized Change current(Bytes32 zone) {
-        return changes.computeIfAbsent(zone, _ -> new Change(ZoneStatus.placing(0, 0)));
+        return changes.containsKey(zone) ? Objects.requireNonNull(changes.get(zone)) : begin(zone);
     }
 
-    /** Returns whether the change is still the last. */
-    synchronized boolean report(Bytes32 zone, Change change, ZoneStatus status) {
-        change.status = status;
-        announce(zone);
+    synchronized boolean isCurrent(Bytes32 zone, Change change) {
         return change.equals(changes.get(zone));
+    }
+
+    /** Only the first visit after a change is made because of that change. */
+    synchronized OwnerCore.Trigger triggerOf(Change change) {
+        return change.visited ? OwnerCore.Trigger.SCHEDULE : change.trigger;
+    }
+
+    synchronized void progress(Change change, long sentBytes, long totalBytes) {
+        change.status = ZoneStatus.placing(sentBytes, totalBytes);
+    }
+
+    synchronized void finish(Bytes32 zone, Change change, ZoneStatus status) {
+        change.status = status;
+        change.visited = true;
+        announce(zone);
+    }
+
+    /** Removes a warning whose cause a command has removed. */
+    synchronized void clear(Bytes32 zone, OwnerWarning.Kind kind) {
+        Optional.ofNullable(changes.get(zone)).ifPresent(it -> it.status = it.status.without(kind));
     }
 
     synchronized void remove(Bytes32 zone) {
@@ -51,7 +99,7 @@ public final class StatusTable {
 
     public synchronized ZoneStatus of(Bytes32 zone) {
         Change change = changes.get(zone);
-        return change == null ? ZoneStatus.placing(0, 0) : change.status;
+        return change == null ? PLACING : change.status;
     }
 
     public synchronized long count(Predicate<ZoneStatus> test) {
@@ -61,13 +109,14 @@ public final class StatusTable {
     /** Blocks until mirrors and directories have been asked to take the last change. */
     public void awaitPlaced(Bytes32 zone) {
         Mailbox<Bytes32> reports = executor.newMailbox();
-        while (subscribeIfPlacing(zone, reports)) {
+        while (subscribeIfUnvisited(zone, reports)) {
             reports.take();
         }
     }
 
-    private synchronized boolean subscribeIfPlacing(Bytes32 zone, Mailbox<Bytes32> reports) {
-        return changes.containsKey(zone) && of(zone).state() == ZoneStatus.State.PLACING && waiting.add(reports);
+    private synchronized boolean subscribeIfUnvisited(Bytes32 zone, Mailbox<Bytes32> reports) {
+        Change change = changes.get(zone);
+        return change != null && !change.visited && waiting.add(reports);
     }
 
     private void announce(Bytes32 zone) {

@@ -4,8 +4,10 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,6 +65,11 @@ public final class TicketTable {
     /** For the zones that do not use all tickets. */
     private final RowTable<List<NodeId>> chosen;
 
+    /** A share's choice applies while the share runs, but it is stored only at the share's commit point. */
+    private final Map<Bytes32, MirrorChoice> proposed = new ConcurrentHashMap<>();
+
+    private final Object choosing = new Object();
+
     public TicketTable(ZoneContext context, ZoneNetwork network, RowTable.Source tables) {
         this.context = context;
         this.network = network;
@@ -70,17 +77,22 @@ public final class TicketTable {
         this.direct = new DirectTable(tables);
         this.chosen = tables.open(
                 "chosen-mirrors",
-                new RowFormat<>(
-                        (nodes, out) -> Fields.writeList(out, nodes, it -> out.bytes32(it.key())),
-                        in -> Fields.readList(in, HeadSettings.MAX_MIRRORS, () -> new NodeId(in.bytes32()))));
+                new RowFormat<>((nodes, out) -> MirrorChoice.writeMirrors(out, nodes), MirrorChoice::readMirrors));
     }
 
     public DirectTable direct() {
         return direct;
     }
 
-    /** Only for a new zone: a mirror that has had a zone knows it, and follows it by itself. */
-    void chooseMirrors(Bytes32 zone, Set<NodeId> mirrors, boolean isNew) {
+    /** Checks the request's mirrors and route, and uses them for the zone until they are committed or discarded. */
+    void propose(Bytes32 zone, ShareRequest request, boolean isNew) {
+        request.mirrors().ifPresent(it -> checkMirrors(zone, it, isNew));
+        Set<NodeId> invited = request.mirrors().orElseGet(() -> Set.copyOf(invitedFor(zone)));
+        proposed.put(zone, new MirrorChoice(request.mirrors().map(List::copyOf), directTo(invited, request.direct())));
+    }
+
+    /** Only a new zone can choose: a mirror that has had a zone knows it, and follows it by itself. */
+    private void checkMirrors(Bytes32 zone, Set<NodeId> mirrors, boolean isNew) {
         if (!mirrors.stream().allMatch(this::isInvitedBy)) {
             throw noTicket();
         }
@@ -89,7 +101,56 @@ public final class TicketTable {
                     ZoneFailure.Reason.CONFLICT,
                     "This zone uses other mirrors, which know it already; leave out --mirror, or share under a new name.");
         }
-        chosen.put(zone, List.copyOf(mirrors));
+    }
+
+    /** Only invited mirrors are used directly: they know the ticket's user already, and open ones are strangers. */
+    private Set<NodeId> directTo(Set<NodeId> invited, DirectChoice choice) {
+        if (choice == DirectChoice.DIRECT && invited.isEmpty()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "A direct share goes to a mirror that has invited you, and there is none; run mesh mirror use TICKET, or leave out --direct.");
+        }
+        return switch (choice) {
+            case DIRECT -> invited;
+            case CIRCUITS -> Set.of();
+            case REMEMBERED ->
+                direct.remembered().stream().filter(invited::contains).collect(Collectors.toSet());
+        };
+    }
+
+    /** Returns the choice that applies to the zone now. */
+    MirrorChoice choiceOf(Bytes32 zone) {
+        return Optional.ofNullable(proposed.get(zone))
+                .orElseGet(() -> new MirrorChoice(Optional.empty(), direct.of(zone)));
+    }
+
+    /** Returns whether committing the proposal would change anything. */
+    boolean proposesChange(Bytes32 zone) {
+        MirrorChoice choice = choiceOf(zone);
+        return !choice.direct().equals(direct.of(zone))
+                || (choice.only().isPresent() && chosen.get(zone).isEmpty());
+    }
+
+    /** @param staged is stored if the node has restarted since the proposal */
+    void commit(Bytes32 zone, MirrorChoice staged) {
+        synchronized (choosing) {
+            MirrorChoice choice = proposed.getOrDefault(zone, staged);
+            choice.only().ifPresent(it -> chosen.put(zone, it));
+            direct.choose(zone, choice.direct());
+            proposed.remove(zone);
+        }
+    }
+
+    void discard(Bytes32 zone) {
+        proposed.remove(zone);
+    }
+
+    /** Stops using the mirror without relays, also for shares that are running. */
+    public void stopDirect(NodeId mirror) {
+        synchronized (choosing) {
+            proposed.replaceAll((_, choice) -> choice.withoutDirect(mirror));
+            direct.forget(mirror);
+        }
     }
 
     /** Forgets what was chosen for a zone. */
@@ -100,7 +161,9 @@ public final class TicketTable {
 
     /** The mirrors whose tickets the zone uses, in a stable order. */
     List<NodeId> invitedFor(Bytes32 zone) {
-        Optional<List<NodeId>> only = chosen.get(zone);
+        Optional<List<NodeId>> only = Optional.ofNullable(proposed.get(zone))
+                .flatMap(MirrorChoice::only)
+                .or(() -> chosen.get(zone));
         return table.keys().stream()
                 .sorted()
                 .map(NodeId::new)
@@ -110,27 +173,9 @@ public final class TicketTable {
 
     /** An invited mirror knows which zones have one owner, so vanguards for each of those would only multiply its chances. */
     Isolation isolationOf(Bytes32 zone) {
-        Isolation own = Isolation.of("own", zone).directTo(direct.of(zone));
+        Isolation own = Isolation.of("own", zone).directTo(choiceOf(zone).direct());
         return own.withVanguardsOf(
                 invitedFor(zone).stream().findFirst().map(Isolation::ofTicket).orElse(own));
-    }
-
-    /** Only invited mirrors are used directly: they know the ticket's user already, and open ones are strangers. */
-    void chooseRoute(Bytes32 zone, DirectChoice choice) {
-        Set<NodeId> invited = Set.copyOf(invitedFor(zone));
-        if (choice == DirectChoice.DIRECT && invited.isEmpty()) {
-            throw new ZoneFailure(
-                    ZoneFailure.Reason.CONFLICT,
-                    "A direct share goes to a mirror that has invited you, and there is none; run mesh mirror use TICKET, or leave out --direct.");
-        }
-        direct.choose(
-                zone,
-                switch (choice) {
-                    case DIRECT -> invited;
-                    case CIRCUITS -> Set.of();
-                    case REMEMBERED ->
-                        direct.remembered().stream().filter(invited::contains).collect(Collectors.toSet());
-                });
     }
 
     /** A ticket whose mirror does not answer is kept; one that it rejects is not. */
@@ -218,7 +263,7 @@ public final class TicketTable {
         if (!isInvitedBy(mirror)) {
             throw noTicket();
         }
-        direct.forget(mirror);
+        stopDirect(mirror);
         table.remove(mirror.key());
     }
 
@@ -258,6 +303,10 @@ public final class TicketTable {
 
     public List<HeldTicket> all() {
         return table.values().toList();
+    }
+
+    boolean isEmpty() {
+        return table.keys().isEmpty();
     }
 
     boolean isInvitedBy(NodeId mirror) {

@@ -10,78 +10,69 @@ import org.nonos.mesh.gateway.zone.message.ZoneReply;
 import org.nonos.mesh.gateway.zone.message.ZoneRequest;
 import org.nonos.mesh.gateway.zone.remote.Destination;
 import org.nonos.mesh.gateway.zone.remote.Isolation;
-import org.nonos.mesh.gateway.zone.store.RowFormat;
-import org.nonos.mesh.gateway.zone.store.RowTable;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.WebAddress;
 
 /** The owner's side of links for browsers. Only a mirror that has invited this node is asked, and a zone has one at a time. */
 public final class WebLinks {
-    private record Host(NodeId mirror, WebAddress address) {}
-
-    private static final RowFormat<Host> FORMAT = new RowFormat<>(
-            (it, out) -> out.bytes32(it.mirror().key()).text(it.address().url()),
-            in -> new Host(new NodeId(in.bytes32()), new WebAddress(in.text(WebAddress.MAX_CHARS))));
-
     private static final Set<ZoneReply> NOT_SERVED =
             Set.of(new ZoneReply.Done(), ZoneReply.Refusal.NOT_HELD, ZoneReply.Refusal.NOT_UNDERSTOOD);
 
-    private final OwnerUpkeep owner;
-    private final RowTable<Host> table;
+    private final OwnerParts owner;
+    private final StatusTable statuses;
+    private final WebHosts hosts;
 
-    public WebLinks(OwnerUpkeep owner, RowTable.Source tables) {
+    public WebLinks(OwnerParts owner, StatusTable statuses) {
         this.owner = owner;
-        this.table = tables.open("web-links", FORMAT);
+        this.statuses = statuses;
+        this.hosts = owner.webHosts();
     }
 
     public Optional<WebAddress> of(Bytes32 zone) {
-        return table.get(zone).map(Host::address);
+        return hosts.addressOf(zone);
     }
 
     /** Of the first mirror that would serve browsers. The question names no zone. */
     public WebAddress offered() {
         return firstHost(
                         invited(),
-                        mirror -> owner.network.ask(
-                                new Destination.Mirror(mirror),
-                                Isolation.ofTicket(mirror),
-                                new ZoneRequest.CheckWeb(owner.tickets.secretFor(mirror))))
+                        mirror -> owner.network()
+                                .ask(
+                                        new Destination.Mirror(mirror),
+                                        Isolation.ofTicket(mirror),
+                                        new ZoneRequest.CheckWeb(owner.tickets().secretFor(mirror))))
                 .address();
     }
 
     /** Holds for later versions too. A zone stays with its mirror, which would otherwise go on serving it unnoticed. */
     public synchronized void enable(OwnedZone zone) {
-        if (!zone.head().isLive(owner.context.nowMillis())) {
+        if (!zone.head().isLive(owner.context().nowMillis())) {
             throw new ZoneFailure(ZoneFailure.Reason.CONFLICT, "This link has ended; share the files again.");
         }
-        table.keys().stream()
-                .filter(it -> !owner.store.zones().contains(it))
-                .toList()
-                .forEach(table::remove);
-        List<NodeId> mirrors = table.get(zone.hash())
-                .map(Host::mirror)
-                .filter(owner.tickets::isInvitedBy)
+        hosts.retain(owner.store().zones());
+        List<NodeId> mirrors = hosts.mirrorOf(zone.hash())
+                .filter(owner.tickets()::isInvitedBy)
                 .map(List::of)
                 .orElseGet(() -> invitedOf(zone));
         if (mirrors.isEmpty() && !invited().isEmpty()) {
             throw notHeld();
         }
-        table.put(zone.hash(), firstHost(mirrors, mirror -> tell(mirror, zone, true)));
+        hosts.put(zone.hash(), firstHost(mirrors, mirror -> tell(mirror, zone, true)));
     }
 
     /** A node that has recovered the zone does not know which mirror was asked, and tells all. */
     public synchronized void disable(OwnedZone zone) {
-        owner.tickets.connect();
-        for (NodeId mirror :
-                table.get(zone.hash()).map(it -> List.of(it.mirror())).orElseGet(() -> invitedOf(zone))) {
+        owner.tickets().connect();
+        for (NodeId mirror : hosts.mirrorOf(zone.hash()).map(List::of).orElseGet(() -> invitedOf(zone))) {
             if (tell(mirror, zone, false).filter(NOT_SERVED::contains).isEmpty()) {
                 throw new ZoneFailure(
                         ZoneFailure.Reason.UNREACHABLE,
                         "A mirror has not confirmed, so the link may still open in browsers; try again, or use mesh withdraw.");
             }
         }
-        table.remove(zone.hash());
+        hosts.remove(zone.hash());
+        statuses.clear(zone.hash(), OwnerWarning.Kind.WEB_MIRROR_BEHIND);
     }
 
     private List<NodeId> invitedOf(OwnedZone zone) {
@@ -89,26 +80,28 @@ public final class WebLinks {
     }
 
     private List<NodeId> invited() {
-        return owner.tickets.all().stream()
+        return owner.tickets().all().stream()
                 .map(it -> it.ticket().mirror())
                 .sorted()
                 .toList();
     }
 
     private Optional<ZoneReply> tell(NodeId mirror, OwnedZone zone, boolean given) {
-        return owner.network.ask(
-                new Destination.Mirror(mirror),
-                owner.heads(zone.hash()).isolation(),
-                new ZoneRequest.SetWeb(zone.key().consent(mirror, given, owner.context.random())));
+        return owner.network()
+                .ask(
+                        new Destination.Mirror(mirror),
+                        owner.tickets().isolationOf(zone.hash()),
+                        new ZoneRequest.SetWeb(zone.key()
+                                .consent(mirror, given, owner.context().random())));
     }
 
-    private Host firstHost(List<NodeId> mirrors, Function<NodeId, Optional<ZoneReply>> ask) {
-        owner.tickets.connect();
+    private WebHosts.Host firstHost(List<NodeId> mirrors, Function<NodeId, Optional<ZoneReply>> ask) {
+        owner.tickets().connect();
         Set<ZoneReply> refusals = new HashSet<>();
         for (NodeId mirror : mirrors) {
             ZoneReply reply = ask.apply(mirror).orElse(ZoneReply.Refusal.BUSY);
             if (reply instanceof ZoneReply.Web(WebAddress address)) {
-                return new Host(mirror, address);
+                return new WebHosts.Host(mirror, address);
             }
             refusals.add(reply);
         }

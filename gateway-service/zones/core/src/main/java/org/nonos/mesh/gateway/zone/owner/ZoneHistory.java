@@ -178,14 +178,6 @@ public final class ZoneHistory {
         }
     }
 
-    synchronized void drop(Bytes32 zone, ZoneVersion number) {
-        if (!of(zone).isEmpty()) {
-            save(
-                    zone,
-                    of(zone).stream().filter(it -> !it.number().equals(number)).toList());
-        }
-    }
-
     synchronized void purge(Bytes32 zone) {
         table.remove(zone);
     }

@@ -5,23 +5,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.message.ChunkId;
 import org.nonos.mesh.gateway.zone.remote.HeadAnswers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.LabelTarget;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.RootKey;
+import org.nonos.mesh.zone.Ticket;
 import org.nonos.mesh.zone.WorkingKey;
 import org.nonos.mesh.zone.ZoneContent;
 import org.nonos.mesh.zone.ZoneReader;
-import org.nonos.mesh.zone.ZoneVersion;
 
 /**
  * The changes that an owner makes. Each looks the zone up first, is on disk when it returns the zone's hash, and is then placed by
- * {@link OwnerUpkeep}.
+ * {@link OwnerUpkeep}. A share is only staged here, and can be cancelled until the visit that places it commits it.
  */
 public final class ZoneOwner {
 
@@ -32,26 +34,33 @@ public final class ZoneOwner {
         }
     }
 
+    private final OwnerParts parts;
     private final OwnerUpkeep upkeep;
     private final ZoneContext context;
     private final OwnerStore store;
     private final HeadWriter heads;
 
-    public ZoneOwner(OwnerUpkeep upkeep) {
+    public ZoneOwner(OwnerParts parts, OwnerUpkeep upkeep) {
+        this.parts = parts;
         this.upkeep = upkeep;
-        this.context = upkeep.context;
-        this.store = upkeep.store;
-        this.heads = new HeadWriter(upkeep);
+        this.context = parts.context();
+        this.store = parts.store();
+        this.heads = new HeadWriter(parts, upkeep);
     }
 
-    /** The zone of that name, or a new one. A withdrawn zone gives its name up, since its link may have leaked. */
+    /** Returns the zone of that name, or a new one. A withdrawn zone gives its name up, since its link may have leaked. */
     public Target target(Optional<Petname> name) {
-        name.ifPresent(store::releaseIfWithdrawn);
-        return name.flatMap(store::named).map(ZoneOwner::target).orElseGet(() -> {
-            RootKey root = RootKey.generate(context.random());
-            return new Target(
-                    name.map(Petname::text).orElse(""), root.newWorkingKey(1, context.random()), Optional.of(root));
-        });
+        name.map(Petname::text).ifPresent(store::commitNamed);
+        return name.map(Petname::text)
+                .flatMap(store::holderOf)
+                .map(ZoneOwner::target)
+                .orElseGet(() -> {
+                    RootKey root = RootKey.generate(context.random());
+                    return new Target(
+                            name.map(Petname::text).orElse(""),
+                            root.newWorkingKey(1, context.random()),
+                            Optional.of(root));
+                });
     }
 
     public static Target target(OwnedZone zone) {
@@ -59,7 +68,15 @@ public final class ZoneOwner {
     }
 
     public ZoneRecovery recovery() {
-        return new ZoneRecovery(upkeep);
+        return new ZoneRecovery(parts, upkeep);
+    }
+
+    /** Stores the ticket, and has the zones that exist placed at its mirror too. */
+    public TicketTable.HeldTicket useMirror(Ticket ticket) {
+        parts.deposits().prepare();
+        TicketTable.HeldTicket held = parts.tickets().add(ticket);
+        upkeep.visitAllWithin(0);
+        return held;
     }
 
     public Bytes32 share(ShareRequest request, FileSource files) throws IOException {
@@ -72,64 +89,109 @@ public final class ZoneOwner {
         Target target = target(request.name());
         Bytes32 zone = target.zone();
         try (var _ = store.lock(zone, target.name())) {
-            request.mirrors()
-                    .ifPresent(it -> upkeep.tickets.chooseMirrors(
-                            zone, it, !store.zones().contains(zone)));
-            upkeep.tickets.chooseRoute(zone, request.direct());
-            hostIfUnmirrored(target, request);
-            Optional<HeadAnswers> found = heads.lookUp(zone);
-            heads.requireWritable(zone, attempt.overwrites());
-            found.filter(_ -> !request.fresh())
-                    .ifPresent(answers -> upkeep.fetchPacks(store.require(zone).head(), answers));
-            WrittenVersion before = store.find(zone).map(ZoneOwner::base).orElse(WrittenVersion.EMPTY);
-            VersionWriter writer = new VersionWriter(context, store.packs(), zone);
-            WrittenVersion next = writer.write(
-                    before.content(),
-                    request,
-                    FilteredSource.of(files, attempt.source().orElseGet(() -> store.sourceOf(target.name()))),
-                    upkeep.uploadEarly(target.key().address().id(), request));
-            if (next.empties(before) && !request.force()) {
-                throw new ZoneFailure(
-                        ZoneFailure.Reason.CONFLICT,
-                        "This update would remove all or nearly all of the zone, at its followers too, so nothing was shared."
-                                + " Check the source, such as whether its disk is mounted; mesh share --force shares it anyway.");
-            }
-            attempt.commit(zone, () -> {
-                // A visit may have learnt of another version while the files were written.
-                heads.requireWritable(zone, attempt.overwrites());
-                Earlier earlier = new Earlier(
-                        store.find(zone).map(_ -> before), store.sourceOf(target.name()), store.notesOf(zone));
-                attempt.source().ifPresent(it -> store.remember(target.name(), it));
-                if (store.find(zone)
-                        .filter(it -> isUnchanged(it, next, request))
-                        .isPresent()) {
-                    renewIfDue(store.require(zone), request);
-                    return () -> ShareAttempt.Outcome.CANCELLED;
+            try {
+                parts.tickets().propose(zone, request, !store.zones().contains(zone));
+                write(target, request, title, files, attempt);
+            } finally {
+                if (store.staged(zone).isEmpty()) {
+                    parts.tickets().discard(zone);
+                    store.find(zone)
+                            .ifPresentOrElse(
+                                    it -> parts.reviewHosting(it, false),
+                                    () -> parts.hosting().stop(zone));
                 }
-                ZoneVersion version =
-                        heads.publish(target, next, request, found).head().version();
-                store.annotate(zone, _ -> new ZoneNotes(title.isBlank() ? writer.topNames() : title, 0));
-                return () -> undo(zone, version, earlier);
-            });
-        } finally {
-            if (!store.zones().contains(zone)) {
-                upkeep.hosting.stop(zone);
-                upkeep.tickets.forget(zone);
             }
         }
         context.count(ZoneEvent.SHARED);
-        upkeep.changed(zone);
+        upkeep.visitNow(zone);
         return zone;
     }
 
-    /** Started now, the service is reachable by the time that the files are written. */
+    /** Encrypts the files into packs, and stages the share. */
+    private void write(Target target, ShareRequest request, String title, FileSource files, ShareAttempt attempt)
+            throws IOException {
+        Bytes32 zone = target.zone();
+        hostIfUnmirrored(target, request);
+        Optional<HeadAnswers> found = heads.lookUp(zone);
+        heads.requireWritable(zone, attempt.overwrites());
+        found.filter(_ -> !request.fresh())
+                .ifPresent(answers ->
+                        parts.mirrors().fetchPacks(store.require(zone).head(), answers));
+        WrittenVersion before = store.find(zone).map(ZoneOwner::base).orElse(WrittenVersion.EMPTY);
+        int copies = request.copies()
+                .or(() -> store.find(zone).map(it -> it.head().copies()))
+                .orElse(Placement.UPLOADS);
+        VersionWriter writer = new VersionWriter(context, store.packs(), zone);
+        WrittenVersion version = writer.write(
+                before.content(),
+                request,
+                FilteredSource.of(files, sourceOf(target, attempt)),
+                parts.mirrors().uploadEarly(target.key().address().id(), copies));
+        if (version.empties(before) && !request.force()) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.CONFLICT,
+                    "This update would remove all or nearly all of the zone, at its followers too, so nothing was shared."
+                            + " Check the source, such as whether its disk is mounted; mesh share --force shares it anyway.");
+        }
+        ZoneNotes notes = new ZoneNotes(title.isBlank() ? writer.topNames() : title, 0);
+        attempt.stage(
+                zone,
+                () -> store.atomically(() -> {
+                    // A visit may have learnt of another version while the files were written.
+                    heads.requireWritable(zone, attempt.overwrites());
+                    Optional<OwnedZone> same = store.find(zone).filter(it -> isUnchanged(it, version, request));
+                    return stage(new StagedShare(
+                            same.map(it -> renewedIfDue(it, request))
+                                    .orElseGet(() -> heads.next(target, version, request, found)),
+                            target.root(),
+                            sourceOf(target, attempt),
+                            same.isPresent() ? store.notesOf(zone) : notes,
+                            parts.tickets().choiceOf(zone),
+                            request.fresh() && same.isEmpty(),
+                            lastNewChunk(zone, version, before)));
+                }));
+    }
+
+    /** An upload that names no source makes the remembered paths untrue, and a watch of those paths must not overwrite it. */
+    private ZoneSource sourceOf(Target target, ShareAttempt attempt) {
+        return attempt.source().orElseGet(() -> store.sourceOf(target.name()).withoutPaths());
+    }
+
+    /** No mirror can have a pack that was encrypted just now, so none can complete the version without its last chunk. */
+    private Optional<ChunkId> lastNewChunk(Bytes32 zone, WrittenVersion version, WrittenVersion before) {
+        return version.packs().reversed().stream()
+                .filter(pack -> !before.packs().contains(pack))
+                .findFirst()
+                .map(pack -> new ChunkId(pack, store.packs().storedChunks(zone, pack) - 1));
+    }
+
+    /** A share that changes nothing writes nothing, and only has the zone placed again. */
+    private BooleanSupplier stage(StagedShare share) {
+        Bytes32 zone = share.zone();
+        String name = share.next().name();
+        if (store.find(zone).equals(Optional.of(share.next()))
+                && share.source().equals(store.sourceOf(name))
+                && !parts.tickets().proposesChange(zone)) {
+            parts.tickets().discard(zone);
+            upkeep.statuses().begin(zone);
+            return () -> true;
+        }
+        return upkeep.stage(share);
+    }
+
+    /** A service that is started now is reachable by the time that the files are written. */
     private void hostIfUnmirrored(Target target, ShareRequest request) {
         boolean unmirrored = request.copies().equals(Optional.of(0))
-                || upkeep.tickets
+                || parts.mirrors()
                         .candidates(target.key().address().id(), List.of())
                         .isEmpty();
-        if (unmirrored && !upkeep.hosting.start(target.zone())) {
-            throw new ZoneFailure(ZoneFailure.Reason.NO_ROOM, upkeep.hosting.limitSentence());
+        if (unmirrored && !parts.hosting().start(target.zone())) {
+            throw new ZoneFailure(
+                    ZoneFailure.Reason.NO_ROOM,
+                    new OwnerWarning(
+                                    OwnerWarning.Kind.HOSTING_LIMIT,
+                                    String.valueOf(parts.hosting().maxZones()))
+                            .sentence());
         }
     }
 
@@ -147,42 +209,15 @@ public final class ZoneOwner {
     }
 
     /** Without a running node, sharing again is all that renews a zone. */
-    private void renewIfDue(OwnedZone zone, ShareRequest request) {
-        if (request.lifetimeMillis().isPresent()
-                || context.nowMillis() - zone.head().signedAtMillis() > zone.lifetimeMillis() / 100) {
-            heads.renew(zone.hash(), request);
-        }
-    }
-
-    /** What a share has replaced. */
-    private record Earlier(Optional<WrittenVersion> version, ZoneSource source, ZoneNotes notes) {}
-
-    /** A mirror may have the cancelled head, so another is signed above it. That also ends the upload. */
-    private ShareAttempt.Outcome undo(Bytes32 zone, ZoneVersion version, Earlier earlier) {
-        ShareAttempt.Outcome outcome = store.atomically(() -> {
-            OwnedZone owned = store.require(zone);
-            if (!owned.head().version().equals(version)
-                    || !earlier.version().orElse(WrittenVersion.EMPTY).packs().stream()
-                            .allMatch(it -> store.packs().has(zone, it))) {
-                return ShareAttempt.Outcome.TOO_LATE;
-            }
-            earlier.version()
-                    .ifPresentOrElse(
-                            it -> heads.publish(target(owned), it, ShareRequest.UNCHANGED, Optional.empty()),
-                            () -> heads.withdraw(zone));
-            store.history().drop(zone, version);
-            store.remember(owned.name(), earlier.source());
-            store.annotate(zone, _ -> earlier.notes());
-            return earlier.version().isEmpty() || (owned.isWaiting() && !upkeep.mayBeDelivered(zone))
-                    ? ShareAttempt.Outcome.CANCELLED
-                    : ShareAttempt.Outcome.REVERTED;
-        });
-        upkeep.changed(zone);
-        return outcome;
+    private OwnedZone renewedIfDue(OwnedZone zone, ShareRequest request) {
+        boolean due = request.lifetimeMillis().isPresent()
+                || context.nowMillis() - zone.head().signedAtMillis() > zone.lifetimeMillis() / 100;
+        return due ? heads.renewed(zone, request) : zone;
     }
 
     /** Shares the files of an earlier version again, without what has been excluded since. Labels stay as they are. */
     public Bytes32 restore(OwnedZone zone, String version, boolean overwrite) {
+        store.commit(zone.hash());
         ZoneHistory.Version earlier = store.history().of(zone.hash()).stream()
                 .filter(it -> it.number().toString().equals(version))
                 .findFirst()
@@ -203,7 +238,7 @@ public final class ZoneOwner {
                     sink -> reader.walk(
                             "",
                             entry -> sink.add(entry, reader.attributes(entry), reader.read(entry, 0, entry.bytes()))),
-                    new ShareAttempt().overwriting(overwrite));
+                    new ShareAttempt().from(store.sourceOf(zone.name())).overwriting(overwrite));
         } catch (IOException e) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.CONFLICT,
@@ -227,7 +262,6 @@ public final class ZoneOwner {
                     target,
                     before.with(new ZoneContent(
                             before.content().files(), before.content().service(), labels)),
-                    ShareRequest.UNCHANGED,
                     found);
         });
     }
@@ -242,6 +276,7 @@ public final class ZoneOwner {
 
     public Bytes32 renew(OwnedZone zone, Optional<Long> lifetimeMillis) {
         ShareRequest request = new ShareRequest(Optional.empty(), lifetimeMillis, Optional.empty(), false, false);
-        return heads.change(zone.hash(), zone.name(), _ -> heads.renew(zone.hash(), request));
+        return heads.change(
+                zone.hash(), zone.name(), _ -> store.update(zone.hash(), old -> heads.renewed(old, request)));
     }
 }

@@ -32,14 +32,16 @@ public final class ZoneRecovery {
         OVERWRITE
     }
 
+    private final OwnerParts parts;
     private final OwnerUpkeep upkeep;
     private final OwnerStore store;
     private final HeadWriter heads;
 
-    ZoneRecovery(OwnerUpkeep upkeep) {
+    ZoneRecovery(OwnerParts parts, OwnerUpkeep upkeep) {
+        this.parts = parts;
         this.upkeep = upkeep;
-        this.store = upkeep.store;
-        this.heads = new HeadWriter(upkeep);
+        this.store = parts.store();
+        this.heads = new HeadWriter(parts, upkeep);
     }
 
     /** Stores the keys that invited mirrors keep for this node. Returns a sentence for whatever could not be had. */
@@ -47,7 +49,7 @@ public final class ZoneRecovery {
         Map<Bytes32, KeyDeposits.Deposit> opened = new LinkedHashMap<>();
         Set<Bytes32> seen = new HashSet<>();
         List<String> warnings = new ArrayList<>();
-        upkeep.deposits
+        parts.deposits()
                 .fetch(it -> {
                     seen.add(it.head().zone().hash());
                     it.key()
@@ -68,15 +70,14 @@ public final class ZoneRecovery {
                     "The tickets have " + seen.size()
                             + " more zones whose keys this node cannot open; they need a later backup, or belong to another user of a ticket.");
         }
-        upkeep.deposits.replaceSecret();
+        parts.deposits().replaceSecret();
         return warnings;
     }
 
     private void add(NamedKey found, ZoneHead head) {
         store.named(found.name()).ifPresent(it -> heads.lookUp(it.hash()));
-        store.releaseIfWithdrawn(found.name());
         Bytes32 zone = head.zone().hash();
-        String name = store.named(found.name()).isEmpty()
+        String name = store.holderOf(found.name().text()).isEmpty()
                 ? found.name().text()
                 : "recovered-" + zone.hex().substring(0, 8);
         try (var _ = store.lock(zone, name)) {
@@ -89,12 +90,13 @@ public final class ZoneRecovery {
                             head,
                             WrittenVersion.EMPTY,
                             List.of(),
-                            MirroredHead.of(head)));
+                            MirroredHead.of(head),
+                            PossibleHolders.NONE));
         }
         upkeep.changed(zone);
     }
 
-    /** Fetches the newest version, and treats it as written here. It signs nothing. */
+    /** Fetches the newest version, and treats it as written here. It signs nothing, but it replaces the recovery secret. */
     public Bytes32 adopt(OwnedZone known) {
         Bytes32 zone = known.hash();
         return heads.change(zone, known.name(), found -> {
@@ -102,10 +104,10 @@ public final class ZoneRecovery {
             requireQuorum(found.orElseThrow(), owned.head());
             heads.requireWritable(zone, true);
             WrittenVersion version = fetched(owned.written(), owned.head(), owned.address(), found.get());
+            parts.deposits().replaceRestoredSecret();
             if (owned.isOvertaken()) {
                 // The folder at the remembered place is as old as the backup.
-                ZoneSource source = store.sourceOf(owned.name());
-                store.remember(owned.name(), new ZoneSource(List.of(), source.excludes(), source.noTimes()));
+                store.remember(owned.name(), store.sourceOf(owned.name()).withoutPaths());
             }
             store.history().add(store.update(zone, it -> it.adopting(version)));
         });
@@ -126,25 +128,27 @@ public final class ZoneRecovery {
                         ZoneFailure.Reason.CONFLICT,
                         "This node has written nothing for that zone; --adopt takes it over with its newest content.");
             }
-            HeadAnswers answers = found.orElseGet(() -> upkeep.heads(zone)
+            HeadAnswers answers = found.orElseGet(() -> parts.mirrors()
+                    .heads(zone)
                     .find(
                             address.id(),
                             ZoneVersion.FIRST,
-                            upkeep.tickets.all().stream()
+                            parts.tickets().all().stream()
                                     .map(it -> it.ticket().mirror())
                                     .toList()));
             ZoneHead latest = old.map(OwnedZone::head).or(answers::highest).orElseThrow(ZoneRecovery::noQuorum);
             requireQuorum(answers, latest);
             requireChoice(old, latest, choice);
             WrittenVersion next = chosen(old, latest, address, answers, choice);
-            upkeep.deposits.replaceSecret();
+            parts.deposits().replaceSecret();
             heads.publish(
                     new ZoneOwner.Target(
                             name,
-                            root.newWorkingKey(latest.version().epoch() + 1, upkeep.context.random()),
+                            root.newWorkingKey(
+                                    latest.version().epoch() + 1,
+                                    parts.context().random()),
                             Optional.empty()),
                     next,
-                    ShareRequest.UNCHANGED,
                     Optional.of(answers));
         });
     }
@@ -181,7 +185,7 @@ public final class ZoneRecovery {
                     : own.with(contentOf(latest, address));
         }
         // What is overwritten goes into the history, if it can be had.
-        upkeep.fetchPacks(latest, answers);
+        parts.mirrors().fetchPacks(latest, answers);
         if (own.equals(WrittenVersion.EMPTY)
                 || !own.packs().stream()
                         .allMatch(it -> store.packs().has(latest.zone().hash(), it))) {
@@ -194,7 +198,7 @@ public final class ZoneRecovery {
 
     private ZoneHead withheld(ZoneHead withdrawal) {
         List<ZoneHead> kept = new ArrayList<>();
-        upkeep.deposits.fetch(it -> {
+        parts.deposits().fetch(it -> {
             if (it.head().zone().equals(withdrawal.zone())) {
                 kept.add(it.head());
             }
@@ -208,7 +212,7 @@ public final class ZoneRecovery {
     }
 
     private WrittenVersion fetched(WrittenVersion own, ZoneHead head, ZoneAddress address, HeadAnswers answers) {
-        upkeep.fetchPacks(head, answers);
+        parts.mirrors().fetchPacks(head, answers);
         if (!store.packs().hasAll(head)) {
             throw new ZoneFailure(
                     ZoneFailure.Reason.UNREACHABLE,

@@ -52,6 +52,10 @@ public record ZoneSource(List<String> paths, List<String> excludes, boolean noTi
         excludes = List.copyOf(excludes);
     }
 
+    ZoneSource withoutPaths() {
+        return new ZoneSource(List.of(), excludes, noTimes);
+    }
+
     private static List<String> readTexts(ByteReader in) {
         return Fields.readList(in, MAX_TEXTS, () -> new String(in.var(RowFormat.MAX_LENGTH), UTF_8));
     }

@@ -10,7 +10,7 @@ import org.nonos.mesh.zone.ZoneHead;
  * @param sentBytes of {@code totalBytes}, in the upload that runs
  */
 public record ZoneStatus(
-        State state, int directories, long sentBytes, long totalBytes, List<String> warnings, boolean overtaken) {
+        State state, int directories, long sentBytes, long totalBytes, List<OwnerWarning> problems, boolean overtaken) {
 
     /** Who can serve the zone. */
     public enum State {
@@ -28,14 +28,44 @@ public record ZoneStatus(
         return new ZoneStatus(State.PLACING, 0, sentBytes, totalBytes, List.of(), false);
     }
 
-    static ZoneStatus of(OwnedZone zone, boolean served, long nowMillis, int directories, List<String> warnings) {
+    static ZoneStatus of(ZoneFacts facts, int directories, List<OwnerWarning> problems) {
         return new ZoneStatus(
-                stateOf(zone, served, nowMillis), directories, 0, 0, List.copyOf(warnings), zone.isOvertaken());
+                stateOf(facts),
+                directories,
+                0,
+                0,
+                List.copyOf(problems),
+                facts.zone().isOvertaken());
     }
 
-    private static State stateOf(OwnedZone zone, boolean served, long nowMillis) {
+    /** Returns the problems as sentences for people. */
+    public List<String> warnings() {
+        return problems.stream().map(OwnerWarning::sentence).toList();
+    }
+
+    /** Returns whether the link may show other files than its owner intends, although this node has stored the change. */
+    public boolean isIncomplete() {
+        return problems.stream().anyMatch(OwnerWarning::leavesChangeIncomplete);
+    }
+
+    ZoneStatus without(OwnerWarning.Kind kind) {
+        return new ZoneStatus(
+                state,
+                directories,
+                sentBytes,
+                totalBytes,
+                problems.stream().filter(it -> it.kind() != kind).toList(),
+                overtaken);
+    }
+
+    private static State stateOf(ZoneFacts facts) {
+        OwnedZone zone = facts.zone();
+        if (facts.staged()) {
+            // A visit ends with a staged share only if its commit has failed.
+            return State.UNAVAILABLE;
+        }
         ZoneHead head = zone.head();
-        if (!head.isLive(nowMillis)) {
+        if (!facts.isLive()) {
             return head.isWithdrawn() ? State.WITHDRAWN : State.EXPIRED;
         }
         if (zone.isWaiting()) {
@@ -47,6 +77,6 @@ public record ZoneStatus(
         if (!zone.holders().isEmpty()) {
             return State.MIRRORED;
         }
-        return served ? State.LOCAL : State.UNAVAILABLE;
+        return facts.served() ? State.LOCAL : State.UNAVAILABLE;
     }
 }

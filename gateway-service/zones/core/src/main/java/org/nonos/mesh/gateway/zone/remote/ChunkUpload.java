@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.Mailbox;
@@ -29,27 +29,39 @@ final class ChunkUpload {
         ZoneConnection open(int number) throws IOException;
     }
 
+    /** The result of an upload, which the thread of a leg hands to the caller's thread. */
+    @FunctionalInterface
+    private interface Outcome {
+        Optional<ZoneReply> get() throws IOException;
+    }
+
     private final ZoneContext context;
     private final List<ChunkId> chunks;
+    private final Predicate<ChunkId> gate;
     private final Function<ChunkId, ZoneRequest> requests;
     private final IntConsumer progress;
     private final int legs;
     private final UploadSchedule schedule;
-    private final Mailbox<Supplier<Optional<ZoneReply>>> outcome;
+    private final Mailbox<Outcome> outcome;
     private long deadlineMillis;
     private int confirmed;
     private int lostLegs;
     private volatile boolean over;
 
-    /** @param progress is told how many are confirmed, and may throw to end the upload */
+    /**
+     * @param gate is asked before each chunk is sent, and stops the upload by returning false
+     * @param progress is told how many are confirmed
+     */
     ChunkUpload(
             ZoneContext context,
             List<ChunkId> chunks,
+            Predicate<ChunkId> gate,
             Function<ChunkId, ZoneRequest> requests,
             IntConsumer progress,
             int legs) {
         this.context = context;
         this.chunks = chunks;
+        this.gate = gate;
         this.requests = requests;
         this.progress = progress;
         this.legs = legs;
@@ -59,14 +71,15 @@ final class ChunkUpload {
     }
 
     /**
-     * Returns DONE once all are confirmed, or the first other reply; BUSY if the mirror is too slow.
+     * Returns DONE once all are confirmed, or the first other reply; BUSY if the mirror is too slow; nothing if the gate has
+     * stopped the upload.
      *
      * @throws IOException if all legs have broken
      */
-    ZoneReply run(Legs source) throws IOException {
+    Optional<ZoneReply> run(Legs source) throws IOException {
         try {
             IntStream.range(0, legs).forEach(leg -> context.executor().execute(() -> runLeg(leg, source)));
-            return outcome.take().get().orElseThrow(() -> new IOException("all legs have broken"));
+            return outcome.take().get();
         } finally {
             over = true;
         }
@@ -84,6 +97,8 @@ final class ChunkUpload {
                 if (batch.isEmpty()) {
                     ZoneReply reply = connection.receive();
                     replied(leg, inFlight.remove(), reply);
+                } else if (!batch.stream().map(chunks::get).allMatch(gate)) {
+                    end(Optional::empty);
                 } else {
                     connection.send(
                             batch.stream().map(chunks::get).map(requests).toList());
@@ -116,11 +131,13 @@ final class ChunkUpload {
     private synchronized void lose(Collection<Integer> inFlight) {
         schedule.legLost(inFlight);
         if (++lostLegs == legs) {
-            end(Optional::empty);
+            end(() -> {
+                throw new IOException("all legs have broken");
+            });
         }
     }
 
-    private synchronized void end(Supplier<Optional<ZoneReply>> result) {
+    private synchronized void end(Outcome result) {
         if (!over) {
             over = true;
             outcome.put(result);

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
@@ -113,13 +115,16 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
                 : Optional.empty();
     }
 
+    /** Who has answered the request to store a head. */
+    public record Delivery(Set<NodeId> stored, Set<NodeId> refused) {}
+
     /** Returns who has stored the head, as soon as most of the directories and all of the mirrors have. */
     public Set<NodeId> put(ZoneHead head, List<Holder> holders, List<NodeId> directories, Collection<NodeId> mirrors) {
-        return put(head, holders, directories, mirrors, List.of());
+        return put(head, holders, directories, mirrors, List.of()).stored();
     }
 
     /** @param contacts of the zone's link */
-    public Set<NodeId> put(
+    public Delivery put(
             ZoneHead head,
             List<Holder> holders,
             List<NodeId> directories,
@@ -127,6 +132,7 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
             List<NodeId> contacts) {
         ParallelRequest request = send(new ZoneRequest.PutHead(head, holders), directories, mirrors);
         Set<NodeId> stored = new HashSet<>();
+        Set<NodeId> refused = new HashSet<>();
         while (needsMore(request, directories, stored, majority(directories)) || request.awaitsAny(mirrors)) {
             if (!stored.isEmpty()) {
                 request.endAfter(CONFIRM_MILLIS);
@@ -140,10 +146,25 @@ public record HeadClient(ZoneContext context, ZoneNetwork network, Isolation iso
             }
             next.get()
                     .reply()
-                    .filter(ZoneReply.Done.class::isInstance)
-                    .ifPresent(_ -> stored.add(next.get().node()));
+                    .ifPresent(reply -> (reply instanceof ZoneReply.Done ? stored : refused)
+                            .add(next.get().node()));
         }
-        return stored;
+        return new Delivery(stored, refused);
+    }
+
+    /** Returns the mirrors that say that they have nothing of the zone, or show this head or a higher one. */
+    public Set<NodeId> showingNothingBelow(ZoneHead head, Collection<NodeId> mirrors) {
+        ParallelRequest request = send(new ZoneRequest.GetHead(head.zone(), head.hash()), List.of(), mirrors);
+        Predicate<ZoneReply> movedOn = reply -> reply == ZoneReply.Refusal.NOT_HELD
+                || answerOf(reply, head.zone(), Optional.of(head))
+                        .filter(it -> it.head().compareTo(head) >= 0)
+                        .isPresent();
+        return Stream.generate(() -> request.next(CONFIRM_MILLIS))
+                .takeWhile(Optional::isPresent)
+                .flatMap(Optional::stream)
+                .filter(it -> it.reply().filter(movedOn).isPresent())
+                .map(ParallelRequest.Outcome::node)
+                .collect(Collectors.toSet());
     }
 
     private ParallelRequest send(ZoneRequest message, List<NodeId> directories, Collection<NodeId> mirrors) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nonos.mesh.gateway.zone.Intervals;
@@ -43,9 +44,14 @@ public record MirrorClient(
     public enum Result {
         COMPLETE,
         FETCHING,
+        /** The quota is used up. */
         FULL,
+        /** The mirror cannot write to its disk. */
+        STORAGE_FAILED,
         REFUSED,
-        UNREACHABLE
+        UNREACHABLE,
+        /** The sender's gate has ended the upload. */
+        STOPPED
     }
 
     /** How a mirror answered an audit. */
@@ -55,7 +61,7 @@ public record MirrorClient(
         FAILED
     }
 
-    /** May throw to end the upload. */
+    /** Is told how much the mirror has confirmed. */
     @FunctionalInterface
     public interface Progress {
         void sent(long bytes, long totalBytes);
@@ -63,6 +69,12 @@ public record MirrorClient(
 
     /** @throws ZoneFailure if the local copy is damaged */
     public Result keep(NodeId mirror, ZoneRequest.Mode mode, byte[] ticket, Progress progress) {
+        return keep(mirror, mode, ticket, progress, _ -> true);
+    }
+
+    /** @param gate is asked before each chunk is sent, possibly by several threads, and stops the upload by returning false */
+    public Result keep(
+            NodeId mirror, ZoneRequest.Mode mode, byte[] ticket, Progress progress, Predicate<ChunkId> gate) {
         List<Manifest> manifests = head.packs().stream()
                 .map(pack -> read(new ChunkId(pack, 0)).manifest())
                 .toList();
@@ -96,10 +108,14 @@ public record MirrorClient(
                                 && network.route(isolation).hasRelays()
                         ? LEGS
                         : 1;
-                ZoneReply last = upload(rest, total, legs, progress)
+                Optional<ZoneReply> end = upload(rest, total, legs, progress, gate)
                         .run(leg -> leg == 0
                                 ? connection
                                 : network.open(new Destination.Mirror(mirror), isolation.withLeg(leg)));
+                if (end.isEmpty()) {
+                    return Result.STOPPED;
+                }
+                ZoneReply last = end.get();
                 boolean done = last instanceof ZoneReply.Done;
                 if (legs == 1 || !(done || last == ZoneReply.Refusal.INVALID)) {
                     return done ? Result.COMPLETE : resultOf(last);
@@ -128,10 +144,12 @@ public record MirrorClient(
         return silent;
     }
 
-    private ChunkUpload upload(List<ChunkId> rest, long totalChunks, int legs, Progress progress) {
+    private ChunkUpload upload(
+            List<ChunkId> rest, long totalChunks, int legs, Progress progress, Predicate<ChunkId> gate) {
         return new ChunkUpload(
                 context,
                 rest,
+                gate,
                 id -> new ZoneRequest.PutChunk(head.zone(), id, read(id)),
                 done -> progress.sent(
                         (totalChunks - rest.size() + done) * PackChunk.BYTES, totalChunks * PackChunk.BYTES),
@@ -141,6 +159,7 @@ public record MirrorClient(
     private static Result resultOf(ZoneReply unwanted) {
         return switch (unwanted) {
             case ZoneReply.Refusal.FULL -> Result.FULL;
+            case ZoneReply.Refusal.STORAGE_FAILED -> Result.STORAGE_FAILED;
             case ZoneReply.Refusal.BUSY -> Result.UNREACHABLE;
             default -> Result.REFUSED;
         };

@@ -3,17 +3,16 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "fetches a version that was written elsewhere, and goes on from it")
-record AdoptZone(NodeRoles roles) {
+record AdoptZone(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/adopt")
     Mono<ZoneJson> adoptZone(@PathVariable String zone) {
-        return ZoneCalls.call(() -> ZoneMapper.placed(
-                roles, roles.owner().recovery().adopt(roles.typed().requireOwned(zone))));
+        return ZoneCalls.call(() -> ZoneMapper.of(owner.adopt(zone)));
     }
 }

@@ -2,7 +2,7 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -10,10 +10,10 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "takes the zone off the web; nodes still read it")
-record DisableWebLink(NodeRoles roles) {
+record DisableWebLink(OwnerService owner) {
     @DeleteMapping("/zones/{zone}/web")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> disableWebLink(@PathVariable String zone) {
-        return ZoneCalls.run(() -> roles.webLinks().disable(roles.typed().requireOwned(zone)));
+        return ZoneCalls.run(() -> owner.disableWeb(zone));
     }
 }

@@ -3,21 +3,15 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "has a mirror serve the zone to browsers; its link then begins with that mirror's https address")
-record EnableWebLink(NodeRoles roles) {
+record EnableWebLink(OwnerService owner) {
     @PutMapping("/zones/{zone}/web")
     Mono<ZoneJson> enableWebLink(@PathVariable String zone) {
-        return ZoneCalls.call(() -> {
-            Bytes32 hash = roles.typed().requireOwned(zone).hash();
-            roles.ownerUpkeep().statuses().awaitPlaced(hash);
-            roles.webLinks().enable(roles.owned().require(hash));
-            return ZoneMapper.of(roles, hash);
-        });
+        return ZoneCalls.call(() -> ZoneMapper.of(owner.enableWeb(zone)));
     }
 }

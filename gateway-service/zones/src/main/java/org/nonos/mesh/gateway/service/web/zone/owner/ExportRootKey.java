@@ -4,20 +4,17 @@ import java.util.Base64;
 import org.nonos.mesh.admin.zone.RootKeyJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
-import org.nonos.mesh.zone.RootKey;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "the zone's root key, unencrypted, to be kept offline")
-record ExportRootKey(NodeRoles roles) {
+record ExportRootKey(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/root")
     Mono<RootKeyJson> exportRootKey(@PathVariable String zone) {
-        return ZoneCalls.call(() -> {
-            RootKey root = roles.owned().root(roles.typed().requireOwned(zone).hash());
-            return new RootKeyJson(Base64.getEncoder().encodeToString(root.encodeSecret()));
-        });
+        return ZoneCalls.call(() -> new RootKeyJson(
+                Base64.getEncoder().encodeToString(owner.rootKey(zone).encodeSecret())));
     }
 }

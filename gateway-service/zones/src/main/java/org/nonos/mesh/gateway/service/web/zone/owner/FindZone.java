@@ -4,17 +4,16 @@ import org.nonos.mesh.admin.zone.TargetJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "one of them, by link, name or zoneId")
-record FindZone(NodeRoles roles) {
+record FindZone(OwnerService owner) {
 
     @PostMapping("/zones/find")
     Mono<ZoneJson> findZone(@RequestBody TargetJson body) {
-        return ZoneCalls.call(() -> ZoneMapper.of(
-                roles, roles.typed().requireOwned(ZoneCalls.text(body)).hash()));
+        return ZoneCalls.call(() -> ZoneMapper.of(owner.show(ZoneCalls.text(body))));
     }
 }

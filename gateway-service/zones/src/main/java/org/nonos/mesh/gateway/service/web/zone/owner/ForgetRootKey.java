@@ -2,7 +2,7 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -10,12 +10,11 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "deletes this node's copy of the root key")
-record ForgetRootKey(NodeRoles roles) {
+record ForgetRootKey(OwnerService owner) {
 
     @DeleteMapping("/zones/{zone}/root")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> forgetRootKey(@PathVariable String zone) {
-        return ZoneCalls.run(
-                () -> roles.owned().forgetRoot(roles.typed().requireOwned(zone).hash()));
+        return ZoneCalls.run(() -> owner.forgetRootKey(zone));
     }
 }

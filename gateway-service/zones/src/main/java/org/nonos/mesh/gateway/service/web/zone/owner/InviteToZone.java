@@ -4,7 +4,7 @@ import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.service.zone.KnownContacts;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.owner.InvitingLink;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -13,13 +13,11 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "the zone with a link that leads strangers through this node's peers, or to this node, which it then reveals")
-record InviteToZone(NodeRoles roles, KnownContacts contacts) {
+record InviteToZone(OwnerService owner, KnownContacts contacts) {
 
     @PostMapping("/zones/{zone}/invite")
     Mono<ZoneJson> inviteToZone(@PathVariable String zone) {
         return ZoneCalls.call(() -> ZoneMapper.of(
-                roles,
-                roles.typed().requireOwned(zone).hash(),
-                link -> InvitingLink.of(link, contacts.peers(), contacts.invitation())));
+                owner.show(zone), link -> InvitingLink.of(link, contacts.peers(), contacts.invitation()), null));
     }
 }

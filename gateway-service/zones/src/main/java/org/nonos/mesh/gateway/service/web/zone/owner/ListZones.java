@@ -5,25 +5,20 @@ import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "the zones that this node owns; admin token only", adminOnly = true)
-record ListZones(NodeRoles roles) {
+record ListZones(OwnerService owner) {
 
     @GetMapping("/zones")
     Mono<Page<ZoneJson>> listZones(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
-        Set<Bytes32> zones = roles.owned().zones();
+        Set<Bytes32> zones = owner.zones();
         return ZoneCalls.pageOfZones(
-                zones,
-                zone -> roles.owned().find(zone).map(_ -> ZoneMapper.of(roles, zone)),
-                ZoneJson::zoneId,
-                zones::size,
-                limit,
-                cursor);
+                zones, zone -> owner.find(zone).map(ZoneMapper::of), ZoneJson::zoneId, zones::size, limit, cursor);
     }
 }

@@ -3,15 +3,15 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 import org.nonos.mesh.admin.zone.RecoveryJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "after a restored backup: gets the keys of younger named zones from the invited mirrors")
-record RecoverKeys(NodeRoles roles) {
+record RecoverKeys(OwnerService owner) {
 
     @PostMapping("/zones/recover")
     Mono<RecoveryJson> recoverKeys() {
-        return ZoneCalls.call(() -> new RecoveryJson(roles.owner().recovery().fetchKeys()));
+        return ZoneCalls.call(() -> new RecoveryJson(owner.recoverKeys()));
     }
 }

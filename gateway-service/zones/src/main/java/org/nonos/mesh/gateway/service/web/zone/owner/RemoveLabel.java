@@ -1,11 +1,9 @@
 package org.nonos.mesh.gateway.service.web.zone.owner;
 
-import java.util.Optional;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
-import org.nonos.mesh.gateway.zone.owner.ZoneOwner;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.zone.Label;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -14,15 +12,12 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "removes a label")
-record RemoveLabel(NodeRoles roles) {
+record RemoveLabel(OwnerService owner) {
 
     @DeleteMapping("/zones/{zone}/labels/{label}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> removeLabel(@PathVariable String zone, @PathVariable String label) {
-        return ZoneCalls.run(() -> {
-            Label parsed = ZoneFailure.require(Label.parse(label), ZoneFailure.Reason.BAD_LINK);
-            ZoneOwner.Target target = ZoneOwner.target(roles.typed().requireOwned(zone));
-            roles.ownerUpkeep().statuses().awaitPlaced(roles.owner().setLabel(target, parsed, Optional.empty()));
-        });
+        return ZoneCalls.run(
+                () -> owner.removeLabel(zone, ZoneFailure.require(Label.parse(label), ZoneFailure.Reason.BAD_LINK)));
     }
 }

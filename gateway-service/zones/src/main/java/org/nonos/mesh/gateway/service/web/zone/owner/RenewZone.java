@@ -6,22 +6,18 @@ import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "lets the present version last so many seconds from now; by default as long as before")
-record RenewZone(NodeRoles roles) {
+record RenewZone(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/renew")
     Mono<ZoneJson> renewZone(@PathVariable String zone, @RequestParam(required = false) @Nullable Long seconds) {
-        return ZoneCalls.call(() -> ZoneMapper.placed(
-                roles,
-                roles.owner()
-                        .renew(
-                                roles.typed().requireOwned(zone),
-                                Optional.ofNullable(seconds).map(TimeUnit.SECONDS::toMillis))));
+        return ZoneCalls.call(() ->
+                ZoneMapper.of(owner.renew(zone, Optional.ofNullable(seconds).map(TimeUnit.SECONDS::toMillis))));
     }
 }

@@ -5,14 +5,14 @@ import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "shares the files of that version again; overwrite: even if the newest was written elsewhere")
-record RestoreVersion(NodeRoles roles) {
+record RestoreVersion(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/history/{version}/restore")
     Mono<ZoneJson> restoreVersion(
@@ -20,9 +20,7 @@ record RestoreVersion(NodeRoles roles) {
             @PathVariable String version,
             @RequestParam(defaultValue = "false") boolean overwrite) {
         return Mono.fromFuture(() -> CompletableFuture.supplyAsync(
-                        () -> ZoneMapper.placed(
-                                roles, roles.owner().restore(roles.typed().requireOwned(zone), version, overwrite)),
-                        ZoneCalls.OWN_THREAD))
+                        () -> ZoneMapper.of(owner.restore(zone, version, overwrite)), ZoneCalls.OWN_THREAD))
                 .onErrorMap(ZoneFailure.class, ZoneCalls::failure);
     }
 }

@@ -7,12 +7,9 @@ import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.node.TypedNames;
-import org.nonos.mesh.gateway.zone.owner.OwnedZone;
-import org.nonos.mesh.gateway.zone.owner.OwnerStore;
 import org.nonos.mesh.gateway.zone.owner.ZoneRecovery;
-import org.nonos.mesh.zone.RootKey;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -22,7 +19,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "replaces the working key. If the newest version was written elsewhere, adopt keeps it, and overwrite publishes what this node wrote last. With a new name, takes the zone over")
-record RotateZone(NodeRoles roles) {
+record RotateZone(OwnerService owner) {
 
     @PostMapping("/zones/{zone}/rotate")
     Mono<ZoneJson> rotateZone(
@@ -30,26 +27,13 @@ record RotateZone(NodeRoles roles) {
             @RequestParam(defaultValue = "false") boolean adopt,
             @RequestParam(defaultValue = "false") boolean overwrite,
             @RequestBody RootKeyJson body) {
-        return ZoneCalls.call(() -> {
-            if (adopt && overwrite) {
-                throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "Choose either adopt or overwrite.");
-            }
-            ZoneRecovery.Choice otherwise = overwrite ? ZoneRecovery.Choice.OVERWRITE : ZoneRecovery.Choice.NONE;
-            Optional<OwnedZone> owned = roles.typed().owned(zone);
-            RootKey root = Optional.ofNullable(body.key())
-                    .map(TypedNames::rootKey)
-                    .orElseGet(() -> roles.owned()
-                            .root(owned.orElseThrow(OwnerStore::notOwned).hash()));
-            if (!owned.map(OwnedZone::hash)
-                    .equals(roles.owned().find(root.address().id().hash()).map(OwnedZone::hash))) {
-                throw CallFailure.conflict(
-                        ErrorCodes.CONFLICT,
-                        "That root key belongs to another zone; mesh zone list shows their names.");
-            }
-            String name = owned.map(OwnedZone::name)
-                    .orElseGet(() -> roles.ownName(zone).text());
-            return ZoneMapper.placed(
-                    roles, roles.owner().recovery().rotate(root, name, adopt ? ZoneRecovery.Choice.ADOPT : otherwise));
-        });
+        if (adopt && overwrite) {
+            throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "Choose either adopt or overwrite.");
+        }
+        ZoneRecovery.Choice otherwise = overwrite ? ZoneRecovery.Choice.OVERWRITE : ZoneRecovery.Choice.NONE;
+        return ZoneCalls.call(() -> ZoneMapper.of(owner.rotate(
+                zone,
+                Optional.ofNullable(body.key()).map(TypedNames::rootKey),
+                adopt ? ZoneRecovery.Choice.ADOPT : otherwise)));
     }
 }

@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -12,12 +12,11 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "replaces them, from the next version on")
-record SetSource(NodeRoles roles) {
+record SetSource(OwnerService owner) {
 
     @PutMapping("/sources/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> setSource(@PathVariable String name, @RequestBody SourceJson body) {
-        return ZoneCalls.run(
-                () -> roles.owned().remember(roles.typed().requireOwned(name).name(), ZoneMapper.source(body)));
+        return ZoneCalls.run(() -> owner.setSource(name, ZoneMapper.source(body)));
     }
 }

@@ -30,7 +30,7 @@ import org.nonos.mesh.gateway.service.web.SlowUploads;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
 import org.nonos.mesh.gateway.zone.archive.TarSource;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.owner.ShareAttempt;
 import org.nonos.mesh.gateway.zone.owner.ShareRequest;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
@@ -48,7 +48,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "shares a tar archive made by GNU `tar --sort=name`; answers once mirrors have it, or with background=true once it is on this disk. name: the zone to make or update; seconds: up to 90 days; copies: 0 to 16; single: its one file is shared as a file; fresh: no compression and no reuse; force: even if it removes nearly everything; overwrite: even if the newest version was written elsewhere; base: the version that the archive keeps files of; direct: true uploads to invited mirrors without relays, so they see this node; false overrides what is remembered; mirrors: the only invited mirrors that a new zone uses, separated by commas, or `open` for none. The header Mesh-Title, form-encoded, names the files in this node's list")
-record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
+record ShareFiles(OwnerService owner, SecretGuard secrets, AttemptTable attempts) {
 
     /** An update of a large zone holds about 40 MiB. */
     private static final Semaphore WRITERS = new Semaphore(2, true);
@@ -82,7 +82,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
                 .overwriting(overwrite);
         AtomicBoolean answered = new AtomicBoolean();
         return ZoneCalls.call(() -> new ShareRequest(
-                        Optional.ofNullable(name).map(roles::ownName),
+                        Optional.ofNullable(name).map(owner::name),
                         Optional.ofNullable(seconds).map(TimeUnit.SECONDS::toMillis),
                         Optional.ofNullable(copies),
                         single,
@@ -92,7 +92,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
                         Optional.ofNullable(mirrors).map(ShareFiles::invited)))
                 .flatMap(options -> Mono.fromFuture(CompletableFuture.supplyAsync(
                         () -> write(options, attempt, base, request), ZoneCalls.OWN_THREAD)))
-                .flatMap(written -> ZoneCalls.call(() -> answer(written, background)))
+                .flatMap(written -> ZoneCalls.call(() -> answer(written, attempt, background)))
                 .doOnNext(_ -> answered.set(true))
                 .doOnCancel(() -> {
                     if (!answered.get()) {
@@ -110,11 +110,9 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
 
     private record Written(Bytes32 zone, @Nullable ChangesJson changes) {}
 
-    private ZoneJson answer(Written written, boolean background) {
-        if (!background) {
-            roles.ownerUpkeep().statuses().awaitPlaced(written.zone());
-        }
-        return ZoneMapper.of(roles, written.zone(), UnaryOperator.identity(), written.changes());
+    private ZoneJson answer(Written written, ShareAttempt attempt, boolean background) {
+        return ZoneMapper.of(
+                owner.shared(written.zone(), attempt, !background), UnaryOperator.identity(), written.changes());
     }
 
     private Written write(
@@ -140,7 +138,7 @@ record ShareFiles(NodeRoles roles, SecretGuard secrets, AttemptTable attempts) {
     private Written share(ShareRequest options, ShareAttempt attempt, String title, Upload upload, InputStream body)
             throws IOException {
         try {
-            return new Written(roles.owner().share(options, title, upload, attempt), upload.changes());
+            return new Written(owner.share(options, title, upload, attempt), upload.changes());
         } catch (ZoneFailure e) {
             if (EARLY_REFUSALS.contains(e.reason())) {
                 // The client must see this answer, and may read none before it has sent everything.

@@ -3,17 +3,17 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "the paths and exclusions that are remembered for a name; admin token only", adminOnly = true)
-record ShowSource(NodeRoles roles) {
+record ShowSource(OwnerService owner) {
 
     @GetMapping("/sources/{name}")
     Mono<SourceJson> showSource(@PathVariable String name) {
-        return ZoneCalls.call(() -> roles.owned().sourceOf(roles.ownName(name).text()))
+        return ZoneCalls.call(() -> owner.source(name))
                 .map(it -> new SourceJson(it.paths(), it.excludes(), it.noTimes()));
     }
 }

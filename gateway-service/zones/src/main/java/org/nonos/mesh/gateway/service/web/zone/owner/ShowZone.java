@@ -3,17 +3,16 @@ package org.nonos.mesh.gateway.service.web.zone.owner;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "one of them, by name or zoneId; admin token only", adminOnly = true)
-record ShowZone(NodeRoles roles) {
+record ShowZone(OwnerService owner) {
 
     @GetMapping("/zones/{zone}")
     Mono<ZoneJson> showZone(@PathVariable String zone) {
-        return ZoneCalls.call(
-                () -> ZoneMapper.of(roles, roles.typed().requireOwned(zone).hash()));
+        return ZoneCalls.call(() -> ZoneMapper.of(owner.show(zone)));
     }
 }

@@ -11,7 +11,7 @@ import org.nonos.mesh.admin.zone.ChangesJson;
 import org.nonos.mesh.admin.zone.SourceJson;
 import org.nonos.mesh.admin.zone.ZoneJson;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
 import org.nonos.mesh.gateway.zone.owner.WrittenVersion;
 import org.nonos.mesh.gateway.zone.owner.ZoneNotes;
@@ -19,8 +19,6 @@ import org.nonos.mesh.gateway.zone.owner.ZoneSource;
 import org.nonos.mesh.gateway.zone.owner.ZoneStatus;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Reach;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.ZoneHead;
 import org.nonos.mesh.zone.ZoneLink;
 import org.nonos.mesh.zone.ZoneVersion;
@@ -32,28 +30,17 @@ final class ZoneMapper {
 
     private ZoneMapper() {}
 
-    /** Blocks until mirrors and directories have been asked. */
-    static ZoneJson placed(NodeRoles roles, Bytes32 zone) {
-        roles.ownerUpkeep().statuses().awaitPlaced(zone);
-        return of(roles, zone);
+    static ZoneJson of(OwnerService.View view) {
+        return of(view, UnaryOperator.identity(), null);
     }
 
-    static ZoneJson of(NodeRoles roles, Bytes32 hash) {
-        return of(roles, hash, UnaryOperator.identity());
-    }
-
-    static ZoneJson of(NodeRoles roles, Bytes32 hash, UnaryOperator<ZoneLink> extend) {
-        return of(roles, hash, extend, null);
-    }
-
-    static ZoneJson of(NodeRoles roles, Bytes32 hash, UnaryOperator<ZoneLink> extend, @Nullable ChangesJson changes) {
-        // The status first: once it says that placing is over, the row has the result.
-        ZoneStatus status = roles.ownerUpkeep().statuses().of(hash);
-        OwnedZone zone = roles.owned().require(hash);
+    static ZoneJson of(OwnerService.View view, UnaryOperator<ZoneLink> extend, @Nullable ChangesJson changes) {
+        ZoneStatus status = view.status();
+        OwnedZone zone = view.zone();
         ZoneHead head = zone.head();
         WrittenVersion written = zone.written();
-        boolean unlisted = status.directories() == 0 && !status.warnings().isEmpty();
-        List<Contact> contacts = roles.tickets().contactsFor(zone);
+        boolean unlisted = status.directories() == 0 && !status.problems().isEmpty();
+        List<Contact> contacts = view.contacts();
         // New readers then refuse the keys of earlier epochs.
         ZoneVersion min = head.isFinal()
                 ? ZoneVersion.FIRST
@@ -64,13 +51,12 @@ final class ZoneMapper {
                         ? bare
                         : new ZoneLink(zone.address(), "", min, List.of(), Optional.empty(), contacts));
 
-        Optional<WebAddress> web = roles.webLinks().of(hash);
-        ZoneNotes notes = roles.owned().notesOf(hash);
+        ZoneNotes notes = view.notes();
         boolean ended = status.state() == ZoneStatus.State.WITHDRAWN || status.state() == ZoneStatus.State.EXPIRED;
         return new ZoneJson(
-                ZoneCalls.idOf(hash),
+                ZoneCalls.idOf(zone.hash()),
                 zone.name().isEmpty() ? null : zone.name(),
-                web.map(it -> it.secretText(link)).orElseGet(link::secretText),
+                view.web().map(it -> it.secretText(link)).orElseGet(link::secretText),
                 head.version().toString(),
                 status.state().name().toLowerCase(Locale.ROOT),
                 head.expiresAtMillis(),
@@ -87,16 +73,17 @@ final class ZoneMapper {
                 status.directories(),
                 status.sentBytes(),
                 status.totalBytes(),
-                roles.owned().hasRoot(hash),
+                view.hasRootKey(),
                 ZoneCalls.labels(zone.content()),
                 Stream.concat(status.warnings().stream(), Stream.of(OVERTAKEN).filter(_ -> status.overtaken()))
                         .toList(),
                 bare.secretText(),
                 Reach.of(link.endpoints()).id(),
-                roles.ownerUpkeep().exposure(hash).sentence(),
+                view.exposure().sentence(),
                 notes.title(),
                 notes.checkedAtMillis(),
-                changes);
+                changes,
+                status.isIncomplete());
     }
 
     static ZoneSource source(SourceJson body) {
