@@ -20,8 +20,10 @@ import org.nonos.mesh.gateway.zone.ClockCheck;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.ZoneEvent;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.nonos.mesh.gateway.zone.node.NodeRoles;
 import org.nonos.mesh.gateway.zone.node.OwnerService;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.nonos.mesh.kit.health.OperatorError;
@@ -136,6 +138,16 @@ public class ZoneConfiguration {
     @Bean
     OwnerService gatewayZoneOwner(NodeRoles roles) {
         return new OwnerService(roles);
+    }
+
+    @Bean
+    ReaderService gatewayZoneReader(NodeRoles roles) {
+        return new ReaderService(roles);
+    }
+
+    @Bean
+    MirrorService gatewayZoneMirror(NodeRoles roles) {
+        return new MirrorService(roles);
     }
 
     @Bean

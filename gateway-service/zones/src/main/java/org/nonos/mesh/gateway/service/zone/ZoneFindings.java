@@ -48,6 +48,12 @@ record ZoneFindings(NodeRoles roles, ZoneDisk disk, ZoneMetrics metrics) impleme
                         "A withdrawal has not reached every mirror, so its link may still work.",
                         "Keep this node running and online; mesh zone list marks the link."));
         findings.when(
+                owned.count(it -> it.state() != ZoneStatus.State.WITHDRAWN && it.isIncomplete()) > 0,
+                Finding.warning(
+                        "GATEWAY-ZONE-INCOMPLETE",
+                        "A mirror may still serve files that an update with --fresh has removed, or the mirror for browsers lacks the newest version.",
+                        "Keep this node running and online; mesh zone list marks the link, and mesh zone show names the mirror."));
+        findings.when(
                 roles.ownerUpkeep().awaitsClock(),
                 Finding.warning(
                         "GATEWAY-ZONE-CLOCK",

@@ -156,7 +156,9 @@ final class ShareWatch {
             ZoneJson zone = new ShareUpload(node, client)
                     .run(files, source, options.apply(source), stored -> print(stored, busy.size()))
                     .value();
-            if (zone.knownState() == ZoneJson.State.WAITING || zone.knownState() == ZoneJson.State.UNAVAILABLE) {
+            if (zone.knownState() == ZoneJson.State.WAITING
+                    || zone.knownState() == ZoneJson.State.UNAVAILABLE
+                    || zone.incomplete()) {
                 throw new CtlFailure(ExitCode.TRY_LATER, PeerText.plain(String.join(" ", zone.warnings())));
             }
             return zone;

@@ -255,6 +255,22 @@ public final class OwnerService {
     }
 
     public void forgetMirror(NodeId mirror) {
+        store.commitAll();
         roles.tickets().remove(mirror);
+    }
+
+    /** Returns the mirrors that this node uses without relays. */
+    public Set<NodeId> directMirrors() {
+        return roles.tickets().direct().remembered();
+    }
+
+    public void useDirectly(NodeId mirror) {
+        roles.tickets().direct().remember(mirror);
+    }
+
+    /** Staged shares are committed first, because a restart would otherwise bring back the route that they have stored. */
+    public void stopDirect(NodeId mirror) {
+        store.commitAll();
+        roles.tickets().stopDirect(mirror);
     }
 }

@@ -191,6 +191,10 @@ public final class OwnerStore {
         staged.commit(zone);
     }
 
+    public synchronized void commitAll() {
+        staged.zones().forEach(staged::commit);
+    }
+
     synchronized void commitNamed(String name) {
         staged.named(name).map(StagedShare::zone).ifPresent(staged::commit);
     }

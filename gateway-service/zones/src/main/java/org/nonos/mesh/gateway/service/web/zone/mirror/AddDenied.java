@@ -4,16 +4,16 @@ import org.nonos.mesh.admin.zone.DenyListJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "deletes zones and capsules, and refuses to store, list or read them")
-record AddDenied(NodeRoles roles, LayerCalls layers) {
+record AddDenied(MirrorService mirror, LayerCalls layers) {
 
     @PostMapping("/denied")
     Mono<DenyListJson> addDenied(@RequestBody DenyListJson body) {
-        return ZoneCalls.call(() -> new DenyLists(roles, layers).change(body, true));
+        return ZoneCalls.call(() -> new DenyLists(mirror, layers).change(body, true));
     }
 }

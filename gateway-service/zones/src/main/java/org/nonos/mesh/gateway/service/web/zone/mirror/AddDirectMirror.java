@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.zone.mirror;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -11,11 +11,11 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "later shares and reads use this mirror without relays, so it sees this node")
-record AddDirectMirror(NodeRoles roles) {
+record AddDirectMirror(OwnerService owner) {
 
     @PutMapping("/direct-mirrors/{node}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> addDirectMirror(@PathVariable String node) {
-        return ZoneCalls.run(() -> roles.tickets().direct().remember(Params.node(node)));
+        return ZoneCalls.run(() -> owner.useDirectly(Params.node(node)));
     }
 }

@@ -12,7 +12,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.nonos.mesh.gateway.zone.node.TypedNames;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.state.DenyRequest;
@@ -21,7 +21,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** The gateway's deny list of zones and the state layer's of capsules, as one. Calls block. */
-record DenyLists(NodeRoles roles, LayerCalls layers) {
+record DenyLists(MirrorService mirror, LayerCalls layers) {
     private static final int MAX_AT_ONCE = 1_000;
 
     DenyListJson change(DenyListJson body, boolean deny) {
@@ -32,7 +32,7 @@ record DenyLists(NodeRoles roles, LayerCalls layers) {
                     "entries is a list of up to " + MAX_AT_ONCE + " links, names, capsule ids or hashes.");
         }
         List<TypedNames.DenyEntry> entries = typed.stream()
-                .map(it -> roles.typed().denyEntry(Objects.requireNonNullElse(it, "")))
+                .map(it -> mirror.denyEntry(Objects.requireNonNullElse(it, "")))
                 .toList();
         List<Bytes32> zones = entries.stream()
                 .filter(it -> !it.capsule())
@@ -42,11 +42,7 @@ record DenyLists(NodeRoles roles, LayerCalls layers) {
                 .filter(TypedNames.DenyEntry::capsule)
                 .map(it -> ByteString.copyFrom(it.hash().toArray()))
                 .toList();
-        if (deny) {
-            roles.deny(zones);
-        } else {
-            roles.denied().set(zones, false);
-        }
+        mirror.setDenied(zones, deny);
         if (!capsules.isEmpty()) {
             state().deny(DenyRequest.newBuilder()
                     .addAllHashes(capsules)
@@ -58,7 +54,7 @@ record DenyLists(NodeRoles roles, LayerCalls layers) {
 
     DenyListJson all() {
         return of(Stream.concat(
-                        roles.denied().all().stream().map(ZoneCalls::idOf),
+                        mirror.denied().stream().map(ZoneCalls::idOf),
                         state().denied(Empty.getDefaultInstance()).getHashesList().stream()
                                 .map(it -> TypedNames.CAPSULE + Params.hex(it)))
                 .sorted());

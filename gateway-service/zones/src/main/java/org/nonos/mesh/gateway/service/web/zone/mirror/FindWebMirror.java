@@ -3,14 +3,14 @@ package org.nonos.mesh.gateway.service.web.zone.mirror;
 import org.nonos.mesh.admin.zone.WebMirrorJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "asks this node's mirrors until one offers to serve browsers")
-record FindWebMirror(NodeRoles roles) {
+record FindWebMirror(OwnerService owner) {
     @PostMapping("/mirrors/web")
     Mono<WebMirrorJson> findWebMirror() {
-        return ZoneCalls.call(() -> new WebMirrorJson(roles.webLinks().offered().url()));
+        return ZoneCalls.call(() -> new WebMirrorJson(owner.webOffer().url()));
     }
 }

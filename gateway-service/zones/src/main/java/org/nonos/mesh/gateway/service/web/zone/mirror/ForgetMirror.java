@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.zone.mirror;
 import org.nonos.mesh.gateway.service.call.Params;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -11,11 +11,11 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "forgets a ticket; the mirror keeps what it has")
-record ForgetMirror(NodeRoles roles) {
+record ForgetMirror(OwnerService owner) {
 
     @DeleteMapping("/mirrors/{node}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> forgetMirror(@PathVariable String node) {
-        return ZoneCalls.run(() -> roles.tickets().remove(Params.node(node)));
+        return ZoneCalls.run(() -> owner.forgetMirror(Params.node(node)));
     }
 }

@@ -4,19 +4,19 @@ import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.zone.DirectMirrorJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "the mirrors that are used without relays; admin token only", adminOnly = true)
-record ListDirectMirrors(NodeRoles roles) {
+record ListDirectMirrors(OwnerService owner) {
 
     @GetMapping("/direct-mirrors")
     Mono<Page<DirectMirrorJson>> listDirectMirrors(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         return ZoneCalls.page(
-                () -> roles.tickets().direct().remembered().stream()
+                () -> owner.directMirrors().stream()
                         .map(it -> new DirectMirrorJson(it.onionAddress().text())),
                 DirectMirrorJson::node,
                 limit,

@@ -4,20 +4,20 @@ import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.zone.GrantJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "tickets, seeds and the quota for strangers")
-record ListGrants(NodeRoles roles) {
+record ListGrants(MirrorService mirror) {
 
     @GetMapping("/mirror/grants")
     Mono<Page<GrantJson>> listGrants(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         return ZoneCalls.page(
-                () -> roles.mirror().grants().all().stream()
-                        .map(it -> MirrorMapper.of(roles, it))
+                () -> mirror.grants().stream()
+                        .map(MirrorMapper::of)
                         .filter(it -> it.quotaBytes() > 0 || it.zones() > 0),
                 GrantJson::grantId,
                 limit,

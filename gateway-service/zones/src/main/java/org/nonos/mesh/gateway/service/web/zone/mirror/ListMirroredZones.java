@@ -4,22 +4,22 @@ import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.zone.MirroredZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "the zones that this node stores for others")
-record ListMirroredZones(NodeRoles roles) {
+record ListMirroredZones(MirrorService mirror) {
 
     @GetMapping("/mirror/zones")
     Mono<Page<MirroredZoneJson>> listMirroredZones(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
         return ZoneCalls.pageOfZones(
-                roles.mirror().zones(),
-                zone -> MirrorMapper.zone(roles, zone),
+                mirror.zones(),
+                zone -> mirror.find(zone).map(MirrorMapper::of),
                 MirroredZoneJson::zoneId,
-                () -> roles.mirror().ledger().total().zones(),
+                mirror::storedZones,
                 limit,
                 cursor);
     }

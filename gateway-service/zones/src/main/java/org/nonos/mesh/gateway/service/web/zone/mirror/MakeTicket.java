@@ -10,9 +10,7 @@ import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.service.zone.KnownContacts;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.mirror.Grant;
-import org.nonos.mesh.gateway.zone.mirror.GrantTable;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.discovery.Endpoint;
 import org.nonos.mesh.protocol.discovery.Reach;
@@ -27,7 +25,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "makes a ticket with which a friend stores zones here. address: where others reach this node, if not where it believes. webBytes: what browsers may fetch of them in a month")
-record MakeTicket(NodeRoles roles, KnownContacts contacts) {
+record MakeTicket(MirrorService mirror, KnownContacts contacts) {
 
     private static final String REMEDY =
             " Make it again with the server's public address (mesh mirror invite --address HOST), or set that in"
@@ -41,19 +39,13 @@ record MakeTicket(NodeRoles roles, KnownContacts contacts) {
             @RequestParam(defaultValue = "") String address,
             @RequestParam(defaultValue = "0") long webBytes) {
         return ZoneCalls.call(() -> {
-            if (MirrorMapper.traffic(webBytes) > 0) {
-                roles.webMirror().requireAddress();
-            }
             Optional<Contact> contact = address.isBlank() ? contacts.own() : Optional.of(at(address));
-            GrantTable grants = roles.mirror().grants();
-            Ticket ticket = grants.invite(MirrorMapper.quota(quotaBytes), note);
-            Grant grant = grants.ofTicket(ticket.secret()).orElseThrow();
-            if (webBytes > 0) {
-                roles.webMirror().allow(grant, webBytes);
-            }
+            MirrorService.Invitation made =
+                    mirror.invite(MirrorMapper.quota(quotaBytes), note, MirrorMapper.traffic(webBytes));
+            Ticket ticket = made.ticket();
             return new TicketJson(
                     contact.map(ticket::with).orElse(ticket).secretText(),
-                    MirrorMapper.idOf(grant.id()),
+                    MirrorMapper.idOf(made.grant()),
                     contact.map(Contact::addresses).orElse(null),
                     warning(Reach.of(contact.map(Contact::endpoints).orElse(List.of()))));
         });

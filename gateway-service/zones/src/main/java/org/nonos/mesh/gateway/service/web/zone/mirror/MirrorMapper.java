@@ -15,7 +15,7 @@ import org.nonos.mesh.gateway.zone.mirror.Grant;
 import org.nonos.mesh.gateway.zone.mirror.MirroredZone;
 import org.nonos.mesh.gateway.zone.mirror.QuotaLedger;
 import org.nonos.mesh.gateway.zone.mirror.WebBudgets;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.nonos.mesh.gateway.zone.owner.TicketTable;
 import org.nonos.mesh.protocol.discovery.Contact;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -30,8 +30,9 @@ final class MirrorMapper {
         return grant.equals(Grant.OPEN_ID) ? MirrorApi.OPEN : grant.hex().substring(0, ID_CHARS);
     }
 
-    static Grant grant(NodeRoles roles, String id) {
-        return roles.mirror().grants().all().stream()
+    static Grant grant(MirrorService mirror, String id) {
+        return mirror.grants().stream()
+                .map(MirrorService.GrantView::grant)
                 .filter(it -> idOf(it.id()).equals(Params.word(id)))
                 .findFirst()
                 .orElseThrow(() -> CallFailure.notFound(
@@ -54,9 +55,10 @@ final class MirrorMapper {
         return bytes;
     }
 
-    static GrantJson of(NodeRoles roles, Grant grant) {
-        Optional<WebBudgets.Budget> web = roles.webMirror().budgets().of(grant.id());
-        QuotaLedger.Usage usage = roles.mirror().ledger().of(grant.id());
+    static GrantJson of(MirrorService.GrantView view) {
+        Grant grant = view.grant();
+        Optional<WebBudgets.Budget> web = view.web();
+        QuotaLedger.Usage usage = view.usage();
         return new GrantJson(
                 idOf(grant.id()),
                 grant.kind().name().toLowerCase(Locale.ROOT),
@@ -77,25 +79,17 @@ final class MirrorMapper {
                 held.ticket().contact().map(Contact::addresses).orElse(null));
     }
 
-    static Optional<MirroredZoneJson> zone(NodeRoles roles, Bytes32 hash) {
-        return roles.mirror().find(hash).filter(MirroredZone::isActive).map(zone -> {
-            long missingBytes = roles.mirror().missingBytes(zone);
-            return new MirroredZoneJson(
-                    ZoneCalls.idOf(hash),
-                    idOf(zone.grant()),
-                    zone.highest().version().toString(),
-                    missingBytes == 0 && zone.pending().isEmpty() ? "complete" : "fetching",
-                    Math.min(zone.highest().expiresAtMillis(), zone.untilMillis()),
-                    zone.bytes(),
-                    missingBytes,
-                    roles.auditor().copies(hash),
-                    roles.mirrorUpkeep().failure(hash).orElse(null));
-        });
-    }
-
-    static MirroredZoneJson requireZone(NodeRoles roles, Bytes32 hash) {
-        return zone(roles, hash)
-                .orElseThrow(
-                        () -> CallFailure.notFound(ErrorCodes.NO_SUCH_ZONE, "This node does not store that zone."));
+    static MirroredZoneJson of(MirrorService.ZoneView view) {
+        MirroredZone zone = view.zone();
+        return new MirroredZoneJson(
+                ZoneCalls.idOf(view.hash()),
+                idOf(zone.grant()),
+                zone.highest().version().toString(),
+                view.missingBytes() == 0 && zone.pending().isEmpty() ? "complete" : "fetching",
+                Math.min(zone.highest().expiresAtMillis(), zone.untilMillis()),
+                zone.bytes(),
+                view.missingBytes(),
+                view.copies(),
+                view.failure().orElse(null));
     }
 }

@@ -2,7 +2,7 @@ package org.nonos.mesh.gateway.service.web.zone.mirror;
 
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -11,11 +11,11 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "takes nothing more under it; its zones stay until they expire, unless purge=true")
-record RevokeGrant(NodeRoles roles) {
+record RevokeGrant(MirrorService mirror) {
 
     @DeleteMapping("/mirror/grants/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> revokeGrant(@PathVariable String id, @RequestParam(defaultValue = "false") boolean purge) {
-        return ZoneCalls.run(() -> roles.mirror().revoke(MirrorMapper.grant(roles, id), purge));
+        return ZoneCalls.run(() -> mirror.revoke(MirrorMapper.grant(mirror, id), purge));
     }
 }

@@ -6,7 +6,7 @@ import org.nonos.mesh.admin.zone.MirroredZoneJson;
 import org.nonos.mesh.admin.zone.TargetJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -15,16 +15,13 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "fetches a zone, and serves it and its later versions under this node's name")
-record SeedZone(NodeRoles roles) {
+record SeedZone(MirrorService mirror) {
 
     @PostMapping("/seeds")
     @ResponseStatus(HttpStatus.ACCEPTED)
     Mono<MirroredZoneJson> seedZone(
             @RequestParam(required = false) @Nullable Long quotaBytes, @RequestBody TargetJson body) {
-        return ZoneCalls.call(() -> MirrorMapper.requireZone(
-                roles,
-                roles.seed(
-                        roles.resolver().linkOf(ZoneCalls.text(body)),
-                        Optional.ofNullable(quotaBytes).map(MirrorMapper::quota))));
+        return ZoneCalls.call(() -> MirrorMapper.of(mirror.seed(
+                ZoneCalls.text(body), Optional.ofNullable(quotaBytes).map(MirrorMapper::quota))));
     }
 }

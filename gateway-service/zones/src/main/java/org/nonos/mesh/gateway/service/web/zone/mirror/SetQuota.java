@@ -3,19 +3,18 @@ package org.nonos.mesh.gateway.service.web.zone.mirror;
 import org.nonos.mesh.admin.zone.GrantJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "changes a quota; the id `open` opens the mirror to strangers")
-record SetQuota(NodeRoles roles) {
+record SetQuota(MirrorService mirror) {
 
     @PutMapping("/mirror/grants/{id}")
     Mono<GrantJson> setQuota(@PathVariable String id, @RequestParam long quotaBytes) {
-        return ZoneCalls.call(() -> MirrorMapper.of(
-                roles,
-                roles.mirror().grants().setQuota(MirrorMapper.grant(roles, id), MirrorMapper.quota(quotaBytes))));
+        return ZoneCalls.call(
+                () -> MirrorMapper.of(mirror.setQuota(MirrorMapper.grant(mirror, id), MirrorMapper.quota(quotaBytes))));
     }
 }

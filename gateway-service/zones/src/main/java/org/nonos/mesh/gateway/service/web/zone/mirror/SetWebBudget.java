@@ -3,21 +3,17 @@ package org.nonos.mesh.gateway.service.web.zone.mirror;
 import org.nonos.mesh.admin.zone.GrantJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.mirror.Grant;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "lets browsers fetch so many bytes a month of a ticket's zones; 0: none")
-record SetWebBudget(NodeRoles roles) {
+record SetWebBudget(MirrorService mirror) {
     @PutMapping("/mirror/grants/{id}/web")
     Mono<GrantJson> setWebBudget(@PathVariable String id, @RequestParam long webBytes) {
-        return ZoneCalls.call(() -> {
-            Grant grant = MirrorMapper.grant(roles, id);
-            roles.webMirror().allow(grant, MirrorMapper.traffic(webBytes));
-            return MirrorMapper.of(roles, grant);
-        });
+        return ZoneCalls.call(() ->
+                MirrorMapper.of(mirror.setWebBudget(MirrorMapper.grant(mirror, id), MirrorMapper.traffic(webBytes))));
     }
 }

@@ -3,17 +3,16 @@ package org.nonos.mesh.gateway.service.web.zone.mirror;
 import org.nonos.mesh.admin.zone.MirroredZoneJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "one of them, by name or zoneId; admin token only", adminOnly = true)
-record ShowMirroredZone(NodeRoles roles) {
+record ShowMirroredZone(MirrorService mirror) {
 
     @GetMapping("/mirror/zones/{id}")
     Mono<MirroredZoneJson> showMirroredZone(@PathVariable String id) {
-        return ZoneCalls.call(
-                () -> MirrorMapper.requireZone(roles, roles.typed().zone(id)));
+        return ZoneCalls.call(() -> MirrorMapper.of(mirror.show(id)));
     }
 }

@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.zone.mirror;
 import org.nonos.mesh.admin.zone.TargetJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.MirrorService;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -11,11 +11,11 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "deletes a seeded zone")
-record StopSeeding(NodeRoles roles) {
+record StopSeeding(MirrorService mirror) {
 
     @PostMapping("/seeds/remove")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> stopSeeding(@RequestBody TargetJson body) {
-        return ZoneCalls.run(() -> roles.seeding().stop(roles.typed().zone(ZoneCalls.text(body))));
+        return ZoneCalls.run(() -> mirror.stopSeeding(ZoneCalls.text(body)));
     }
 }

@@ -6,7 +6,7 @@ import org.nonos.mesh.admin.zone.TicketJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.OwnerService;
 import org.nonos.mesh.zone.Ticket;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -15,12 +15,12 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "stores this node's zones on the ticket's mirror, those that exist too")
-record UseMirror(NodeRoles roles) {
+record UseMirror(OwnerService owner) {
 
     @PostMapping("/mirrors")
     @ResponseStatus(HttpStatus.CREATED)
     Mono<MirrorJson> useMirror(@RequestBody TicketJson body) {
-        return ZoneCalls.call(() -> MirrorMapper.of(roles.useMirror(ZoneFailure.require(
+        return ZoneCalls.call(() -> MirrorMapper.of(owner.useMirror(ZoneFailure.require(
                 Ticket.parse(Objects.requireNonNullElse(body.ticket(), "")), ZoneFailure.Reason.BAD_TICKET))));
     }
 }

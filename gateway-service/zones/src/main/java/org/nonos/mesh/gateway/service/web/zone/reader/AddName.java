@@ -5,7 +5,7 @@ import org.nonos.mesh.admin.zone.TargetJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.zone.Petname;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -14,16 +14,14 @@ import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "gives a link a petname; 409 `conflict` if it means another zone, unless replace=true")
-record AddName(NodeRoles roles) {
+record AddName(ReaderService reader) {
 
     @PutMapping("/names/{name}")
     Mono<NameJson> addName(
             @PathVariable String name,
             @RequestParam(defaultValue = "false") boolean replace,
             @RequestBody TargetJson body) {
-        return ZoneCalls.call(() -> ReadMapper.of(roles.addName(
-                ZoneFailure.require(Petname.parse(name), ZoneFailure.Reason.BAD_LINK),
-                roles.resolver().linkOf(ZoneCalls.text(body)),
-                replace)));
+        return ZoneCalls.call(() -> ReadMapper.of(reader.addName(
+                ZoneFailure.require(Petname.parse(name), ZoneFailure.Reason.BAD_LINK), ZoneCalls.text(body), replace)));
     }
 }

@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.zone.reader;
 import org.nonos.mesh.admin.zone.NewsJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.kit.boot.MeteredDefaults;
 import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -11,11 +11,11 @@ import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "waits up to half a minute for a later version")
-record AwaitNews(NodeRoles roles, Environment environment) {
+record AwaitNews(ReaderService reader, Environment environment) {
 
     @PostMapping("/reads/{id}/wait")
     Mono<NewsJson> awaitNews(@PathVariable String id) {
-        return ZoneCalls.call(() -> roles.reads().awaitNews(roles.reads().require(id)))
+        return ZoneCalls.call(() -> reader.reads().awaitNews(reader.reads().require(id)))
                 .map(newer ->
                         new NewsJson(newer.orElse(false), newer.isPresent(), MeteredDefaults.isMetered(environment)));
     }

@@ -2,7 +2,7 @@ package org.nonos.mesh.gateway.service.web.zone.reader;
 
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -10,11 +10,11 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "breaks that download off, and refuses it for this read from now on")
-record CancelDownload(NodeRoles roles, DownloadTable downloads) {
+record CancelDownload(ReaderService reader, DownloadTable downloads) {
 
     @DeleteMapping("/reads/{id}/download")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> cancelDownload(@PathVariable String id) {
-        return ZoneCalls.run(() -> downloads.of(roles.reads().require(id)).cancel());
+        return ZoneCalls.run(() -> downloads.of(reader.reads().require(id)).cancel());
     }
 }

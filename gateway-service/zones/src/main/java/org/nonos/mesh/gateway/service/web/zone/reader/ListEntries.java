@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import org.nonos.mesh.admin.zone.EntryJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -17,19 +17,19 @@ import tools.jackson.databind.json.JsonMapper;
         summary =
                 "the archive's entries without their content, streamed as one JSON array of {path, folder, bytes, mode, modifiedSeconds, contentTag}; admin token only",
         adminOnly = true)
-record ListEntries(NodeRoles roles) {
+record ListEntries(ReaderService reader) {
 
     @GetMapping("/reads/{id}/entries")
     Mono<Void> listEntries(@PathVariable String id, ServerHttpResponse response) {
-        return ZoneCalls.call(() -> roles.reads().require(id))
-                .flatMap(read -> Downloads.send(roles.reads(), read, false, response, (reader, out) -> {
+        return ZoneCalls.call(() -> reader.reads().require(id))
+                .flatMap(read -> Downloads.send(reader.reads(), read, false, response, (files, out) -> {
                     // Not closed after a failure, which would complete the array.
                     JsonGenerator json =
                             JsonMapper.shared().createGenerator(out).writeStartArray();
                     read.selection()
                             .orElseThrow()
                             .list(
-                                    reader,
+                                    files,
                                     (entry, attributes, tag) -> new EntryJson(
                                                     entry.path(),
                                                     entry.kind() == ZoneEntry.Kind.FOLDER,

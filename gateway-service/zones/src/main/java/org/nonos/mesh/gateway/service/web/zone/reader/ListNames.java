@@ -4,17 +4,17 @@ import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.zone.NameJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "this node's petnames; admin token only", adminOnly = true)
-record ListNames(NodeRoles roles) {
+record ListNames(ReaderService reader) {
 
     @GetMapping("/names")
     Mono<Page<NameJson>> listNames(
             @RequestParam(defaultValue = "50") int limit, @RequestParam(defaultValue = "") String cursor) {
-        return ZoneCalls.page(() -> roles.names().all().stream().map(ReadMapper::of), NameJson::name, limit, cursor);
+        return ZoneCalls.page(() -> reader.names().stream().map(ReadMapper::of), NameJson::name, limit, cursor);
     }
 }

@@ -7,12 +7,11 @@ import org.nonos.mesh.admin.zone.TargetJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.reader.LookupMode;
-import org.nonos.mesh.gateway.zone.reader.NameLookup;
+import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.remote.DirectChoice;
 import org.nonos.mesh.zone.Resolution;
-import org.nonos.mesh.zone.ZoneLink;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -21,7 +20,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "looks a link or name up, and leaves no public trace. stale: an expired version will do; whole: all of the zone is fetched first, so that no mirror sees which part is read; direct: true reads from one mirror without relays, so it sees this node; false overrides what is remembered; follow: the zone is read again and again, so its circuits use vanguards; recheck: like follow, and one node's word that nothing has changed is enough")
-record OpenRead(NodeRoles roles) {
+record OpenRead(ReaderService reader) {
 
     @PostMapping("/reads")
     Mono<ReadJson> openRead(
@@ -38,15 +37,12 @@ record OpenRead(NodeRoles roles) {
         }
         DirectChoice choice = whole ? DirectChoice.CIRCUITS : DirectChoice.of(direct);
         LookupMode full = follow ? LookupMode.FOLLOW : LookupMode.SINGLE;
-        NameLookup lookup =
-                new NameLookup(link -> roles.lookup().find(link, stale, choice, recheck ? LookupMode.RECHECK : full));
-        return ZoneCalls.call(() -> switch (roles.resolver().resolve(ZoneCalls.text(body), lookup::find)) {
-            case Resolution.Zone(ZoneLink link) ->
-                ReadMapper.of(
-                        roles.reads().open(lookup.find(link), link.path(), whole),
-                        roles.reads().confirmedTimeMillis());
-            case Resolution.Target target -> ReadMapper.of(target, lookup.isConfirmed());
-            case Resolution.Pending _ -> throw new IllegalStateException("a label is unresolved");
+        LookupMode mode = recheck ? LookupMode.RECHECK : full;
+        return ZoneCalls.call(() -> switch (reader.open(ZoneCalls.text(body), stale, whole, choice, mode)) {
+            case ReaderService.Opened.Files(ReadTable.Read read) ->
+                ReadMapper.of(read, reader.reads().confirmedTimeMillis());
+            case ReaderService.Opened.Label(Resolution.Target target, boolean confirmed) ->
+                ReadMapper.of(target, confirmed);
         });
     }
 }

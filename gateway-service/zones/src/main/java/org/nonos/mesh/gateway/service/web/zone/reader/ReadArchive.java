@@ -7,7 +7,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.archive.TarSink;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -19,7 +19,7 @@ import reactor.core.publisher.Mono;
         summary =
                 "the files as a tar archive, without the first `from` entries and `offset` bytes of the next; admin token only",
         adminOnly = true)
-record ReadArchive(NodeRoles roles) {
+record ReadArchive(ReaderService reader) {
 
     @GetMapping("/reads/{id}/archive")
     Mono<Void> readArchive(
@@ -27,7 +27,7 @@ record ReadArchive(NodeRoles roles) {
             @RequestParam(defaultValue = "0") int from,
             @RequestParam(defaultValue = "0") long offset,
             ServerHttpResponse response) {
-        return send(roles.reads(), id, Optional.empty(), from, offset, response);
+        return send(reader.reads(), id, Optional.empty(), from, offset, response);
     }
 
     static Mono<Void> send(
@@ -36,9 +36,9 @@ record ReadArchive(NodeRoles roles) {
             throw CallFailure.badRequest(ErrorCodes.BAD_REQUEST, "from and offset are 0 or more.");
         }
         return ZoneCalls.call(() -> reads.require(id))
-                .flatMap(read -> Downloads.send(reads, read, only.isEmpty(), response, (reader, out) -> {
+                .flatMap(read -> Downloads.send(reads, read, only.isEmpty(), response, (files, out) -> {
                     TarSink tar = new TarSink(out, read.zone().head().signedAtMillis());
-                    read.selection().orElseThrow().copy(reader, only, from, offset, tar);
+                    read.selection().orElseThrow().copy(files, only, from, offset, tar);
                     tar.finish();
                 }));
     }

@@ -6,7 +6,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.ByteRange;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.reader.Selection;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.springframework.http.HttpHeaders;
@@ -19,26 +19,26 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary = "the bytes of a file; takes the header Range, and fetches only that; admin token only",
         adminOnly = true)
-record ReadFile(NodeRoles roles) {
+record ReadFile(ReaderService reader) {
 
     @GetMapping("/reads/{id}/content")
     Mono<Void> readFile(
             @PathVariable String id,
             @RequestHeader(name = HttpHeaders.RANGE, required = false) @Nullable String range,
             ServerHttpResponse response) {
-        return ZoneCalls.call(() -> roles.reads().require(id)).flatMap(read -> {
+        return ZoneCalls.call(() -> reader.reads().require(id)).flatMap(read -> {
             ZoneEntry file = read.selection()
                     .flatMap(Selection::file)
                     .orElseThrow(() -> CallFailure.conflict(
                             ErrorCodes.CONFLICT, "This read is not of one file; ask for its archive."));
             ByteRange part = ByteRange.apply(range, file.bytes(), response);
             return Downloads.send(
-                    roles.reads(),
+                    reader.reads(),
                     read,
                     range == null,
                     response,
-                    (reader, out) ->
-                            reader.read(file, part.offset(), part.length()).transferTo(out));
+                    (files, out) ->
+                            files.read(file, part.offset(), part.length()).transferTo(out));
         });
     }
 }

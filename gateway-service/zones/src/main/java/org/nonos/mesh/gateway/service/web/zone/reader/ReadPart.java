@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
 @ApiEndpoint(
         summary =
                 "like GET, but only the entries whose bits are set in the body: entry n is bit n % 8 of byte n / 8; `from` counts only those")
-record ReadPart(NodeRoles roles) {
+record ReadPart(ReaderService reader) {
 
     /** A bit for each entry of the largest zone. */
     private static final int MAX_BYTES = 1 << 17;
@@ -40,7 +40,7 @@ record ReadPart(NodeRoles roles) {
                                 "The body has one bit for each entry, and so at most " + MAX_BYTES + " bytes."))
                 .map(ReadPart::bits)
                 .defaultIfEmpty(new BitSet())
-                .flatMap(only -> ReadArchive.send(roles.reads(), id, Optional.of(only), from, offset, response));
+                .flatMap(only -> ReadArchive.send(reader.reads(), id, Optional.of(only), from, offset, response));
     }
 
     private static BitSet bits(DataBuffer body) {

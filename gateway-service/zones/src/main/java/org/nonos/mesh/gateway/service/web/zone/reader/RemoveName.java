@@ -3,7 +3,7 @@ package org.nonos.mesh.gateway.service.web.zone.reader;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.ZoneFailure;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.zone.Petname;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -12,12 +12,12 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "removes a petname")
-record RemoveName(NodeRoles roles) {
+record RemoveName(ReaderService reader) {
 
     @DeleteMapping("/names/{name}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     Mono<Void> removeName(@PathVariable String name) {
         return ZoneCalls.run(
-                () -> roles.names().remove(ZoneFailure.require(Petname.parse(name), ZoneFailure.Reason.BAD_LINK)));
+                () -> reader.removeName(ZoneFailure.require(Petname.parse(name), ZoneFailure.Reason.BAD_LINK)));
     }
 }

@@ -3,17 +3,17 @@ package org.nonos.mesh.gateway.service.web.zone.reader;
 import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "its progress, and why a download broke off; admin token only", adminOnly = true)
-record ShowRead(NodeRoles roles) {
+record ShowRead(ReaderService reader) {
 
     @GetMapping("/reads/{id}")
     Mono<ReadJson> showRead(@PathVariable String id) {
         return ZoneCalls.call(
-                () -> ReadMapper.of(roles.reads().require(id), roles.reads().confirmedTimeMillis()));
+                () -> ReadMapper.of(reader.reads().require(id), reader.reads().confirmedTimeMillis()));
     }
 }

@@ -3,17 +3,17 @@ package org.nonos.mesh.gateway.service.web.zone.reader;
 import org.nonos.mesh.admin.zone.RouteJson;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import reactor.core.publisher.Mono;
 
 @ApiEndpoint(summary = "the way that its files take, and what limits their speed; admin token only", adminOnly = true)
-record ShowReadRoute(NodeRoles roles) {
+record ShowReadRoute(ReaderService reader) {
 
     @GetMapping("/reads/{id}/route")
     Mono<RouteJson> showReadRoute(@PathVariable String id) {
         return ZoneCalls.call(
-                () -> ZoneCalls.route(roles.reads().require(id).fetcher().route()));
+                () -> ZoneCalls.route(reader.reads().require(id).fetcher().route()));
     }
 }

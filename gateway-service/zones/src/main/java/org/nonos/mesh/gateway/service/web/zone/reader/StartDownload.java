@@ -8,7 +8,7 @@ import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.zone.ZoneCalls;
 import org.nonos.mesh.gateway.zone.archive.ZipSink;
-import org.nonos.mesh.gateway.zone.node.NodeRoles;
+import org.nonos.mesh.gateway.zone.node.ReaderService;
 import org.nonos.mesh.gateway.zone.reader.ReadTable;
 import org.nonos.mesh.gateway.zone.reader.Selection;
 import org.nonos.mesh.zone.ZoneEntry;
@@ -26,7 +26,7 @@ import reactor.netty.http.server.HttpServerResponse;
         summary = "the file, or the folder as a ZIP archive, as an attachment of that name; admin token only",
         adminOnly = true)
 @Import(DownloadTable.class)
-record StartDownload(NodeRoles roles, DownloadTable downloads) {
+record StartDownload(ReaderService reader, DownloadTable downloads) {
     private static final int BUFFER_BYTES = 64 * 1024;
     private static final String INTERRUPTED = "The browser stopped the download, or lost its connection to the node.";
 
@@ -34,7 +34,7 @@ record StartDownload(NodeRoles roles, DownloadTable downloads) {
     Mono<Void> startDownload(
             @PathVariable String id, @RequestParam(defaultValue = "files") String name, ServerHttpResponse response) {
         String safeName = name.replaceAll("[/\\\\:\\p{Cc}\\p{Cf}]|^[. ]+$", "_");
-        return ZoneCalls.call(() -> roles.reads().require(id)).flatMap(read -> send(read, safeName, response));
+        return ZoneCalls.call(() -> reader.reads().require(id)).flatMap(read -> send(read, safeName, response));
     }
 
     private Mono<Void> send(ReadTable.Read read, String name, ServerHttpResponse response) {
@@ -52,15 +52,15 @@ record StartDownload(NodeRoles roles, DownloadTable downloads) {
                 .file()
                 .map(file -> file(file, progress))
                 .orElseGet(() -> zip(selection, name, read.zone().head().signedAtMillis(), progress));
-        return Downloads.send(roles.reads(), read, true, response, body)
+        return Downloads.send(reader.reads(), read, true, response, body)
                 .doOnError(e -> progress.fail(e instanceof CallFailure failure ? failure.detail() : INTERRUPTED))
                 .doFinally(_ -> progress.fail(INTERRUPTED))
                 .or(progress.whenCancelled().then(disconnect(response)));
     }
 
     private static Downloads.Body file(ZoneEntry file, DownloadProgress progress) {
-        return (reader, out) -> {
-            InputStream content = reader.read(file, 0, file.bytes());
+        return (files, out) -> {
+            InputStream content = files.read(file, 0, file.bytes());
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
                 out.write(buffer, 0, count);
@@ -71,9 +71,9 @@ record StartDownload(NodeRoles roles, DownloadTable downloads) {
     }
 
     private static Downloads.Body zip(Selection folder, String name, long timeMillis, DownloadProgress progress) {
-        return (reader, out) -> {
+        return (files, out) -> {
             ZipSink zip = new ZipSink(out, name, timeMillis, progress::add);
-            folder.copy(reader, 0, 0, zip);
+            folder.copy(files, 0, 0, zip);
             zip.finish();
             progress.finish();
         };

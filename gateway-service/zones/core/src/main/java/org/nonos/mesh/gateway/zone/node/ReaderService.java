@@ -1,0 +1,60 @@
+package org.nonos.mesh.gateway.zone.node;
+
+import java.util.List;
+import org.nonos.mesh.gateway.zone.reader.LookupMode;
+import org.nonos.mesh.gateway.zone.reader.NameLookup;
+import org.nonos.mesh.gateway.zone.reader.PetnameTable;
+import org.nonos.mesh.gateway.zone.reader.ReadTable;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
+import org.nonos.mesh.zone.Petname;
+import org.nonos.mesh.zone.Resolution;
+import org.nonos.mesh.zone.ZoneLink;
+
+/** What users do with other people's zones: they resolve links and names, read files, and keep petnames. */
+public final class ReaderService {
+    /** What a link or a name leads to. */
+    public sealed interface Opened {
+        /** The link leads to a zone, which is now open for reading. */
+        record Files(ReadTable.Read read) implements Opened {}
+
+        /** @param confirmed whether other nodes have confirmed every zone on the way to the label */
+        record Label(Resolution.Target target, boolean confirmed) implements Opened {}
+    }
+
+    private final NodeRoles roles;
+
+    public ReaderService(NodeRoles roles) {
+        this.roles = roles;
+    }
+
+    /**
+     * @param stale whether an expired head is acceptable
+     * @param whole whether the whole zone is fetched, so that its mirror does not learn which part is wanted
+     */
+    public Opened open(String typed, boolean stale, boolean whole, DirectChoice choice, LookupMode mode) {
+        NameLookup lookup = new NameLookup(link -> roles.lookup().find(link, stale, choice, mode));
+        return switch (roles.resolver().resolve(typed, lookup::find)) {
+            case Resolution.Zone(ZoneLink link) ->
+                new Opened.Files(reads().open(lookup.find(link), link.path(), whole));
+            case Resolution.Target target -> new Opened.Label(target, lookup.isConfirmed());
+            case Resolution.Pending _ -> throw new IllegalStateException("a label is unresolved");
+        };
+    }
+
+    /** Returns the reads that are open. */
+    public ReadTable reads() {
+        return roles.reads();
+    }
+
+    public List<PetnameTable.Binding> names() {
+        return roles.names().all();
+    }
+
+    public PetnameTable.Binding addName(Petname name, String typed, boolean replace) {
+        return roles.addName(name, roles.resolver().linkOf(typed), replace);
+    }
+
+    public void removeName(Petname name) {
+        roles.names().remove(name);
+    }
+}
