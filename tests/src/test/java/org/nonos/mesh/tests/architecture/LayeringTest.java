@@ -158,6 +158,14 @@ class LayeringTest {
             .resideInAPackage("..gateway.service.web..");
 
     @ArchTest
+    static final ArchRule ENDPOINTS_REACH_ZONES_ONLY_THROUGH_THE_THREE_SERVICES = noClasses()
+            .that()
+            .resideInAPackage("..gateway.service.web..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*\\.gateway\\.zone\\..*\\.(NodeRoles|OwnerStore|ZoneOwner|MirrorStore|ZoneResolver)");
+
+    @ArchTest
     static final ArchRule NO_PACKAGE_CYCLES =
             slices().matching("org.nonos.mesh.(**)").should().beFreeOfCycles();
 
