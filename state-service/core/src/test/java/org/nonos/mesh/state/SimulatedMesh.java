@@ -68,7 +68,7 @@ public final class SimulatedMesh {
 
     public final List<Node> nodes = new ArrayList<>();
     public boolean gossip = true;
-    private final VirtualTime time = new VirtualTime();
+    public final VirtualTime time = new VirtualTime();
     private final Map<Long, Stream> streams = new HashMap<>();
 
     private long streamNumbers;
@@ -86,6 +86,11 @@ public final class SimulatedMesh {
 
     /** Where a generation's chunks lie. */
     public record Place(Bytes32 capsule, int generation) {}
+
+    /** What a node's replies pass before they reach the wire of their stream. */
+    public interface Uplink {
+        void send(long stream, int bytes, Runnable sent);
+    }
 
     private record Stream(Node from, long session, Node to, SimulatedWire forth, SimulatedWire back) {}
 
@@ -111,6 +116,7 @@ public final class SimulatedMesh {
         public final List<Object> answers = new ArrayList<>();
         public UnaryOperator<byte[]> liar = UnaryOperator.identity();
         public boolean silent;
+        public Uplink uplink = (_, _, sent) -> sent.run();
 
         public Predicate<Bytes32> hasRoom = _ -> true;
 
@@ -470,11 +476,12 @@ public final class SimulatedMesh {
             Stream stream = streams.get(number);
             if (stream != null && !silent && !stream.from().stalled.contains(stream.session())) {
                 byte[] said = liar.apply(message);
-                stream.back().send(said.length, () -> {
+                Runnable arrival = () -> {
                     if (streams.get(number) == stream && reaches(stream.from(), stream.to())) {
                         stream.from().step(new StateInput.SessionReply(stream.session(), said));
                     }
-                });
+                };
+                uplink.send(number, said.length, () -> stream.back().send(said.length, arrival));
             }
         }
 
@@ -585,6 +592,11 @@ public final class SimulatedMesh {
 
     private boolean reaches(Node a, Node b) {
         return a.host.isAlive() && b.host.isAlive() && !cuts.contains(Set.of(a, b));
+    }
+
+    /** The number by which the node that opened a stream knows it. */
+    public long sessionOf(long stream) {
+        return streams.get(stream).session();
     }
 
     public Node node(NodeId id) {

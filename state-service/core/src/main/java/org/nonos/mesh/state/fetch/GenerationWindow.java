@@ -54,28 +54,43 @@ final class GenerationWindow {
                 return place;
             }
         }
-        int next = begun.nextClearBit(0);
-        if (open.size() >= most || next >= layout.generations()) {
+        if (!mayBeginAnother()) {
             return Optional.empty();
         }
+        int next = begun.nextClearBit(0);
         begun.set(next);
         OpenGeneration opened = new OpenGeneration(layout, next);
         open.put(next, opened);
         return pick(opened, leg, legs);
     }
 
-    private Optional<Place> pick(OpenGeneration generation, int leg, int legs) {
+    /** Whether {@link #fresh} would find a shard. */
+    boolean hasFresh(int leg, int legs) {
+        return mayBeginAnother()
+                || open.values().stream()
+                        .anyMatch(generation -> !choices(generation, leg, legs).isEmpty());
+    }
+
+    private boolean mayBeginAnother() {
+        return open.size() < most && begun.nextClearBit(0) < layout.generations();
+    }
+
+    private List<Integer> choices(OpenGeneration generation, int leg, int legs) {
         int share = (generation.shards() + legs - 1) / legs;
-        List<Integer> untouched = generation.untouched(paritiesAhead);
-        return untouched.isEmpty() || generation.shareOf(leg) >= share
+        return generation.shareOf(leg) >= share ? List.of() : generation.untouched(paritiesAhead);
+    }
+
+    private Optional<Place> pick(OpenGeneration generation, int leg, int legs) {
+        List<Integer> untouched = choices(generation, leg, legs);
+        return untouched.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Place(generation.number(), untouched.get(random.nextInt(untouched.size()))));
     }
 
-    /** A shard that makes up for one that was lost, or that another leg was asked for before the given time. */
-    Optional<Place> substitute(int leg, long lateBeforeMillis) {
+    /** A shard that makes up for one that was lost, or that another leg is late with. */
+    Optional<Place> substitute(int leg, Lateness lateness) {
         for (OpenGeneration generation : open.values()) {
-            Optional<Integer> shard = generation.substitute(leg, lateBeforeMillis);
+            Optional<Integer> shard = generation.substitute(leg, lateness);
             if (shard.isPresent()) {
                 return Optional.of(new Place(generation.number(), shard.get()));
             }

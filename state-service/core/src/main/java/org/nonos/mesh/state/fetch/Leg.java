@@ -16,9 +16,6 @@ import org.nonos.mesh.state.time.TimeOfDay;
 /** One stream of a fetch: what it was asked for, and how it does. What an answer is worth is its user's business. */
 final class Leg implements Sessions.SessionUser {
 
-    /** Of a new answer time against the mean so far, as in RFC 6298. */
-    private static final double SMOOTHING = 0.125;
-
     private final int number;
     private final NodeId holder;
     private final boolean keptApart;
@@ -27,12 +24,11 @@ final class Leg implements Sessions.SessionUser {
     private final Sessions sessions;
     private final TimeOfDay time;
     private final TreeMap<Integer, Request> asked = new TreeMap<>();
+    private final LegPace pace = new LegPace();
     private LegState state = LegState.OPENING;
     private Way way = Way.UNKNOWN;
     private long drainAtMillis = Long.MAX_VALUE;
-    private boolean heard;
     private long quietSinceMillis;
-    private double answerMillis;
     private int requests;
     private int shards;
 
@@ -104,10 +100,8 @@ final class Leg implements Sessions.SessionUser {
             user.lied(this, "unasked-reply", nowMillis, out);
             return;
         }
+        pace.answered(nowMillis - request.atMillis(), quietMillis(nowMillis));
         quietSinceMillis = nowMillis;
-        double took = nowMillis - request.atMillis();
-        answerMillis = heard ? answerMillis + SMOOTHING * (took - answerMillis) : took;
-        heard = true;
         user.answered(this, request.want(), message, nowMillis, out);
     }
 
@@ -160,7 +154,7 @@ final class Leg implements Sessions.SessionUser {
     }
 
     boolean isHeard() {
-        return heard;
+        return pace.isHeard();
     }
 
     boolean waits() {
@@ -175,9 +169,8 @@ final class Leg implements Sessions.SessionUser {
         return nowMillis - quietSinceMillis;
     }
 
-    /** Mean time to an answer; 0 while unknown. */
-    double answerMillis() {
-        return answerMillis;
+    LegPace pace() {
+        return pace;
     }
 
     void brought() {

@@ -11,18 +11,23 @@ import org.nonos.mesh.state.fetch.Leg.Want;
 /**
  * How much each leg is asked for at once, and in which order legs get their turn. Turns are drawn, and last a drawn
  * number of shards, so that what goes over one leg has no pattern that the content gives it (as in TrafficSliver, De la
- * Cadena et al., CCS 2020). A leg that answers more slowly than the best has less asked of it.
+ * Cadena et al., CCS 2020). A leg's window follows its rate, and is smaller if it answers more slowly than the best leg.
  */
 final class LegLoad {
 
+    /** With two requests, one is under way while the other is answered. */
+    static final int MIN_WINDOW = 2;
+
     private static final int LONGEST_TURN = 4;
-    private static final int LEAST_WINDOW = 2;
 
     /** A leg is asked again once this part of its window is free: requests that go together share a cell. */
     private static final int REFILL_PART = 4;
 
-    private static final long LEAST_LATE_MILLIS = 100;
-    private static final long MOST_LATE_MILLIS = 2_000;
+    /** A leg is asked for what it delivers in this time, so that a substitute does not wait behind a long queue. */
+    private static final long QUEUE_MILLIS = 1_000;
+
+    /** A window must last longer than a round trip, or it would limit the very rate by which it is sized. */
+    private static final int QUEUE_ROUND_TRIPS = 3;
 
     private final int window;
     private final RandomGenerator random;
@@ -35,7 +40,7 @@ final class LegLoad {
     /** Gives every leg that has room something to do, as long as there is something for it. */
     void fill(List<Leg> open, Function<Leg, Optional<Want>> next, BiConsumer<Leg, Want> ask) {
         double best = open.stream()
-                .mapToDouble(Leg::answerMillis)
+                .mapToDouble(leg -> leg.pace().meanAnswerMillis())
                 .filter(millis -> millis > 0)
                 .min()
                 .orElse(0);
@@ -63,14 +68,10 @@ final class LegLoad {
     }
 
     private int window(Leg leg, double bestMillis) {
-        double share = leg.answerMillis() <= 0 ? 1 : Math.max(1, bestMillis) / Math.max(1, leg.answerMillis());
-        return Math.max(Math.min(LEAST_WINDOW, window), (int) Math.round(window * Math.min(1, share)));
-    }
-
-    /** After how long another leg is late, as this one sees it. */
-    long lateMillis(Leg leg) {
-        return leg.answerMillis() <= 0
-                ? MOST_LATE_MILLIS
-                : Math.clamp(Math.round(2 * leg.answerMillis()), LEAST_LATE_MILLIS, MOST_LATE_MILLIS);
+        LegPace pace = leg.pace();
+        double byAnswerTime = window * Math.max(1, bestMillis) / Math.max(1, pace.meanAnswerMillis());
+        double byRate = Math.max(QUEUE_MILLIS, QUEUE_ROUND_TRIPS * pace.quickestAnswerMillis())
+                / Math.max(1, pace.meanGapMillis());
+        return Math.clamp(Math.round(Math.min(byAnswerTime, byRate)), Math.min(MIN_WINDOW, window), window);
     }
 }

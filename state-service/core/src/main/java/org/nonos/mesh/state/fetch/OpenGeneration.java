@@ -87,10 +87,10 @@ final class OpenGeneration {
     }
 
     /**
-     * What to ask of a leg because others are late with what they were asked for before the given time, or have lost
-     * it: first what nobody will bring any more, then a parity, then what another leg is late with.
+     * What to ask of a leg because others are late with a shard, or have lost it:
+     * first what nobody will bring any more, then a parity, then what another leg is late with.
      */
-    Optional<Integer> substitute(int leg, long lateBeforeMillis) {
+    Optional<Integer> substitute(int leg, Lateness lateness) {
         int coming = arrivedOf(shards());
         int lost = NOBODY;
         int parity = NOBODY;
@@ -101,7 +101,7 @@ final class OpenGeneration {
             }
             boolean untouched = lastAskedLeg[shard] == NOBODY;
             boolean ours = lastAskedLeg[shard] == leg;
-            if (outstanding[shard] > 0 && (ours || lastAskedMillis[shard] >= lateBeforeMillis)) {
+            if (outstanding[shard] > 0 && (ours || !lateness.isLate(lastAskedLeg[shard], lastAskedMillis[shard]))) {
                 coming++;
             } else if (outstanding[shard] > 0) {
                 late = late == NOBODY ? shard : late;

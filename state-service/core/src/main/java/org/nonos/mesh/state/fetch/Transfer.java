@@ -206,7 +206,10 @@ public final class Transfer implements Leg.User {
 
     private Optional<Want> next(Leg leg, long nowMillis) {
         int sharing = legs.sharing(nowMillis);
-        Optional<Want> shard = window.substitute(leg.number(), nowMillis - load.lateMillis(leg))
+        Lateness lateness = window.hasFresh(leg.number(), sharing)
+                ? Lateness.ofSilentLegs(leg, legs.live(), nowMillis)
+                : Lateness.atTheEnd(leg, legs.live(), nowMillis);
+        Optional<Want> shard = window.substitute(leg.number(), lateness)
                 .or(() -> window.fresh(leg.number(), sharing))
                 .map(Want.Shard::new);
         return shard.isEmpty() && paddingLeft > 0 ? Optional.of(new Want.Padding()) : shard;

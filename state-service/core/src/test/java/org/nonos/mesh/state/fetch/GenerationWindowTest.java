@@ -17,7 +17,7 @@ import org.nonos.mesh.state.fetch.GenerationWindow.Taken;
 class GenerationWindowTest {
 
     private static final int CHUNK = ShardLayout.CHUNK_BYTES;
-    private static final long NEVER_LATE = Long.MIN_VALUE;
+    private static final Lateness NEVER_LATE = (_, _) -> false;
 
     private final ShardLayout layout = new ShardLayout(400L * CHUNK, Coding.FOUR_PLUS_TWO);
 
@@ -75,14 +75,16 @@ class GenerationWindowTest {
             window.asked(window.fresh(1, 2).orElseThrow(), 1, 100);
             window.asked(window.fresh(2, 2).orElseThrow(), 2, 500);
         }
-        assertThat(window.substitute(2, 100)).isEmpty();
-        assertThat(window.substitute(1, 400)).as("its own lateness").isEmpty();
-        Place first = window.substitute(2, 400).orElseThrow();
+        assertThat(window.substitute(2, askedBefore(100))).isEmpty();
+        assertThat(window.substitute(1, askedBefore(400)))
+                .as("its own lateness")
+                .isEmpty();
+        Place first = window.substitute(2, askedBefore(400)).orElseThrow();
         window.asked(first, 2, 600);
-        Place second = window.substitute(2, 400).orElseThrow();
+        Place second = window.substitute(2, askedBefore(400)).orElseThrow();
         window.asked(second, 2, 600);
         assertThat(List.of(first.shard(), second.shard())).containsExactly(4, 5);
-        assertThat(window.substitute(2, 400)).isEmpty();
+        assertThat(window.substitute(2, askedBefore(400))).isEmpty();
     }
 
     @Test
@@ -102,7 +104,7 @@ class GenerationWindowTest {
             int leg = 1 + shard % 3;
             window.asked(new Place(0, window.fresh(leg, 3).orElseThrow().shard()), leg, 0);
         }
-        Place again = window.substitute(3, 50).orElseThrow();
+        Place again = window.substitute(3, askedBefore(50)).orElseThrow();
         assertThat(again.generation()).isZero();
     }
 
@@ -151,6 +153,10 @@ class GenerationWindowTest {
                 .hasValueSatisfying(place -> assertThat(place.generation()).isEqualTo(99));
         assertThat(window.allStored()).isFalse();
         assertThat(window.readableBytes()).isEqualTo(99L * 4 * CHUNK);
+    }
+
+    private static Lateness askedBefore(long millis) {
+        return (_, askedAtMillis) -> askedAtMillis < millis;
     }
 
     private Taken take(GenerationWindow window, Place place) {

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.protocol.core.Clocks;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -27,8 +29,27 @@ class LegLoadTest {
     }
 
     private static int askedOfALegThatOwes(int owed) {
-        Leg leg = new Leg(
+        return askedOf(newLeg(), owed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 10, 16", "200, 125, 8", "200, 5000, 2", "1000, 250, 12"})
+    void aWindowHoldsWhatTheLegDeliversInASecondOrInThreeRoundTrips(long roundTripMillis, long gapMillis, int window) {
+        Leg leg = newLeg();
+        leg.pace().answered(roundTripMillis, roundTripMillis);
+        for (int i = 1; i <= 8; i++) {
+            leg.pace().answered(roundTripMillis + i * gapMillis, gapMillis);
+        }
+
+        assertThat(askedOf(leg, 0)).isEqualTo(window);
+    }
+
+    private static Leg newLeg() {
+        return new Leg(
                 1, NodeId.of(new byte[32]), false, new Deaf(), new Sessions(), new TimeOfDay(new Clocks(0, 0)), 0);
+    }
+
+    private static int askedOf(Leg leg, int owed) {
         for (int i = 0; i < owed; i++) {
             ask(leg, new Want.Padding());
         }

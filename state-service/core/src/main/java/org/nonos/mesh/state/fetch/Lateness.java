@@ -1,0 +1,76 @@
+package org.nonos.mesh.state.fetch;
+
+import java.util.List;
+
+/**
+ * Says which open requests another leg, the helper, should make up for. The age of a request alone says nothing: on a
+ * slow line it waits behind the fetch's own requests, and a substitute would only lengthen that queue.
+ */
+@FunctionalInterface
+interface Lateness {
+
+    /** Shorter delays are the noise of schedulers and disks. */
+    long MIN_LATE_MILLIS = 100;
+
+    /** No silence is tolerated for longer, unless the helper's own answers take about as long. */
+    long LONG_SILENCE_MILLIS = 2_000;
+
+    /** A silence counts as a stall when it lasts this many of the helper's longest recent gaps. */
+    int STALL_GAPS = 4;
+
+    /** A leg counts as slow when its gaps are this many times as long as the helper's. */
+    int SLOW_GAPS = 3;
+
+    /** @param leg the number of the leg that was last asked for the shard */
+    boolean isLate(int leg, long askedAtMillis);
+
+    /**
+     * All requests of a leg are late once it has been silent for unusually long. The helper says what is usual, so a
+     * pause that both have seen counts against neither, and a leg cannot earn patience by answering ever more slowly.
+     */
+    static Lateness ofSilentLegs(Leg helper, List<Leg> live, long nowMillis) {
+        LegPace own = helper.pace();
+        return (number, _) -> live.stream()
+                .noneMatch(leg -> leg.number() == number
+                        && leg.quietMillis(nowMillis)
+                                <= (leg.isHeard() && own.hasRate() ? stallMillis(own) : maxSilenceMillis(own)));
+    }
+
+    /**
+     * When nothing unrequested remains, an old request is also late if its leg is much slower than the helper. Nothing
+     * is late until the helper is about to run out of work: an earlier substitute would only wait in its queue, and the
+     * original may arrive meanwhile.
+     */
+    static Lateness atTheEnd(Leg helper, List<Leg> live, long nowMillis) {
+        LegPace own = helper.pace();
+        if (helper.asked() >= LegLoad.MIN_WINDOW
+                && (!own.hasRate() || helper.asked() * own.meanGapMillis() > 2 * own.quickestAnswerMillis())) {
+            return (_, _) -> false;
+        }
+        Lateness silent = ofSilentLegs(helper, live, nowMillis);
+        return (number, askedAtMillis) -> silent.isLate(number, askedAtMillis)
+                || (nowMillis - askedAtMillis > overdueMillis(own)
+                        && live.stream().anyMatch(leg -> leg.number() == number && isSlow(leg, own, nowMillis)));
+    }
+
+    private static boolean isSlow(Leg leg, LegPace helper, long nowMillis) {
+        return Math.max(leg.pace().meanGapMillis(), (double) leg.quietMillis(nowMillis))
+                > SLOW_GAPS * helper.meanGapMillis();
+    }
+
+    private static double stallMillis(LegPace helper) {
+        long unusualMillis = Math.max(STALL_GAPS * helper.longestGapMillis(), 2 * helper.quickestAnswerMillis());
+        return Math.clamp((double) unusualMillis, MIN_LATE_MILLIS, maxSilenceMillis(helper));
+    }
+
+    private static double maxSilenceMillis(LegPace helper) {
+        double answerMillis = helper.expectedAnswerMillis();
+        return helper.isHeard()
+                ? Math.clamp(2 * answerMillis, MIN_LATE_MILLIS, Math.max(LONG_SILENCE_MILLIS, 1.25 * answerMillis))
+                : LONG_SILENCE_MILLIS;
+    }
+
+    private static double overdueMillis(LegPace helper) {
+        return helper.isHeard() ? Math.max(MIN_LATE_MILLIS, 2 * helper.meanAnswerMillis()) : LONG_SILENCE_MILLIS;
+    }
+}
