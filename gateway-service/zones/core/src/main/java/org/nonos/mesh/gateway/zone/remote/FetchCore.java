@@ -36,6 +36,7 @@ final class FetchCore {
         final HolderRanking.Candidate holder;
         final int circuit;
         final Queue<WantedChunks.Wanted> inFlight = new ArrayDeque<>();
+        final LegPace pace = new LegPace();
         long closeAtMillis = NEVER;
 
         Leg(long id, HolderRanking.Candidate holder, int circuit) {
@@ -114,7 +115,9 @@ final class FetchCore {
     }
 
     private void received(Leg leg, PackChunk chunk, long now, Effects<FetchEffect> out) {
-        for (ChunkRequest request : wanted.arrived(leg.inFlight.remove().id)) {
+        WantedChunks.Wanted answered = leg.inFlight.remove();
+        leg.pace.delivered(answered.askedAtMillis(), now);
+        for (ChunkRequest request : wanted.arrived(answered.id)) {
             awaitedSinceMillis.remove(request);
             out.add(new FetchEffect.Complete(request, Optional.of(chunk)));
         }
@@ -126,7 +129,8 @@ final class FetchCore {
 
     private void refill(Leg leg, long now, Effects<FetchEffect> out) {
         int free = windows.room(leg.id, leg.inFlight.size(), legs.size(), BATCH);
-        List<WantedChunks.Wanted> batch = free == 0 ? List.of() : wanted.assign(free, leg.inFlight.isEmpty(), now);
+        List<WantedChunks.Wanted> batch =
+                free == 0 ? List.of() : wanted.assign(leg.pace, free, leg.inFlight.isEmpty(), now);
         leg.inFlight.addAll(batch);
         if (leg.inFlight.isEmpty()) {
             leg.closeAtMillis = Math.min(leg.closeAtMillis, now + IDLE_MILLIS);
@@ -156,9 +160,10 @@ final class FetchCore {
 
     /** Resumes one leg; its answer resumes the next if work is left. */
     private void reviewIdleLegs(long now, Effects<FetchEffect> out) {
-        if (!idle.isEmpty() && wanted.dueMillis() <= now) {
-            out.add(new FetchEffect.Resume(idle.remove().id));
-        }
+        idle.stream().filter(it -> wanted.dueMillis(it.pace) <= now).findFirst().ifPresent(leg -> {
+            idle.remove(leg);
+            out.add(new FetchEffect.Resume(leg.id));
+        });
         for (Leg leg : List.copyOf(idle)) {
             if (leg.closeAtMillis <= now) {
                 remove(leg);
@@ -203,7 +208,8 @@ final class FetchCore {
         if (idle.isEmpty()) {
             return NEVER;
         }
-        long workMillis = wanted.dueMillis();
+        long workMillis =
+                idle.stream().mapToLong(it -> wanted.dueMillis(it.pace)).min().orElseThrow();
         return idle.stream()
                 .mapToLong(it -> it.closeAtMillis)
                 .reduce(workMillis <= now ? now + BATCH_MILLIS : workMillis, Math::min);

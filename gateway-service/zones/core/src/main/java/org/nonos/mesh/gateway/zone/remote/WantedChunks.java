@@ -4,19 +4,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import org.nonos.mesh.gateway.zone.Intervals;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.zone.message.ChunkId;
 
 /** The chunks that a fetch still lacks, in the order in which legs ask for them. */
 final class WantedChunks {
-    /** After so long an idle leg asks for a late chunk too. */
-    private static final long HEDGE_MILLIS = 2 * Intervals.SECOND;
-
     /** Shared by all who want the chunk at the same time. */
     static final class Wanted {
         final ChunkId id;
         private final List<ChunkRequest> requests = new ArrayList<>();
         private int legs;
+        private @Nullable LegPace lastAsked;
         private long askedAtMillis;
 
         private Wanted(ChunkId id) {
@@ -27,8 +25,12 @@ final class WantedChunks {
             legs--;
         }
 
-        private long dueMillis() {
-            return legs == 0 ? Long.MIN_VALUE : askedAtMillis + HEDGE_MILLIS;
+        long askedAtMillis() {
+            return askedAtMillis;
+        }
+
+        private long dueMillis(LegPace idle) {
+            return legs == 0 || lastAsked == null ? Long.MIN_VALUE : idle.lateAtMillis(lastAsked, askedAtMillis);
         }
     }
 
@@ -58,13 +60,14 @@ final class WantedChunks {
     }
 
     /** Gives a leg chunks that no other has asked for; with {@code hedge}, also late ones. */
-    List<Wanted> assign(int max, boolean hedge, long nowMillis) {
+    List<Wanted> assign(LegPace leg, int max, boolean hedge, long nowMillis) {
         List<Wanted> batch = chunks.values().stream()
-                .filter(it -> it.legs == 0 || (hedge && it.dueMillis() <= nowMillis))
+                .filter(it -> it.legs == 0 || (hedge && it.dueMillis(leg) <= nowMillis))
                 .limit(max)
                 .toList();
         for (Wanted chunk : batch) {
             chunk.legs++;
+            chunk.lastAsked = leg;
             chunk.askedAtMillis = nowMillis;
         }
         return batch;
@@ -77,8 +80,11 @@ final class WantedChunks {
     }
 
     /** From when an idle leg would find work; {@link Long#MAX_VALUE} if nothing is wanted. */
-    long dueMillis() {
-        return chunks.values().stream().mapToLong(Wanted::dueMillis).min().orElse(Long.MAX_VALUE);
+    long dueMillis(LegPace idle) {
+        return chunks.values().stream()
+                .mapToLong(it -> it.dueMillis(idle))
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     int size() {
