@@ -113,6 +113,18 @@ final class GenerationWindow {
         }
     }
 
+    boolean isParity(Place place) {
+        return place.shard() >= layout.chunksOf(place.generation());
+    }
+
+    /** A holder has refused a parity, so its generation does without it. */
+    void refused(Place parity) {
+        OpenGeneration generation = open.get(parity.generation());
+        if (generation != null) {
+            generation.refused(parity.shard());
+        }
+    }
+
     /** What became of a shard that was verified. */
     sealed interface Taken {
         /** More shards are needed. */

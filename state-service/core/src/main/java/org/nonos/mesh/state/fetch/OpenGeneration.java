@@ -2,6 +2,7 @@ package org.nonos.mesh.state.fetch;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ final class OpenGeneration {
     private final int[] outstanding;
     private final int[] lastAskedLeg;
     private final long[] lastAskedMillis;
+    private final BitSet refused = new BitSet();
     private List<Bytes32> hashes = List.of();
     private boolean paritiesFalse;
     private boolean complete;
@@ -65,7 +67,7 @@ final class OpenGeneration {
     }
 
     private boolean usable(int shard) {
-        return !complete && arrived[shard] == null && !(paritiesFalse && shard >= chunks);
+        return !complete && arrived[shard] == null && !refused.get(shard) && !(paritiesFalse && shard >= chunks);
     }
 
     /** How many shards this leg was the last to be asked for. */
@@ -126,6 +128,12 @@ final class OpenGeneration {
     /** A leg that was asked for the shard has answered, or will not. */
     void settled(int shard) {
         outstanding[shard]--;
+    }
+
+    /** The parity is not asked for again, and no longer counts towards its leg's share. */
+    void refused(int parity) {
+        refused.set(parity);
+        lastAskedLeg[parity] = NOBODY;
     }
 
     /**

@@ -248,6 +248,10 @@ public final class Transfer implements Leg.User {
     public void answered(Leg leg, Want want, StreamMessage answer, long nowMillis, Effects<StateEffect> out) {
         settle(want);
         switch (answer) {
+            case StreamMessage.Refused(int _, StreamMessage.Refusal why)
+            when why == StreamMessage.Refusal.NOT_UNDERSTOOD
+                    && want instanceof Want.Shard(Place place)
+                    && window.isParity(place) -> doWithout(place);
             case StreamMessage.Refused(int _, StreamMessage.Refusal why) -> {
                 takeBack(want);
                 if (why == StreamMessage.Refusal.NOT_HELD) {
@@ -264,6 +268,15 @@ public final class Transfer implements Leg.User {
             default -> lied(leg, "unasked-reply", nowMillis, out);
         }
         goOn(nowMillis, out);
+    }
+
+    /**
+     * The holder says that the publisher's parity is false. That cannot be checked without the chunks, so nobody is
+     * blamed. Padding takes the parity's place, or the publisher could mark its capsule by a smaller volume.
+     */
+    private void doWithout(Place parity) {
+        window.refused(parity);
+        paddingLeft += whole ? 1 : 0;
     }
 
     private void proven(Leg leg, List<byte[]> encoded, long nowMillis, Effects<StateEffect> out) {

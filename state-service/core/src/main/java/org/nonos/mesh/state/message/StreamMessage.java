@@ -56,7 +56,7 @@ public sealed interface StreamMessage {
     enum Refusal {
         /** The capsule, or this part of it, is not here. */
         NOT_HELD(1),
-        /** The request makes no sense here, or is of a newer version. */
+        /** The request makes no sense here, is of a newer version, or names a parity whose published hash is false. */
         NOT_UNDERSTOOD(2);
 
         private final int wireNumber;

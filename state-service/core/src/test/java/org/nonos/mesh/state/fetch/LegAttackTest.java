@@ -27,12 +27,14 @@ import org.nonos.mesh.state.api.TransferInfo;
 import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.api.TransferState;
 import org.nonos.mesh.state.message.StreamCodec;
+import org.nonos.mesh.state.message.StreamMessage;
 
 /** Legs that lie, stall, die or send too much, and what a fetch makes of them; in virtual time. */
 class LegAttackTest {
 
     private static final long SEED = 77;
     private static final byte SHARD = (byte) 136;
+    private static final int GET_PADDING = 9;
 
     private final SimulatedMesh mesh = new SimulatedMesh(SEED, 4);
     private final Node publisher = mesh.nodes.get(0);
@@ -275,6 +277,41 @@ class LegAttackTest {
         assertThat(asked()).isBetween(answers - 2 * 16, answers + 20);
     }
 
+    @ParameterizedTest
+    @EnumSource(Profile.class)
+    void holdersThatRefuseFalseParitiesKeepTheirLegsAndAreNotBlamed(Profile profile) {
+        List<Integer> refused = new ArrayList<>();
+        for (Node node : List.of(publisher, holder, another)) {
+            node.liar = message -> {
+                if (!(StreamCodec.decode(message).asOptional().orElseThrow() instanceof StreamMessage.Shard shard)
+                        || isChunk(shard.content())) {
+                    return message;
+                }
+                refused.add(shard.request());
+                return StreamCodec.encode(
+                        new StreamMessage.Refused(shard.request(), StreamMessage.Refusal.NOT_UNDERSTOOD));
+            };
+        }
+        asking.step(fetch(3, profile));
+        runUntilSomeCame();
+        asking.stalled.add(asking.legSessions.getFirst());
+
+        TransferInfo info = finished();
+
+        assertThat(refused).isNotEmpty().hasSizeLessThanOrEqualTo(2 * 16);
+        assertThat(info.legs()).hasSize(3);
+        assertThat(asking.seen)
+                .as("only the stalled leg counts against its holder")
+                .filteredOn(StateEffect.Observe.class::isInstance)
+                .hasSize(1)
+                .hasSize((int) asking.observed("holder-silent"));
+        assertThat(asking.requests(GET_PADDING)).isGreaterThanOrEqualTo(refused.size());
+    }
+
+    private boolean isChunk(byte[] shard) {
+        return publisher.disk.values().stream().flatMap(List::stream).anyMatch(chunk -> Arrays.equals(chunk, shard));
+    }
+
     @Test
     void sixPlusTwoGoesOverFourLegs() {
         capsule = publisher.publish("six", content, Coding.SIX_PLUS_TWO);
@@ -308,9 +345,8 @@ class LegAttackTest {
         return asking.seen.stream()
                 .filter(effect -> effect instanceof StateEffect.SendRequest sent
                         && StreamCodec.decode(sent.message()).asOptional().stream()
-                                .anyMatch(message -> message
-                                                instanceof org.nonos.mesh.state.message.StreamMessage.GetShard
-                                        || message instanceof org.nonos.mesh.state.message.StreamMessage.GetPadding))
+                                .anyMatch(message -> message instanceof StreamMessage.GetShard
+                                        || message instanceof StreamMessage.GetPadding))
                 .count();
     }
 

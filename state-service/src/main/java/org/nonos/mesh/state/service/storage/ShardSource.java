@@ -12,6 +12,7 @@ import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.StateEffect.ServeShard;
 import org.nonos.mesh.state.api.TransferShape;
+import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.message.StreamMessage.Shard;
 
 /**
@@ -44,8 +45,13 @@ public final class ShardSource {
         this.storage = storage;
     }
 
-    /** A shard of a held capsule with its proof; empty when the disk does not have it, or has it damaged. */
-    public Optional<Shard> shard(ServeShard wanted) throws IOException {
+    /**
+     * The answer to a request for a shard of a held capsule: the shard with its proof, or a refusal if it is a parity
+     * whose hash the publisher has stated falsely. Sending that parity would make this node look like a liar.
+     *
+     * @return empty when the disk does not have the content, or has it damaged
+     */
+    public Optional<StreamMessage> shard(ServeShard wanted) throws IOException {
         Optional<List<Bytes32>> hashes = hashes(wanted.capsuleId(), wanted.layout(), wanted.generation());
         Optional<ShardTree> tree = tree(wanted.capsuleId(), wanted.layout());
         if (hashes.isEmpty() || tree.isEmpty() || wanted.shard() >= hashes.get().size()) {
@@ -56,6 +62,11 @@ public final class ShardSource {
                 ? chunk(wanted.capsuleId(), wanted.layout(), wanted.generation(), wanted.shard(), hashes.get())
                 : parities(wanted.capsuleId(), wanted.layout(), wanted.generation(), hashes.get())
                         .map(all -> all.get(wanted.shard() - chunks));
+        if (wanted.shard() >= chunks
+                && content.isPresent()
+                && !Hashes.sha256(content.get()).equals(hashes.get().get(wanted.shard()))) {
+            return Optional.of(new StreamMessage.Refused(wanted.request(), StreamMessage.Refusal.NOT_UNDERSTOOD));
+        }
         List<Bytes32> neighbours = new ArrayList<>(hashes.get());
         neighbours.remove(wanted.shard());
         return content.map(bytes -> new Shard(

@@ -97,11 +97,12 @@ public final class ServedStreams {
 
     public void shard(StateEffect.ServeShard wanted) {
         with(wanted.stream(), () -> {
-            Optional<StreamMessage.Shard> shard =
-                    orReport(wanted.capsuleId(), wanted.generation(), () -> shards.shard(wanted));
-            shard.ifPresent(found -> metrics.served(found.content().length));
-            return StreamCodec.encodeInPieces(shard.<StreamMessage>map(found -> found)
-                    .orElseGet(() -> new StreamMessage.Refused(wanted.request(), StreamMessage.Refusal.NOT_HELD)));
+            StreamMessage answer = orReport(wanted.capsuleId(), wanted.generation(), () -> shards.shard(wanted))
+                    .orElseGet(() -> new StreamMessage.Refused(wanted.request(), StreamMessage.Refusal.NOT_HELD));
+            if (answer instanceof StreamMessage.Shard shard) {
+                metrics.served(shard.content().length);
+            }
+            return StreamCodec.encodeInPieces(answer);
         });
     }
 

@@ -1,0 +1,50 @@
+package org.nonos.mesh.state.service.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.StateEffect.ServeShard;
+import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.message.StreamMessage;
+
+class ShardSourceTest {
+    private static final Bytes32 CAPSULE = Bytes32.ZERO;
+    private static final ShardLayout LAYOUT = new ShardLayout(200_000, Coding.FOUR_PLUS_TWO);
+
+    @Test
+    void aParityWithAFalseHashIsRefusedAndIsNotTakenForDamage(@TempDir Path folder) throws IOException {
+        byte[] content = new byte[200_000];
+        new Random(1).nextBytes(content);
+        List<byte[]> chunks = LAYOUT.split(0, content);
+        List<byte[]> shards = LAYOUT.shards(0, chunks);
+        List<Bytes32> hashes = new ArrayList<>(ShardLayout.hashes(shards));
+        hashes.set(4, Bytes32.ZERO);
+        try (StateStorage storage = StateStorage.open(folder)) {
+            storage.content().write(CAPSULE, 0, chunks);
+            storage.records().commit(List.of(Tables.generation(CAPSULE, 0, hashes)));
+            ShardSource source = new ShardSource(storage);
+
+            assertThat(source.shard(request(4)))
+                    .contains(new StreamMessage.Refused(7, StreamMessage.Refusal.NOT_UNDERSTOOD));
+            for (int shard : new int[] {0, 3, 5}) {
+                assertThat(source.shard(request(shard)).orElseThrow())
+                        .isInstanceOfSatisfying(
+                                StreamMessage.Shard.class,
+                                served -> assertThat(served.content()).isEqualTo(shards.get(shard)));
+            }
+        }
+    }
+
+    private static ServeShard request(int shard) {
+        return new ServeShard(1, 7, CAPSULE, LAYOUT, 0, shard);
+    }
+}
