@@ -64,8 +64,7 @@ final class CircuitPool {
         return circuits()
                 .filter(OriginCircuit::isIdle)
                 .filter(circuit -> !isOld(circuit, clocks))
-                // A peer can tell who reconciles with it, so a fetch must not have shared that circuit.
-                .filter(circuit -> request instanceof PathRequest.Single ? !circuit.wasLeg : !circuit.wasSingle)
+                .filter(circuit -> circuit.traffic == null || circuit.traffic == request.traffic())
                 .filter(circuit -> serves.test(circuit.path))
                 .min(Comparator.comparing((OriginCircuit circuit) -> circuit.path, Path.BY_ANONYMITY)
                         .thenComparingLong(circuit -> circuit.createdAtMillis))
@@ -75,8 +74,7 @@ final class CircuitPool {
 
     LentCircuit lend(OriginCircuit circuit, PathRequest request, Clocks clocks) {
         request.take(circuit.path);
-        circuit.wasSingle = request instanceof PathRequest.Single;
-        circuit.wasLeg = !circuit.wasSingle;
+        circuit.traffic = request.traffic();
         circuit.state = new CircuitState.Lent();
         wantSpare(circuit, clocks.steadyMillis());
         long createdAtMillis = clocks.wallMillis() - circuit.ageMillis(clocks.steadyMillis());

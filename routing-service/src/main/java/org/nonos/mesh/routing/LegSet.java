@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
 import org.nonos.mesh.routing.path.LegPaths;
 import org.nonos.mesh.routing.path.Path;
 import org.nonos.mesh.routing.path.PathRequest;
+import org.nonos.mesh.routing.path.Traffic;
 import org.nonos.mesh.routing.path.TransferPaths;
 
 /** Circuits for one transfer, under construction. */
@@ -30,7 +31,8 @@ final class LegSet {
 
     LegSet(RoutingInput.AcquireSet request) {
         this.request = request;
-        this.paths = new LegPaths(request.avoid(), request.legs());
+        this.paths = new LegPaths(
+                request.avoid(), request.legs(), request.announced() ? Traffic.ANNOUNCED_LEG : Traffic.LEG);
     }
 
     Leg add(TransferPaths transfers) {

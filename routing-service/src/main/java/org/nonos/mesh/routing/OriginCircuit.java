@@ -1,7 +1,9 @@
 package org.nonos.mesh.routing;
 
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.routing.path.Path;
+import org.nonos.mesh.routing.path.Traffic;
 
 /** A circuit that starts here and stands. Belongs to {@link CircuitPool}, which alone changes it. */
 final class OriginCircuit {
@@ -25,10 +27,9 @@ final class OriginCircuit {
     /** Whether it has been counted for its relays. */
     boolean hasHeld;
 
-    /** Whether it was lent as the leg of a set, and whether alone; never both. */
-    boolean wasLeg;
-
-    boolean wasSingle;
+    /** Null until it is first lent. */
+    @Nullable
+    Traffic traffic;
 
     /** @param createdAtMillis when its first hop was asked; as all times here of the clock that only goes forward */
     OriginCircuit(long handle, Path path, CircuitFare fare, boolean proven, long createdAtMillis, long readyAtMillis) {

@@ -190,6 +190,8 @@ public sealed interface RoutingInput {
     /**
      * Wants {@code legs} circuits with as few relays in common as can be; leg i ends at destination i modulo their
      * number. Refused as {@link Acquire} is, and only where no leg could be had.
+     *
+     * @param announced whether the legs carry a fetch whose copy this node will announce
      */
     record AcquireSet(
             Ask<Decoded<LentSet>> ask,
@@ -200,8 +202,23 @@ public sealed interface RoutingInput {
             CircuitPurpose purpose,
             String hostedService,
             Optional<Ask<Decoded<LentCircuit>>> early,
-            TransferLeg place)
+            TransferLeg place,
+            boolean announced)
             implements RoutingInput {
+
+        /** For anything but a public fetch. */
+        public AcquireSet(
+                Ask<Decoded<LentSet>> ask,
+                List<NodeId> destinations,
+                int legs,
+                Set<NodeId> avoid,
+                FareOrder fare,
+                CircuitPurpose purpose,
+                String hostedService,
+                Optional<Ask<Decoded<LentCircuit>>> early,
+                TransferLeg place) {
+            this(ask, destinations, legs, avoid, fare, purpose, hostedService, early, place, false);
+        }
 
         /** With no legs in other requests. */
         public AcquireSet(

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
 import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -61,6 +62,38 @@ class LegSetTest {
 
         assertThat(mesh.acquire(21, 8, Set.of()).handle()).isNotEqualTo(leg);
         assertThat(handles(acquire(mesh, 1, Set.of(), 7))).doesNotContain(single);
+    }
+
+    @Test
+    void publicFetchesShareCircuitsWithEachOtherAndWithNothingElse() {
+        MiniMesh mesh = new MiniMesh(9, 2);
+        long announced = usedOnce(mesh, true, 8);
+        long unlisted = usedOnce(mesh, false, 7);
+
+        assertThat(usedOnce(mesh, true, 8)).isEqualTo(announced);
+        assertThat(usedOnce(mesh, false, 7)).isEqualTo(unlisted);
+        assertThat(usedOnce(mesh, false, 8)).isNotEqualTo(announced);
+        assertThat(usedOnce(mesh, true, 7)).isNotEqualTo(unlisted);
+        assertThat(mesh.acquire(20, 8, Set.of()).handle()).isNotEqualTo(announced);
+    }
+
+    private static long usedOnce(MiniMesh mesh, boolean announced, int destination) {
+        mesh.give(
+                0,
+                new RoutingInput.AcquireSet(
+                        asker(1),
+                        List.of(id(destination)),
+                        1,
+                        Set.of(),
+                        FareOrder.USUAL,
+                        CircuitPurpose.GENERAL,
+                        "",
+                        Optional.empty(),
+                        TransferLeg.NONE,
+                        announced));
+        long handle = handles(mesh.lentSets(0).getLast()).getFirst();
+        mesh.give(0, new RoutingInput.Release(handle, CircuitOutcome.WORKED));
+        return handle;
     }
 
     @Test

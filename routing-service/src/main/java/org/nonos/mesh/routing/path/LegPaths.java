@@ -23,12 +23,14 @@ public final class LegPaths {
 
     private final Set<NodeId> avoid;
     private final int most;
+    private final Traffic traffic;
     private final List<Leg> legs = new ArrayList<>();
 
     /** @param most legs that there will be */
-    public LegPaths(Set<NodeId> avoid, int most) {
+    public LegPaths(Set<NodeId> avoid, int most, Traffic traffic) {
         this.avoid = avoid;
         this.most = most;
+        this.traffic = traffic;
     }
 
     public PathRequest add(NodeId destination) {
@@ -54,6 +56,11 @@ public final class LegPaths {
         @Override
         public Set<NodeId> avoid() {
             return avoid;
+        }
+
+        @Override
+        public Traffic traffic() {
+            return traffic;
         }
 
         @Override

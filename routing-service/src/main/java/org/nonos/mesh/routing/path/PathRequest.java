@@ -21,6 +21,10 @@ public interface PathRequest {
         return false;
     }
 
+    default Traffic traffic() {
+        return Traffic.LEG;
+    }
+
     /** Nodes that a circuit which stands already must not have as relays. */
     Set<NodeId> avoid();
 
@@ -43,6 +47,11 @@ public interface PathRequest {
 
     /** See {@link #single}. */
     record Single(NodeId destination, Set<NodeId> avoid, String hostedService) implements PathRequest {
+
+        @Override
+        public Traffic traffic() {
+            return Traffic.SINGLE;
+        }
 
         @Override
         public Optional<Path> choose(List<NodeId> guards, Function<PathConstraints, Optional<Path>> find) {

@@ -112,6 +112,7 @@ final class RoutingRpc extends RoutingGrpc.RoutingImplBase {
                         purpose.get(),
                         request.getHostedService(),
                         new TransferLeg(request.getTransfer(), request.getTransferLeg()),
+                        request.getAnnounced(),
                         streaming ? Optional.of(reply::early) : Optional.empty(),
                         reply.caller)
                 .thenAccept(reply::last);

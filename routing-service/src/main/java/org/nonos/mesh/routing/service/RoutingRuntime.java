@@ -145,12 +145,13 @@ final class RoutingRuntime implements GatewayListener, AutoCloseable {
             CircuitPurpose purpose,
             String hostedService,
             TransferLeg place,
+            boolean announced,
             Optional<Ask<Decoded<LentCircuit>>> early,
             Caller caller) {
         return lend(
                 caller,
                 ask -> new RoutingInput.AcquireSet(
-                        ask, destinations, legs, avoid, fare, purpose, hostedService, early, place));
+                        ask, destinations, legs, avoid, fare, purpose, hostedService, early, place, announced));
     }
 
     /** What comes for a caller that has gone is not delivered, and so free again. */

@@ -114,7 +114,7 @@ class IdleTicksTest {
             case StateEffect.SignHolder wanted -> List.of(wanted.signedBy(nodes.getFirst().key));
             case StateEffect.OpenSession(long session, var _)
             when session % 4 != 0 -> List.of(new StateInput.SessionEnded(session, "no circuit"));
-            case StateEffect.OpenLegs(var legs, var _, var _) ->
+            case StateEffect.OpenLegs(var legs, var _, var _, var _) ->
                 legs.stream()
                         .<StateInput>map(leg -> new StateInput.SessionEnded(leg.session(), "no circuit"))
                         .toList();

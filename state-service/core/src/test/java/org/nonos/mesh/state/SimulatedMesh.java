@@ -296,7 +296,7 @@ public final class SimulatedMesh {
                     }
                 }
                 case StateEffect.OpenSession(long session, NodeId peer) -> open(session, peer, List.of());
-                case StateEffect.OpenLegs(List<StateEffect.LegOpening> legs, List<NodeId> avoid, var _) ->
+                case StateEffect.OpenLegs(List<StateEffect.LegOpening> legs, List<NodeId> avoid, var _, var _) ->
                     legs.forEach(leg -> {
                         legSessions.add(leg.session());
                         open(leg.session(), leg.holder(), avoid);

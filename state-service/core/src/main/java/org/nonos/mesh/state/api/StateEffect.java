@@ -38,8 +38,13 @@ public sealed interface StateEffect {
     /** Opens a stream over a circuit that ends at the peer. */
     record OpenSession(long session, NodeId peer) implements StateEffect {}
 
-    /** Opens streams for one transfer, over circuits that have as little in common as can be. */
-    record OpenLegs(List<LegOpening> legs, List<NodeId> avoid, FareOrder fare) implements StateEffect {
+    /**
+     * Opens streams for one transfer, over circuits that have as little in common as can be.
+     *
+     * @param announced whether the fetch is public, and so must not share circuits with unlisted ones
+     */
+    record OpenLegs(List<LegOpening> legs, List<NodeId> avoid, FareOrder fare, boolean announced)
+            implements StateEffect {
         public OpenLegs {
             legs = List.copyOf(legs);
             avoid = List.copyOf(avoid);

@@ -41,6 +41,7 @@ final class Lookup {
     private static final int DENIALS = 4;
 
     private final Bytes32 capsuleId;
+    private final boolean announced;
     private final Deque<NodeId> unasked;
     private final Sessions sessions;
     private final PrivateIntake intake;
@@ -52,8 +53,15 @@ final class Lookup {
     private int lists;
     private int denials;
 
-    Lookup(Bytes32 capsuleId, List<NodeId> nodes, Sessions sessions, PrivateIntake intake, long nowMillis) {
+    Lookup(
+            Bytes32 capsuleId,
+            boolean announced,
+            List<NodeId> nodes,
+            Sessions sessions,
+            PrivateIntake intake,
+            long nowMillis) {
         this.capsuleId = capsuleId;
+        this.announced = announced;
         this.unasked = new ArrayDeque<>(nodes);
         this.sessions = sessions;
         this.intake = intake;
@@ -89,7 +97,7 @@ final class Lookup {
             }
         });
         open.put(node, inquiry);
-        inquiry.startAnonymously(node, out);
+        inquiry.startOnLeg(node, announced, out);
     }
 
     private void take(StreamMessage first, StreamMessage second, Effects<StateEffect> out) {

@@ -65,8 +65,9 @@ public final class Lookups {
 
     /** The fetch comes back out of {@link #tick}, unless it is refused here. */
     public <A> void findManifest(StateInput.NeedsManifest<A> fetch, long nowMillis, Effects<StateEffect> out) {
+        boolean announced = fetch instanceof StateInput.Fetch whole && !whole.unlisted();
         if (waiting.size() < MOST_WAITING
-                && start(fetch.capsuleId(), storersOf(fetch.capsuleId(), Set.of(self)), nowMillis)) {
+                && start(fetch.capsuleId(), announced, storersOf(fetch.capsuleId(), Set.of(self)), nowMillis)) {
             waiting.add(fetch);
         } else {
             out.add(new StateEffect.Answer<>(
@@ -82,17 +83,17 @@ public final class Lookups {
      *
      * @return false where too many lookups run
      */
-    boolean findHolders(Bytes32 capsuleId, Set<NodeId> failed, long nowMillis) {
+    boolean findHolders(Bytes32 capsuleId, boolean announced, Set<NodeId> failed, long nowMillis) {
         Set<NodeId> without = new HashSet<>(failed);
         without.add(self);
         List<NodeId> storers = storersOf(capsuleId, without);
-        return start(capsuleId, storers.isEmpty() ? inPlaceOfStorers(without) : storers, nowMillis);
+        return start(capsuleId, announced, storers.isEmpty() ? inPlaceOfStorers(without) : storers, nowMillis);
     }
 
-    private boolean start(Bytes32 capsuleId, List<NodeId> nodes, long nowMillis) {
+    private boolean start(Bytes32 capsuleId, boolean announced, List<NodeId> nodes, long nowMillis) {
         if (running.size() < MOST && !running.containsKey(capsuleId)) {
             catalogue.use(capsuleId);
-            running.put(capsuleId, new Lookup(capsuleId, nodes, sessions, intake.privately(), nowMillis));
+            running.put(capsuleId, new Lookup(capsuleId, announced, nodes, sessions, intake.privately(), nowMillis));
         }
         return running.containsKey(capsuleId);
     }

@@ -126,6 +126,7 @@ public final class Transfer implements Leg.User {
                 new ProofRequests(manifest, parts.catalogue(), parts.intake().privately());
         this.legs = new TransferLegs(
                 manifest,
+                whole,
                 options.legs(),
                 options.fare()
                         .sharedBy(Hashes.sha256(id.getBytes(StandardCharsets.US_ASCII))

@@ -43,6 +43,7 @@ final class TransferLegs {
     private static final int MAX_DENIALS = 2;
 
     private final Manifest manifest;
+    private final boolean whole;
     private final int wanted;
     private final FareOrder fare;
     private final Transfer.Parts parts;
@@ -64,9 +65,11 @@ final class TransferLegs {
     private long firstOpenedAtMillis = Long.MAX_VALUE;
     private String trouble = "";
 
-    TransferLegs(Manifest manifest, int wanted, FareOrder fare, Transfer.Parts parts, Leg.User user) {
+    /** @param whole false for a range, which is never offered */
+    TransferLegs(Manifest manifest, boolean whole, int wanted, FareOrder fare, Transfer.Parts parts, Leg.User user) {
         this.fare = fare;
         this.manifest = manifest;
+        this.whole = whole;
         this.wanted = wanted;
         this.parts = parts;
         this.user = user;
@@ -127,7 +130,7 @@ final class TransferLegs {
     }
 
     private void lookUp(Set<NodeId> failed, long nowMillis) {
-        if (parts.lookups().findHolders(manifest.capsuleId(), failed, nowMillis)) {
+        if (parts.lookups().findHolders(manifest.capsuleId(), isAnnounced(), failed, nowMillis)) {
             lookups++;
         }
     }
@@ -186,7 +189,11 @@ final class TransferLegs {
             openings.add(new LegOpening(leg.session(), holder));
         }
         forgetOldest();
-        out.add(new OpenLegs(openings, List.copyOf(avoid), fare));
+        out.add(new OpenLegs(openings, List.copyOf(avoid), fare, isAnnounced()));
+    }
+
+    private boolean isAnnounced() {
+        return whole && !parts.catalogue().marks().isUnlisted(manifest.capsuleId());
     }
 
     /** Relays of the legs that stand, and of those that went wrong lately; nobody where there are too few nodes. */

@@ -47,11 +47,16 @@ public final class Inquiry implements Sessions.SessionUser {
         session = sessions.open(node, this, out);
     }
 
-    /** Over a circuit of the kind that fetches use, which carries nothing that names this node. */
+    /** Over a circuit of the kind that unlisted fetches use, which carries nothing that names this node. */
     public void startAnonymously(NodeId node, Effects<StateEffect> out) {
+        startOnLeg(node, false, out);
+    }
+
+    /** @param announced whether it serves a public fetch, and so belongs on the circuits of those */
+    public void startOnLeg(NodeId node, boolean announced, Effects<StateEffect> out) {
         session = sessions.register(this);
         out.add(new StateEffect.OpenLegs(
-                List.of(new StateEffect.LegOpening(session, node)), List.of(), FareOrder.USUAL));
+                List.of(new StateEffect.LegOpening(session, node)), List.of(), FareOrder.USUAL, announced));
     }
 
     /** The listener is not told. */

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
@@ -51,6 +53,22 @@ class AskingByPlaceTest {
         assertThat(reader.holds(capsule)).isTrue();
         assertThat(reader.requests(GET_MANIFESTS)).isEqualTo(2);
         assertThat(mesh.nodes).allMatch(node -> node.requests(OFFER) == 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLookupUsesTheSameKindOfCircuitsAsItsFetch(boolean unlisted) {
+        radius(0);
+        Bytes32 capsule = published(listed.getFirst());
+
+        reader.step(new StateInput.Fetch(capsule, FetchOptions.DEFAULT, unlisted, answers::add));
+        mesh.run(5_000);
+
+        assertThat(reader.requests(GET_MANIFESTS)).isPositive();
+        assertThat(reader.seen)
+                .filteredOn(StateEffect.OpenLegs.class::isInstance)
+                .map(effect -> ((StateEffect.OpenLegs) effect).announced())
+                .containsOnly(!unlisted);
     }
 
     @Test

@@ -287,6 +287,20 @@ class FetchTest {
     }
 
     @Test
+    void onlyThePublicFetchOfAWholeCapsuleAsksForAnnouncedCircuits() {
+        Node reader = mesh.nodes.get(3);
+        second.step(fetch(capsule));
+        third.step(new StateInput.Fetch(capsule, FetchOptions.DEFAULT, true, reply -> true));
+        reader.step(new StateInput.OpenRange(1, capsule, 0, 0, reply -> true));
+
+        assertThat(List.of(second, third, reader))
+                .flatMap(node -> node.seen)
+                .filteredOn(StateEffect.OpenLegs.class::isInstance)
+                .map(effect -> ((StateEffect.OpenLegs) effect).announced())
+                .containsExactly(true, false, false);
+    }
+
+    @Test
     void aFetchSitsOutFiveMinutesWithoutLinksUnlessItIsCancelled() {
         for (Node node : List.of(second, third)) {
             mesh.nodes.stream().filter(other -> other != node).forEach(other -> mesh.cut(node, other));

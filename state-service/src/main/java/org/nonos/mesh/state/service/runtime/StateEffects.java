@@ -82,7 +82,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
                                 () -> gateway.broadcast(frame.message(), frame.payload()));
             case StateEffect.Gossip item -> publish(item.kind(), item.payload());
             case StateEffect.OpenSession open -> farStreams.open(open.session(), open.peer());
-            case StateEffect.OpenLegs open -> farStreams.openLegs(open.legs(), open.avoid(), open.fare());
+            case StateEffect.OpenLegs open -> farStreams.openLegs(open);
             case StateEffect.SendRequest request -> farStreams.send(request.session(), request.message());
             case StateEffect.CloseSession close -> farStreams.close(close.session());
             case StateEffect.ServeReply reply -> servedStreams.reply(reply);

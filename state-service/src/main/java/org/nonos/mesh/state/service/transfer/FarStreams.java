@@ -26,10 +26,10 @@ import org.nonos.mesh.local.routing.RoutingGrpc;
 import org.nonos.mesh.local.shared.Empty;
 import org.nonos.mesh.local.shared.StreamData;
 import org.nonos.mesh.local.shared.StreamOpen;
-import org.nonos.mesh.protocol.fee.FareOrder;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.state.api.StateEffect.LegOpening;
+import org.nonos.mesh.state.api.StateEffect.OpenLegs;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.message.MessageFraming;
@@ -70,7 +70,8 @@ public final class FarStreams {
         later.accept(new StateInput.SessionOpened(session, Way.UNKNOWN));
     }
 
-    public void openLegs(List<LegOpening> legs, List<NodeId> avoid, FareOrder fare) {
+    public void openLegs(OpenLegs open) {
+        List<LegOpening> legs = open.legs();
         List<FarStream> waiting = new ArrayList<>();
         for (LegOpening leg : legs) {
             FarStream stream = new FarStream(leg.session(), leg.holder());
@@ -81,8 +82,9 @@ public final class FarStreams {
                 .addAllDestinations(
                         legs.stream().map(leg -> bytes(leg.holder())).toList())
                 .setLegs(legs.size())
-                .setFare(FeeViews.view(fare))
-                .addAllAvoid(avoid.stream().map(FarStreams::bytes).toList())
+                .setFare(FeeViews.view(open.fare()))
+                .setAnnounced(open.announced())
+                .addAllAvoid(open.avoid().stream().map(FarStreams::bytes).toList())
                 .build();
         RoutingGrpc.RoutingStub routing =
                 RoutingGrpc.newStub(channels.to(Layer.ROUTING)).withDeadlineAfter(acquireMillis, TimeUnit.MILLISECONDS);

@@ -11,6 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.onion.circuit.CircuitOutcome;
+import org.nonos.mesh.onion.circuit.CircuitPurpose;
+import org.nonos.mesh.onion.circuit.TransferLeg;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
@@ -160,13 +162,14 @@ final class StateSide {
                 acquire(new Session(session, peer));
                 loop.tell(new StateInput.SessionOpened(session, Way.UNKNOWN));
             }
-            case StateEffect.OpenLegs(var legs, List<NodeId> avoid, FareOrder fare) ->
+            case StateEffect.OpenLegs(var legs, List<NodeId> avoid, FareOrder fare, boolean announced) ->
                 acquire(
                         legs.stream()
                                 .map(leg -> new Session(leg.session(), leg.holder()))
                                 .toList(),
                         new HashSet<>(avoid),
-                        fare);
+                        fare,
+                        announced);
             case StateEffect.SendRequest(long session, byte[] message) ->
                 Optional.ofNullable(sessions.get(session)).ifPresent(it -> send(it, message));
             case StateEffect.CloseSession(long session) ->
@@ -220,7 +223,7 @@ final class StateSide {
                 Set.of()));
     }
 
-    private void acquire(List<Session> legs, Set<NodeId> avoid, FareOrder fare) {
+    private void acquire(List<Session> legs, Set<NodeId> avoid, FareOrder fare, boolean announced) {
         legs.forEach(leg -> sessions.put(leg.number, leg));
         program.routing(new RoutingInput.AcquireSet(
                 lent -> {
@@ -230,7 +233,12 @@ final class StateSide {
                 legs.stream().map(leg -> leg.peer).toList(),
                 legs.size(),
                 avoid,
-                fare));
+                fare,
+                CircuitPurpose.GENERAL,
+                "",
+                Optional.empty(),
+                TransferLeg.NONE,
+                announced));
     }
 
     private void acquired(List<Session> waiting, Decoded<LentSet> lent) {

@@ -100,7 +100,8 @@ final class TappedMesh implements Tap {
                 purposeOf.apply(origin, request),
                 usesVanguards ? request.hostedService() : "",
                 request.early(),
-                request.place());
+                request.place(),
+                request.announced());
     }
 
     @Override
