@@ -71,15 +71,9 @@ final class Placement {
             }
         }
         while (placed < wanted && !untried.isEmpty()) {
-            if (unreachableOpen > 0 && !probed) {
-                // Where one mirror is offline, more are. Those are asked last, so that they share one timeout.
-                return Optional.of(
-                        new OwnerEffect.Probe(untried.stream().limit(MAX_PROBED).toList()));
-            }
             NodeId mirror = untried.element();
             if (mayUse(mirror) && !holders.contains(mirror) && !answers.containsKey(mirror)) {
-                return Optional.of(new OwnerEffect.Keep(
-                        List.of(mirror), holders.size() < UPLOADS ? ZoneRequest.Mode.UPLOAD : ZoneRequest.Mode.FETCH));
+                return Optional.of(requestFor(mirror));
             }
             untried.remove();
             if (mayUse(mirror) && hasAgreed(mirror)) {
@@ -87,6 +81,15 @@ final class Placement {
             }
         }
         return Optional.empty();
+    }
+
+    private OwnerEffect requestFor(NodeId mirror) {
+        if (unreachableOpen > 0 && !probed) {
+            // Where one mirror is offline, more are. Those are asked last, so that they share one timeout.
+            return new OwnerEffect.Probe(untried.stream().limit(MAX_PROBED).toList());
+        }
+        return new OwnerEffect.Keep(
+                List.of(mirror), holders.size() < UPLOADS ? ZoneRequest.Mode.UPLOAD : ZoneRequest.Mode.FETCH);
     }
 
     private boolean mayUse(NodeId mirror) {
