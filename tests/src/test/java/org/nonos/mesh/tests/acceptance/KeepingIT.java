@@ -106,6 +106,25 @@ class KeepingIT {
     }
 
     @Test
+    void aFreshUpdateEndsWithStatus75UntilTheEarlierMirrorKnowsOfIt() throws IOException {
+        owner.mesh("share", source, "--as", "purged").done();
+        write("second");
+        mirror.stop();
+        try {
+            Typed update = owner.mesh("share", "--as", "purged", "--fresh", "--copies", "0", "--json");
+            assertThat(update.status()).isEqualTo(75);
+            assertThat(update.err()).contains("readers may still get the removed files", "not complete");
+            assertThat(owner.client().send(ZoneApi.show("purged")).incomplete()).isTrue();
+        } finally {
+            mirror.restart();
+            mesh.awaitLinked();
+        }
+        await().atMost(TestMesh.LIMIT)
+                .until(() -> owner.mesh("share", "--as", "purged").status() == 0);
+        owner.mesh("withdraw", "purged").done();
+    }
+
+    @Test
     void aNewMachineGetsEveryNamedZoneBackFromAnEarlierBackup() throws IOException {
         String older = owner.mesh("share", source, "--as", "older").done();
         owner.mesh("identity", "export", work.resolve("backup")).done();
