@@ -122,7 +122,7 @@ public final class KeyDeposits {
                 failed.add(mirror);
             }
         }
-        return failed;
+        return List.copyOf(failed);
     }
 
     /** Asks every invited mirror for all that it keeps. Returns those that did not answer to the end. */
