@@ -88,7 +88,8 @@ class MeshNetwork(Nodes):
         yield "whole command, MB/s", GET_BYTES / seconds / 1e6
 
     def fetch(self, size: int) -> web.Figures:
-        file = self.lines.folder / "capsule"
+        # Under one name, each fetch would first search the capsule before it.
+        file = self.lines.folder / f"capsule-{os.urandom(8).hex()}"
         file.write_bytes(content := os.urandom(size))
         capsule = self.publish(file)
         file.unlink()

@@ -238,6 +238,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             case StateInput.SessionEnded ended -> sessions.ended(ended, nowMillis, out);
             case StateInput.GenerationsFound(String id, var present) ->
                 transfers.with(id, out, transfer -> transfer.found(present, nowMillis, out));
+            case StateInput.ChunksReused(String id, var chunks) -> transfers.reused(id, chunks, nowMillis, out);
             case StateInput.RoomAnswered answer -> transfers.roomAnswered(answer, nowMillis, out);
             case StateInput.GenerationsStored(String id, List<Integer> generations) -> {
                 transfers.stored(id, generations, nowMillis, out);

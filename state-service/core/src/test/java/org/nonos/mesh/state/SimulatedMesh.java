@@ -50,6 +50,10 @@ import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.reuse.ChunkFinder;
+import org.nonos.mesh.state.reuse.IndexPage;
+import org.nonos.mesh.state.reuse.PreviousVersions;
+import org.nonos.mesh.state.reuse.RollingChecksum;
 
 /** State cores on the simulator's engine, with stand-ins for content files, circuits and gossip, all of one seed. */
 public final class SimulatedMesh {
@@ -108,6 +112,9 @@ public final class SimulatedMesh {
         public final SimulatedDisk store = new SimulatedDisk(0);
         public final Map<Place, List<byte[]>> disk = new HashMap<>();
 
+        /** Chunks that were copied from a previous version, by capsule and index. */
+        private final Map<Bytes32, Map<Integer, byte[]>> reused = new HashMap<>();
+
         /** Manifests that lie beside content. */
         public final Map<Bytes32, byte[]> beside = new HashMap<>();
 
@@ -117,6 +124,9 @@ public final class SimulatedMesh {
         public UnaryOperator<byte[]> liar = UnaryOperator.identity();
         public boolean silent;
         public Uplink uplink = (_, _, sent) -> sent.run();
+
+        /** How long the search of a previous version takes. */
+        public long searchMillis = 100;
 
         public Predicate<Bytes32> hasRoom = _ -> true;
 
@@ -306,6 +316,8 @@ public final class SimulatedMesh {
                     streams.values().removeIf(s -> s.from() == this && s.session() == session);
                 case StateEffect.ServeReply(long stream, byte[] message) -> reply(stream, message);
                 case StateEffect.ServeShard wanted -> later(() -> serveShard(wanted));
+                case StateEffect.ServeIndex wanted -> later(() -> serveIndex(wanted));
+                case StateEffect.ReuseChunks wanted -> reuse(wanted);
                 case StateEffect.FindGenerations(String transfer, Bytes32 capsule, ShardLayout layout) -> {
                     BitSet present = new BitSet();
                     for (int i = 0; i < layout.generations(); i++) {
@@ -324,7 +336,7 @@ public final class SimulatedMesh {
                 case StateEffect.DeleteContent(Bytes32 capsule) ->
                     disk.keySet().removeIf(place -> place.capsule().equals(capsule));
                 case StateEffect.StoreGeneration stored -> {
-                    disk.put(new Place(stored.capsuleId(), stored.generation()), stored.chunks());
+                    write(stored.capsuleId(), stored.layout(), stored.generation(), stored.chunks());
                     later(() ->
                             step(new StateInput.GenerationsStored(stored.transferId(), List.of(stored.generation()))));
                 }
@@ -355,7 +367,7 @@ public final class SimulatedMesh {
                 }
                 hashes.add(ShardLayout.hashes(layout.shards(i, chunks)));
             }
-            return hashes;
+            return List.copyOf(hashes);
         }
 
         /** Starts again without records, as where their file was deleted; content and what lies beside it are there. */
@@ -407,6 +419,51 @@ public final class SimulatedMesh {
                                     ? chunks.get(shard)
                                     : layout.shards(wanted.generation(), chunks).get(shard),
                             TransferShape.ANSWER_BYTES)));
+        }
+
+        private void serveIndex(StateEffect.ServeIndex wanted) {
+            Bytes32 capsule = wanted.capsuleId();
+            IndexPage page = new IndexPage(wanted.layout(), wanted.page());
+            long[] checksums = page.generations().stream()
+                    .flatMap(generation -> disk.get(new Place(capsule, generation)).stream())
+                    .mapToLong(RollingChecksum::of)
+                    .toArray();
+            List<List<Bytes32>> hashes = page.generations().stream()
+                    .map(generation -> hashes(capsule, generation))
+                    .toList();
+            reply(
+                    wanted.stream(),
+                    StreamCodec.encode(
+                            page.answer(wanted.request(), hashes, checksums, tree(capsule, wanted.layout()))));
+        }
+
+        private void reuse(StateEffect.ReuseChunks wanted) {
+            ShardLayout layout = wanted.layout();
+            byte[] previous = content(wanted.previousId(), (int) wanted.previousBytes());
+            Map<Integer, byte[]> found =
+                    PreviousVersions.search(new ChunkFinder(layout, wanted.missing(), previous.length), previous);
+            reused.put(wanted.capsuleId(), found);
+            for (int generation = 0; generation < layout.generations(); generation++) {
+                write(
+                        wanted.capsuleId(),
+                        layout,
+                        generation,
+                        Collections.nCopies(layout.chunksOf(generation), new byte[0]));
+            }
+            BitSet chunks = new BitSet();
+            found.keySet().forEach(chunks::set);
+            process.after(1_000 * searchMillis, () -> step(new StateInput.ChunksReused(wanted.transferId(), chunks)));
+        }
+
+        /** Keeps the generation if reused chunks fill all of its empty places. */
+        private void write(Bytes32 capsule, ShardLayout layout, int generation, List<byte[]> given) {
+            Map<Integer, byte[]> copied = reused.getOrDefault(capsule, Map.of());
+            List<byte[]> chunks = IntStream.range(0, given.size())
+                    .mapToObj(i -> copied.getOrDefault(layout.firstChunkOf(generation) + i, given.get(i)))
+                    .toList();
+            if (chunks.stream().allMatch(chunk -> chunk.length > 0)) {
+                disk.put(new Place(capsule, generation), chunks);
+            }
         }
 
         private ShardTree tree(Bytes32 capsule, ShardLayout layout) {
@@ -477,7 +534,7 @@ public final class SimulatedMesh {
             if (stream != null && !silent && !stream.from().stalled.contains(stream.session())) {
                 byte[] said = liar.apply(message);
                 Runnable arrival = () -> {
-                    if (streams.get(number) == stream && reaches(stream.from(), stream.to())) {
+                    if (stream.equals(streams.get(number)) && reaches(stream.from(), stream.to())) {
                         stream.from().step(new StateInput.SessionReply(stream.session(), said));
                     }
                 };

@@ -359,6 +359,32 @@ public class StateServiceTest {
     }
 
     @Test
+    void theNextVersionIsMadeOfThePreviousOneAndWhatChanged() throws Exception {
+        byte[] next = new byte[3_000_000];
+        new Random(3).nextBytes(next);
+        int at = 5 * 65_536 - 100;
+        byte[] previous = new byte[next.length - 100_000];
+        System.arraycopy(next, 0, previous, 0, at);
+        System.arraycopy(next, at + 100_000, previous, at, previous.length - at);
+
+        assertThat(fetchedVersion("1", previous).getReusedBytes()).isZero();
+        TransferView update = fetchedVersion("2", next);
+
+        assertThat(update.getReusedBytes()).isEqualTo(next.length - 3 * 65_536);
+        assertThat(update.getVerifiedChunks()).isEqualTo(3);
+        assertThat(content(second, update.getCapsuleId())).isEqualTo(next);
+    }
+
+    private TransferView fetchedVersion(String version, byte[] content) throws Exception {
+        ByteString id = publish(first, "tool", version, content).getCapsule().getCapsuleId();
+        await(() -> second.state().capsules(PageRequest.getDefaultInstance()).getCapsulesList().stream()
+                .anyMatch(known -> known.getCapsuleId().equals(id)));
+        second.state().fetch(FetchRequest.newBuilder().setCapsuleId(id).build());
+        await(() -> capsule(second, id).getHeld());
+        return transfer(second);
+    }
+
+    @Test
     void aDamagedChunkIsNotServedAndTheFetchTellsSo() throws Exception {
         byte[] content = new byte[200_000];
         new Random(2).nextBytes(content);

@@ -209,6 +209,8 @@ final class LayerTargets {
                         StreamCodec.encode(new StreamMessage.Shard(7, keys, keys, Samples.bytes(50, 101), 250)),
                         StreamCodec.encode(new StreamMessage.GetPadding(8, keys.getFirst())),
                         StreamCodec.encode(new StreamMessage.Padding(9, 40)),
+                        StreamCodec.encode(new StreamMessage.GetIndex(15, keys.getFirst(), 1)),
+                        StreamCodec.encode(new StreamMessage.Index(16, keys, List.of(1L, -1L), keys, 250)),
                         StreamCodec.encode(new StreamMessage.GetRing(13, keys.getFirst(), 1)),
                         StreamCodec.encode(new StreamMessage.RingPart(14, Samples.bytes(30, 104))),
                         StreamCodec.encode(new StreamMessage.OfferRecords(

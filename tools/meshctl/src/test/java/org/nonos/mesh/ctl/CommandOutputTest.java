@@ -156,6 +156,17 @@ class CommandOutputTest extends WithFakeNode {
     }
 
     @Test
+    void capsuleFetchSaysWhatItHasReused() {
+        node.on("POST capsules/" + CAPSULE + "/fetch?legs=2&profile=fast", 202, "{\"transferId\":\"t1\"}")
+                .on("GET transfers/t1", 200, """
+                        {"transferId":"t1","state":"done","verifiedChunks":3,"reusedBytes":19900000,"legs":[]}""");
+
+        Ran ran = Ran.of("capsule", "fetch", CAPSULE, "--legs", "2", "--profile", "fast", "--data", data.toString());
+
+        assertThat(ran.out()).endsWith("refused 0 shards, reused 19.9 MB of the previous version\n");
+    }
+
+    @Test
     void capsuleFetchFollowsTheTransferAndSavesTheBytes() throws IOException {
         byte[] content = "what crossed the mesh".getBytes(StandardCharsets.UTF_8);
         node.on("POST capsules/" + CAPSULE + "/fetch?legs=2&profile=fast", 202, "{\"transferId\":\"t1\"}")

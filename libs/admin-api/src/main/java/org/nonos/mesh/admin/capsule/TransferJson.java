@@ -17,6 +17,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param path of the first leg
  * @param fare {@code fare N} or {@code free}, optionally followed by a colon and a reason; empty while unknown
  * @param waitingFor slot, holder or room; null unless it waits
+ * @param reusedBytes content that was copied from a previous version instead of being fetched
  */
 public record TransferJson(
         String transferId,
@@ -38,9 +39,56 @@ public record TransferJson(
         List<LegJson> legs,
         List<String> path,
         String fare,
-        @Nullable String waitingFor) {
+        @Nullable String waitingFor,
+        long reusedBytes) {
 
     private static final Pattern PAID = Pattern.compile("fare (\\d)\\b");
+
+    /** As of release 0.3.0, which reuses nothing. */
+    public TransferJson(
+            String transferId,
+            String capsuleId,
+            String state,
+            long doneBytes,
+            long totalBytes,
+            long readableBytes,
+            int verifiedChunks,
+            int rebuiltChunks,
+            int refusedShards,
+            @Nullable String failure,
+            List<String> holders,
+            long startedAtMillis,
+            @Nullable Long endedAtMillis,
+            String anonymity,
+            String profile,
+            int legsWanted,
+            List<LegJson> legs,
+            List<String> path,
+            String fare,
+            @Nullable String waitingFor) {
+        this(
+                transferId,
+                capsuleId,
+                state,
+                doneBytes,
+                totalBytes,
+                readableBytes,
+                verifiedChunks,
+                rebuiltChunks,
+                refusedShards,
+                failure,
+                holders,
+                startedAtMillis,
+                endedAtMillis,
+                anonymity,
+                profile,
+                legsWanted,
+                legs,
+                path,
+                fare,
+                waitingFor,
+                0);
+    }
 
     /** The priority class in {@link #fare}; 0 for free traffic, and while it is unknown. */
     public int paidFare() {

@@ -64,6 +64,23 @@ public sealed interface StateEffect {
     record ServeShard(long stream, int request, Bytes32 capsuleId, ShardLayout layout, int generation, int shard)
             implements StateEffect {}
 
+    /** Replies with a page of a held capsule's index. */
+    record ServeIndex(long stream, int request, Bytes32 capsuleId, ShardLayout layout, int page)
+            implements StateEffect {}
+
+    /**
+     * Copies the missing chunks that a previous version contains into the capsule's file, each checked against its hash,
+     * and answers with {@link StateInput.ChunksReused}. The search ends early when the transfer's room is released.
+     */
+    record ReuseChunks(
+            String transferId,
+            Bytes32 capsuleId,
+            ShardLayout layout,
+            Bytes32 previousId,
+            long previousBytes,
+            List<MissingChunk> missing)
+            implements StateEffect {}
+
     /** Finds out which generations of a capsule are on the disk, content checked. */
     record FindGenerations(String transferId, Bytes32 capsuleId, ShardLayout layout) implements StateEffect {}
 
@@ -72,7 +89,10 @@ public sealed interface StateEffect {
 
     record ReleaseRoom(String transferId) implements StateEffect {}
 
-    /** Writes the chunks of a generation; together with others it is made durable, and {@link StateInput} told. */
+    /**
+     * Writes the chunks of a generation; together with others it is made durable, and {@link StateInput} told. An empty
+     * chunk stands for one that {@link ReuseChunks} has written already.
+     */
     record StoreGeneration(
             String transferId, Bytes32 capsuleId, ShardLayout layout, int generation, List<byte[]> chunks)
             implements StateEffect {}
@@ -155,6 +175,7 @@ public sealed interface StateEffect {
         SHARD_REFUSED,
         SHARD_SERVED,
         CHUNK_REBUILT,
+        CHUNK_REUSED,
         LEG_OPENED,
         LEG_LOST,
         RECONCILED,

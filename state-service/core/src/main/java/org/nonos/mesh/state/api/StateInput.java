@@ -191,6 +191,9 @@ public sealed interface StateInput {
     /** Which of a transfer's generations are on the disk already. */
     record GenerationsFound(String transferId, BitSet present) implements StateInput {}
 
+    /** These chunks, counted over all generations, were copied from a previous version. They are verified and durable. */
+    record ChunksReused(String transferId, BitSet chunks) implements StateInput {}
+
     /** @param reserved false: the room is taken by content that is in use, so asking again may help */
     record RoomAnswered(String transferId, boolean reserved) implements StateInput {}
 

@@ -8,6 +8,7 @@ package org.nonos.mesh.state.api;
  * @param verifiedChunks chunks of content that came or were rebuilt, each checked against the manifest
  * @param rebuiltChunks those of them that were computed from parities
  * @param refusedShards answers that did not prove what they should have
+ * @param reusedBytes content copied from a previous version since the node started; it is not stored
  */
 public record TransferProgress(
         long doneBytes,
@@ -15,4 +16,5 @@ public record TransferProgress(
         long readableBytes,
         int verifiedChunks,
         int rebuiltChunks,
-        int refusedShards) {}
+        int refusedShards,
+        long reusedBytes) {}

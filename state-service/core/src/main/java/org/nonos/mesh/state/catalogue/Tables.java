@@ -317,7 +317,13 @@ public final class Tables {
                 Math.min(reader.u8(), FetchOptions.MAX_LEGS), reader.named(FetchOptions.Profile.values()));
         TransferState state = reader.named(TransferState.values());
         TransferProgress progress = new TransferProgress(
-                reader.u63(), reader.u63(), reader.u63(), (int) reader.u32(), (int) reader.u32(), (int) reader.u32());
+                reader.u63(),
+                reader.u63(),
+                reader.u63(),
+                (int) reader.u32(),
+                (int) reader.u32(),
+                (int) reader.u32(),
+                0);
         String failure = reader.text(MAX_FAILURE_BYTES);
         long started = reader.i64();
         long ended = reader.i64();

@@ -70,7 +70,8 @@ final class ArrivingContent {
     }
 
     private void store(Complete complete, Effects<StateEffect> out) {
-        verifiedChunks += complete.chunks().size();
+        verifiedChunks += (int)
+                complete.chunks().stream().filter(chunk -> chunk.length > 0).count();
         rebuiltChunks += complete.rebuilt();
         out.add(new Counted(Happening.CHUNK_REBUILT, complete.rebuilt()));
         sink.accept(complete, out);
@@ -98,6 +99,7 @@ final class ArrivingContent {
                 window.readableBytes(),
                 verifiedChunks,
                 rebuiltChunks,
-                refusedShards);
+                refusedShards,
+                window.reusedBytes());
     }
 }

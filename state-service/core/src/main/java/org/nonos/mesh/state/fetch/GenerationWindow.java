@@ -21,11 +21,12 @@ final class GenerationWindow {
     private final TreeMap<Integer, OpenGeneration> open = new TreeMap<>();
     private final BitSet begun = new BitSet();
     private final BitSet stored = new BitSet();
+    private final BitSet reusedChunks = new BitSet();
 
     /** One shard's place in the capsule. */
     record Place(int generation, int shard) {}
 
-    /** A generation whose chunks are all there. */
+    /** A generation whose chunks are all there. Those that were reused are empty. */
     record Complete(int generation, List<byte[]> chunks, int rebuilt) {}
 
     /** @param paritiesAhead whether parities are asked for with the chunks */
@@ -41,6 +42,34 @@ final class GenerationWindow {
         stored.or(onDisk);
         stored.clear(layout.generations(), Math.max(layout.generations(), stored.length()));
         begun.or(stored);
+    }
+
+    /** These chunks have come to the disk from a previous version. No generation may be open. */
+    void reuse(BitSet chunks) {
+        reusedChunks.or(chunks);
+        for (int generation = 0; generation < layout.generations(); generation++) {
+            if (reusedOf(generation).cardinality() == layout.chunksOf(generation)) {
+                stored.set(generation);
+                begun.set(generation);
+            }
+        }
+    }
+
+    private BitSet reusedOf(int generation) {
+        int first = layout.firstChunkOf(generation);
+        return reusedChunks.get(first, first + layout.chunksOf(generation));
+    }
+
+    long reusedBytes() {
+        return reusedChunks.stream().mapToLong(layout::chunkLength).sum();
+    }
+
+    boolean isStored(int generation) {
+        return stored.get(generation);
+    }
+
+    int missingGenerations() {
+        return layout.generations() - stored.cardinality();
     }
 
     /**
@@ -59,7 +88,7 @@ final class GenerationWindow {
         }
         int next = begun.nextClearBit(0);
         begun.set(next);
-        OpenGeneration opened = new OpenGeneration(layout, next);
+        OpenGeneration opened = new OpenGeneration(layout, next, reusedOf(next));
         open.put(next, opened);
         return pick(opened, leg, legs);
     }
@@ -165,6 +194,7 @@ final class GenerationWindow {
         open.clear();
         begun.clear();
         stored.clear();
+        reusedChunks.clear();
     }
 
     /** Frees the memory of generations that lack shards; they are begun anew. No leg may still be asked for one of them. */

@@ -37,6 +37,8 @@ final class Leg implements Sessions.SessionUser {
         /** The receipts that the manifest requires. */
         record Proofs() implements Want {}
 
+        record Index(int page) implements Want {}
+
         record Shard(Place place) implements Want {}
 
         record Padding() implements Want {}

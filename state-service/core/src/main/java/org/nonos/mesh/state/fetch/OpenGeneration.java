@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -24,10 +26,11 @@ final class OpenGeneration {
     private final long[] lastAskedMillis;
     private final BitSet refused = new BitSet();
     private List<Bytes32> hashes = List.of();
-    private boolean paritiesFalse;
+    private boolean chunksOnly;
     private boolean complete;
 
-    OpenGeneration(ShardLayout layout, int number) {
+    /** @param reused the chunks that are on the disk already; their content is not at hand to compute others from parities */
+    OpenGeneration(ShardLayout layout, int number, BitSet reused) {
         this.layout = layout;
         this.number = number;
         this.chunks = layout.chunksOf(number);
@@ -37,6 +40,8 @@ final class OpenGeneration {
         this.lastAskedLeg = new int[shards];
         this.lastAskedMillis = new long[shards];
         Arrays.fill(lastAskedLeg, NOBODY);
+        reused.stream().forEach(shard -> arrived[shard] = new byte[0]);
+        this.chunksOnly = !reused.isEmpty();
     }
 
     int number() {
@@ -67,7 +72,7 @@ final class OpenGeneration {
     }
 
     private boolean usable(int shard) {
-        return !complete && arrived[shard] == null && !refused.get(shard) && !(paritiesFalse && shard >= chunks);
+        return !complete && arrived[shard] == null && !refused.get(shard) && !(chunksOnly && shard >= chunks);
     }
 
     /** How many shards this leg was the last to be asked for. */
@@ -160,10 +165,14 @@ final class OpenGeneration {
      * belong to its chunks. Then the parities are forgotten, and the chunks themselves must come.
      */
     Optional<List<byte[]>> solve() {
-        List<byte[]> solved = layout.chunks(number, arrived);
+        List<byte[]> solved = lostChunks() == 0
+                ? IntStream.range(0, chunks)
+                        .mapToObj(shard -> Objects.requireNonNull(arrived[shard]))
+                        .toList()
+                : layout.chunks(number, arrived);
         for (int shard = 0; shard < chunks; shard++) {
             if (arrived[shard] == null && !Hashes.sha256(solved.get(shard)).equals(hashes.get(shard))) {
-                paritiesFalse = true;
+                chunksOnly = true;
                 Arrays.fill(arrived, chunks, shards(), null);
                 return Optional.empty();
             }

@@ -44,8 +44,8 @@ import org.nonos.mesh.state.time.AnchorChain;
 import org.nonos.mesh.state.time.TimeOfDay;
 
 /**
- * One fetch over several legs. In this order: what is on the disk already, the proofs that the manifest requires, then
- * the shards, each checked against the manifest's root before anything is computed from it. A proof that says no more than
+ * One fetch over several legs. In this order: what is on the disk already, the proofs that the manifest requires, what a
+ * previous version has in common with it, then the shards, each checked against the manifest's root before anything is computed from it. A proof that says no more than
  * the manifest's signature is asked for beside the shards, and not waited for. A holder that sends
  * anything false is tallied privately and not asked again in this fetch; a leg that is slow, silent or gone is worked around by the
  * others.
@@ -63,6 +63,7 @@ public final class Transfer implements Leg.User {
     private final GenerationWindow window;
     private final ArrivingContent content;
     private final ProofRequests proofs;
+    private final Reuse reuse;
     private final TransferLegs legs;
     private final TransferTurn turn;
     private final LegLoad load;
@@ -124,6 +125,7 @@ public final class Transfer implements Leg.User {
         this.content = new ArrivingContent(range.map(Range::reader).orElse(this::store), manifest, window);
         this.proofs =
                 new ProofRequests(manifest, parts.catalogue(), parts.intake().privately());
+        this.reuse = new Reuse(id, manifest, whole, parts.catalogue(), window);
         this.legs = new TransferLegs(
                 manifest,
                 whole,
@@ -136,7 +138,7 @@ public final class Transfer implements Leg.User {
         this.patience = new LegPatience(legs, parts.timing(), this);
         this.turn = new TransferTurn(id, manifest, whole ? parts.slots() : new TransferSlots(1), whole);
         this.load = new LegLoad(parts.limits().legWindow(), parts.random());
-        this.paddingLeft = whole ? TransferShape.of(layout, options.profile()).padding() : 0;
+        this.paddingLeft = whole ? paddingFor(layout.length()) : 0;
         range.map(Range::generations).ifPresent(this::restrictTo);
     }
 
@@ -178,6 +180,7 @@ public final class Transfer implements Leg.User {
         }
         proofs.next(legs.open()).ifPresent(leg -> ask(leg, new Want.Proofs(), nowMillis, out));
         if (parts.catalogue().isProven(manifest)) {
+            reuse.advance(legs, nowMillis, out);
             load.fill(legs.open(), leg -> next(leg, nowMillis), (leg, want) -> ask(leg, want, nowMillis, out));
         }
         legs.live().stream()
@@ -206,6 +209,9 @@ public final class Transfer implements Leg.User {
     }
 
     private Optional<Want> next(Leg leg, long nowMillis) {
+        if (!reuse.isOver()) {
+            return reuse.next(leg, nowMillis);
+        }
         int sharing = legs.sharing(nowMillis);
         Lateness lateness = window.hasFresh(leg.number(), sharing)
                 ? Lateness.ofSilentLegs(leg, legs.live(), nowMillis)
@@ -222,6 +228,10 @@ public final class Transfer implements Leg.User {
             case Want.Proofs() -> {
                 proofs.asked();
                 yield new GetAbout(request, Records.RECEIPTS, capsuleId);
+            }
+            case Want.Index(int page) -> {
+                reuse.asked(page, nowMillis);
+                yield new StreamMessage.GetIndex(request, capsuleId, page);
             }
             case Want.Shard(Place place) -> {
                 window.asked(place, leg.number(), nowMillis);
@@ -253,6 +263,9 @@ public final class Transfer implements Leg.User {
             when why == StreamMessage.Refusal.NOT_UNDERSTOOD
                     && want instanceof Want.Shard(Place place)
                     && window.isParity(place) -> doWithout(place);
+            case StreamMessage.Refused(int _, StreamMessage.Refusal why)
+            when why == StreamMessage.Refusal.NOT_UNDERSTOOD && want instanceof Want.Index ->
+                reuse.refusedBy(leg.holder(), nowMillis);
             case StreamMessage.Refused(int _, StreamMessage.Refusal why) -> {
                 takeBack(want);
                 if (why == StreamMessage.Refusal.NOT_HELD) {
@@ -262,6 +275,12 @@ public final class Transfer implements Leg.User {
             }
             case RecordsReply(int ignored, Records kind, List<byte[]> encoded)
             when want instanceof Want.Proofs && kind == Records.RECEIPTS -> proven(leg, encoded, nowMillis, out);
+            case StreamMessage.Index index
+            when want instanceof Want.Index(int page) -> {
+                if (!reuse.take(page, index)) {
+                    lied(leg, "index-mismatch", nowMillis, out);
+                }
+            }
             case StreamMessage.Shard shard
             when want instanceof Want.Shard(Place place) -> arrived(leg, place, shard, nowMillis, out);
             case StreamMessage.Padding(int ignored, int bytes)
@@ -310,6 +329,27 @@ public final class Transfer implements Leg.User {
         List<Write> writes = content.stored(generations);
         goOn(nowMillis, out);
         return writes;
+    }
+
+    /** These chunks of a previous version are durable; returns the records of the generations that they complete. */
+    List<Write> reused(BitSet chunks, long nowMillis, Effects<StateEffect> out) {
+        if (!reuse.isSearching()) {
+            return List.of();
+        }
+        List<Write> writes = reuse.copied(chunks);
+        if (!chunks.isEmpty()) {
+            paddingLeft = paddingFor(layout.length() - window.reusedBytes());
+            out.add(new StateEffect.Counted(StateEffect.Happening.CHUNK_REUSED, chunks.cardinality()));
+        }
+        goOn(nowMillis, out);
+        return writes;
+    }
+
+    private long paddingFor(long bytes) {
+        return bytes == 0
+                ? 0
+                : TransferShape.of(new ShardLayout(bytes, layout.coding()), options.profile())
+                        .padding();
     }
 
     /** True once, when all content is durable and proven: this is the end of the fetch. */
@@ -374,6 +414,7 @@ public final class Transfer implements Leg.User {
     private void settle(Want want) {
         switch (want) {
             case Want.Proofs() -> proofs.settled();
+            case Want.Index(int page) -> reuse.settled(page);
             case Want.Shard(Place place) -> window.settled(place);
             case Want.Padding() -> {}
         }
@@ -410,6 +451,7 @@ public final class Transfer implements Leg.User {
     /** What it had stored is gone. */
     void evicted() {
         window.clear();
+        reuse.evicted();
     }
 
     String failure() {

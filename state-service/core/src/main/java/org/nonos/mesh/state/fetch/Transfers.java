@@ -1,12 +1,14 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
@@ -215,11 +217,21 @@ public final class Transfers {
 
     /** Generations of a fetch are durable: from now on they may be read. */
     public void stored(String transferId, List<Integer> generations, long nowMillis, Effects<StateEffect> out) {
+        persist(transferId, transfer -> transfer.stored(generations, nowMillis, out), nowMillis, out);
+    }
+
+    /** The same for chunks that were copied from a previous version. */
+    public void reused(String transferId, BitSet chunks, long nowMillis, Effects<StateEffect> out) {
+        persist(transferId, transfer -> transfer.reused(chunks, nowMillis, out), nowMillis, out);
+    }
+
+    private void persist(
+            String transferId, Function<Transfer, List<Write>> records, long nowMillis, Effects<StateEffect> out) {
         Transfer transfer = live.get(transferId);
         if (transfer == null) {
             return;
         }
-        List<Write> writes = transfer.stored(generations, nowMillis, out);
+        List<Write> writes = records.apply(transfer);
         if (!writes.isEmpty()) {
             out.add(new Persist(writes));
         }

@@ -54,6 +54,11 @@ public final class StreamCodec {
     public static final int MAX_OFFERED = 16;
     public static final int RING_PART_BYTES = 64_000;
 
+    /** A power of two, so that a page of the index is a subtree of the shard tree. */
+    public static final int INDEX_PAGE_GENERATIONS = 128;
+
+    private static final int MAX_INDEX_SHARDS = INDEX_PAGE_GENERATIONS * Coding.MAX_SHARDS;
+
     /** Cells of a sketch in one message. */
     public static final int MAX_CELLS = 5_000;
 
@@ -68,6 +73,7 @@ public final class StreamCodec {
     private static final int GET_SKETCH = 10;
     private static final int GET_STARTING = 11;
     private static final int GET_RING = 12;
+    private static final int GET_INDEX = 13;
     private static final int TREE_NODES = 129;
     private static final int MANIFESTS = 130;
     private static final int RECEIPTS = 131;
@@ -77,6 +83,7 @@ public final class StreamCodec {
     private static final int PADDING = 137;
     private static final int SKETCH = 138;
     private static final int RING_PART = 140;
+    private static final int INDEX = 141;
     private static final int REFUSED = 255;
 
     private static final int EMPTY_NODE = 0;
@@ -145,6 +152,9 @@ public final class StreamCodec {
                 head(writer, GET_RING, request).bytes32(root).u8(part);
             case StreamMessage.RingPart(int request, byte[] bytes) ->
                 head(writer, RING_PART, request).var(bytes);
+            case StreamMessage.GetIndex(int request, Bytes32 capsule, int page) ->
+                head(writer, GET_INDEX, request).bytes32(capsule).u32(page);
+            case StreamMessage.Index index -> fill(writeIndex(writer, index), index.messageBytes());
             case Shard shard -> fill(writeShardHead(writer, shard).bytes(shard.content()), shard.messageBytes());
             case GetPadding(int request, Bytes32 capsule) ->
                 head(writer, GET_PADDING, request).bytes32(capsule);
@@ -200,6 +210,8 @@ public final class StreamCodec {
             case SHARD -> readShard(reader, request, bytes.length);
             case GET_RING -> new StreamMessage.GetRing(request, reader.bytes32(), reader.u8());
             case RING_PART -> new StreamMessage.RingPart(request, reader.var(RING_PART_BYTES));
+            case GET_INDEX -> new StreamMessage.GetIndex(request, reader.bytes32(), smallNumber(reader));
+            case INDEX -> readIndex(reader, request, bytes.length);
             case GET_PADDING -> new GetPadding(request, reader.bytes32());
             case PADDING -> {
                 readZeros(reader);
@@ -234,6 +246,15 @@ public final class StreamCodec {
         writer.u8(shard.path().size());
         shard.path().forEach(writer::bytes32);
         return writer.u32(shard.content().length);
+    }
+
+    private static ByteWriter writeIndex(ByteWriter writer, StreamMessage.Index index) {
+        writeHashes(head(writer, INDEX, index.request()), index.hashes());
+        writer.u16(index.checksums().size());
+        index.checksums().forEach(writer::i64);
+        writer.u8(index.path().size());
+        index.path().forEach(writer::bytes32);
+        return writer;
     }
 
     private static void fill(ByteWriter writer, int messageBytes) {
@@ -344,6 +365,14 @@ public final class StreamCodec {
         byte[] content = reader.bytes(length);
         readZeros(reader);
         return new Shard(request, neighbours, path, content, messageBytes);
+    }
+
+    private static StreamMessage.Index readIndex(ByteReader reader, int request, int messageBytes) {
+        List<Bytes32> hashes = readHashes(reader, MAX_INDEX_SHARDS);
+        List<Long> checksums = readList(reader, MAX_INDEX_SHARDS, reader::i64);
+        List<Bytes32> path = readShortList(reader, ShardTree.MAX_PATH);
+        readZeros(reader);
+        return new StreamMessage.Index(request, hashes, checksums, path, messageBytes);
     }
 
     private static List<Bytes32> readShortList(ByteReader reader, int most) {

@@ -152,4 +152,18 @@ public sealed interface StreamMessage {
 
     /** Every part but the last has {@value StreamCodec#RING_PART_BYTES} bytes. */
     record RingPart(int request, byte[] bytes) implements StreamMessage {}
+
+    /** Asks for a page of a capsule's index, counted from 0. */
+    record GetIndex(int request, Bytes32 capsuleId, int page) implements StreamMessage {}
+
+    /**
+     * Describes up to {@value StreamCodec#INDEX_PAGE_GENERATIONS} generations.
+     *
+     * @param hashes of all their shards, in order
+     * @param checksums the rolling checksums of all their chunks, in order
+     * @param path from the page's subtree to the root of the capsule's tree
+     * @param messageBytes length of the whole message, filled up with zeros
+     */
+    record Index(int request, List<Bytes32> hashes, List<Long> checksums, List<Bytes32> path, int messageBytes)
+            implements StreamMessage {}
 }

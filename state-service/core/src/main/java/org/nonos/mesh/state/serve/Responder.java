@@ -36,6 +36,7 @@ import org.nonos.mesh.state.message.StreamMessage.SketchReply;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
 import org.nonos.mesh.state.message.StreamMessage.TreeNodes;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.reuse.IndexPage;
 import org.nonos.mesh.state.sketch.Sketch;
 import org.nonos.mesh.state.tree.PrefixTree;
 import org.nonos.mesh.state.tree.TreeNode;
@@ -90,6 +91,8 @@ public final class Responder {
                     refuse(stream, request, Refusal.NOT_HELD, out);
                 }
             }
+            case StreamMessage.GetIndex asked -> index(stream, asked, nowMillis, out);
+            case StreamMessage.Index m -> notARequest(stream, m, out);
             case StreamMessage.OfferRecords offer -> reply(stream, offers.take(offer, nowMillis, out), out);
             case StreamMessage.OfferReply m -> notARequest(stream, m, out);
             case StreamMessage.GetRing asked -> reply(stream, ringPart(asked), out);
@@ -161,6 +164,16 @@ public final class Responder {
         catalogue.leases().served(capsuleId, nowMillis);
         out.add(new ServeShard(stream, request, capsuleId, layout.get(), generation, shard));
         out.add(new Counted(Happening.SHARD_SERVED, 1));
+    }
+
+    private void index(long stream, StreamMessage.GetIndex asked, long nowMillis, Effects<StateEffect> out) {
+        Optional<ShardLayout> layout = held(asked.capsuleId()).filter(held -> asked.page() < IndexPage.count(held));
+        if (layout.isEmpty()) {
+            refuse(stream, asked.request(), Refusal.NOT_HELD, out);
+            return;
+        }
+        catalogue.leases().served(asked.capsuleId(), nowMillis);
+        out.add(new StateEffect.ServeIndex(stream, asked.request(), asked.capsuleId(), layout.get(), asked.page()));
     }
 
     /** How a capsule lies, if it is held. */

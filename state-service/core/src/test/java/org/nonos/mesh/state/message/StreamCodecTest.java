@@ -56,6 +56,8 @@ class StreamCodecTest {
                 new StreamMessage.GetShard(8, A, 4_194_303, 7),
                 new StreamMessage.GetPadding(9, B),
                 new StreamMessage.Padding(10, 100),
+                new StreamMessage.GetIndex(11, A, 3),
+                new StreamMessage.Index(12, List.of(A, B), List.of(-1L), List.of(B), 114),
                 new StreamMessage.Refused(Integer.MAX_VALUE, Refusal.NOT_HELD));
     }
 

@@ -109,6 +109,7 @@ public final class StateViews {
                 .setTotalBytes(info.progress().totalBytes())
                 .setReadableBytes(info.progress().readableBytes())
                 .setVerifiedChunks(info.progress().verifiedChunks())
+                .setReusedBytes(info.progress().reusedBytes())
                 .setRebuiltChunks(info.progress().rebuiltChunks())
                 .setRefusedShards(info.progress().refusedShards())
                 .setFailure(info.failure())

@@ -87,6 +87,8 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.CloseSession close -> farStreams.close(close.session());
             case StateEffect.ServeReply reply -> servedStreams.reply(reply);
             case StateEffect.ServeShard shard -> servedStreams.shard(shard);
+            case StateEffect.ServeIndex index -> servedStreams.index(index);
+            case StateEffect.ReuseChunks reuse -> content.reuse(reuse);
             case StateEffect.FindGenerations find -> content.find(find);
             case StateEffect.ReserveRoom wanted -> content.reserve(wanted);
             case StateEffect.ReleaseRoom(String transferId) -> content.release(transferId);

@@ -5,15 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.LongStream;
 import org.nonos.mesh.protocol.bound.BoundedMap;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.api.StateEffect.ServeIndex;
 import org.nonos.mesh.state.api.StateEffect.ServeShard;
 import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.message.StreamMessage.Shard;
+import org.nonos.mesh.state.reuse.IndexPage;
+import org.nonos.mesh.state.reuse.RollingChecksum;
 
 /**
  * Shards of capsules whose content is on the disk, each checked against its hash whenever it is read. Parities are not
@@ -33,11 +38,19 @@ public final class ShardSource {
 
     private static final int KEPT_PAGES = 32;
 
+    /** The checksums of a page of an index take at most 6 KiB. This many describe 32 GiB or more. */
+    private static final int KEPT_CHECKSUM_PAGES = 1_024;
+
     private final StateStorage storage;
     private final Map<Bytes32, ShardTree> trees = new BoundedMap<>(KEPT_TREES);
     private final Map<Place, List<byte[]>> parities = new BoundedMap<>(KEPT_PARITIES);
 
     private final Map<Place, List<List<Bytes32>>> pages = new BoundedMap<>(KEPT_PAGES);
+
+    private final Map<Place, long[]> checksums = new BoundedMap<>(KEPT_CHECKSUM_PAGES);
+
+    /** A page costs up to 48 MiB of reading, so strangers get one thread for that. */
+    private final ReentrantLock computingChecksums = new ReentrantLock(true);
 
     private record Place(Bytes32 capsuleId, int generation) {}
 
@@ -71,6 +84,47 @@ public final class ShardSource {
         neighbours.remove(wanted.shard());
         return content.map(bytes -> new Shard(
                 wanted.request(), neighbours, tree.get().path(wanted.generation()), bytes, TransferShape.ANSWER_BYTES));
+    }
+
+    /** A page of a held capsule's index; empty when the disk does not have its content, or has it damaged. */
+    public Optional<StreamMessage> index(ServeIndex wanted) throws IOException {
+        ShardLayout layout = wanted.layout();
+        IndexPage page = new IndexPage(layout, wanted.page());
+        Optional<ShardTree> tree = tree(wanted.capsuleId(), layout);
+        Optional<List<List<Bytes32>>> hashes = storage.shardHashes(
+                wanted.capsuleId(), page.firstGeneration(), page.generations().size());
+        if (tree.isEmpty() || hashes.isEmpty()) {
+            return Optional.empty();
+        }
+        return checksums(wanted.capsuleId(), page, hashes.get())
+                .map(all -> page.answer(wanted.request(), hashes.get(), all, tree.get()));
+    }
+
+    private Optional<long[]> checksums(Bytes32 capsuleId, IndexPage page, List<List<Bytes32>> hashes)
+            throws IOException {
+        Place place = new Place(capsuleId, page.firstGeneration());
+        return kept(checksums, place, () -> {
+            computingChecksums.lock();
+            try {
+                // Another thread may have computed this page while this one waited.
+                return kept(checksums, place, () -> computeChecksums(capsuleId, page, hashes));
+            } finally {
+                computingChecksums.unlock();
+            }
+        });
+    }
+
+    private Optional<long[]> computeChecksums(Bytes32 capsuleId, IndexPage page, List<List<Bytes32>> hashes)
+            throws IOException {
+        LongStream.Builder all = LongStream.builder();
+        for (int i = 0; i < hashes.size(); i++) {
+            Optional<List<byte[]>> chunks = chunks(capsuleId, page.layout(), page.firstGeneration() + i, hashes.get(i));
+            if (chunks.isEmpty()) {
+                return Optional.empty();
+            }
+            chunks.get().forEach(chunk -> all.add(RollingChecksum.of(chunk)));
+        }
+        return Optional.of(all.build().toArray());
     }
 
     /** One chunk of content, counted over all generations. */

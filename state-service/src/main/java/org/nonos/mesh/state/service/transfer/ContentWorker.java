@@ -7,15 +7,20 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StoredContent;
+import org.nonos.mesh.state.reuse.ChunkFinder;
 import org.nonos.mesh.state.service.health.StateFindings;
 import org.nonos.mesh.state.service.health.StateMetrics;
 import org.nonos.mesh.state.service.storage.DiskTrouble;
@@ -42,6 +47,9 @@ public final class ContentWorker implements AutoCloseable {
     private final int groupSize;
     private final Map<String, List<Integer>> written = new HashMap<>();
 
+    /** The transfers that search a previous version. A search ends when its transfer is removed. */
+    private final Set<String> searches = ConcurrentHashMap.newKeySet();
+
     public ContentWorker(
             StateStorage storage,
             ShardSource shards,
@@ -63,10 +71,71 @@ public final class ContentWorker implements AutoCloseable {
 
     public void store(StateEffect.StoreGeneration effect) {
         run(effect.transferId(), () -> {
-            storage.content().write(effect.capsuleId(), effect.layout().offsetOf(effect.generation()), effect.chunks());
-            metrics.stored(effect.layout().bytesOf(effect.generation()));
+            int first = effect.layout().firstChunkOf(effect.generation());
+            if (effect.chunks().stream().allMatch(chunk -> chunk.length > 0)) {
+                write(effect.capsuleId(), first, effect.chunks());
+            } else {
+                for (int i = 0; i < effect.chunks().size(); i++) {
+                    if (effect.chunks().get(i).length > 0) {
+                        write(effect.capsuleId(), first + i, effect.chunks().subList(i, i + 1));
+                    }
+                }
+            }
             written(effect);
         });
+    }
+
+    private void write(Bytes32 capsuleId, int firstChunk, List<byte[]> chunks) throws IOException {
+        storage.content().write(capsuleId, (long) firstChunk * ShardLayout.CHUNK_BYTES, chunks);
+        chunks.forEach(chunk -> metrics.stored(chunk.length));
+    }
+
+    /** Searches one block at a time, so that the writes of other fetches get their turns in between. */
+    public void reuse(StateEffect.ReuseChunks effect) {
+        searches.add(effect.transferId());
+        run(
+                effect.transferId(),
+                () -> searchNextBlock(
+                        effect,
+                        new ChunkFinder(effect.layout(), effect.missing(), effect.previousBytes()),
+                        new BitSet()));
+    }
+
+    private void searchNextBlock(StateEffect.ReuseChunks effect, ChunkFinder finder, BitSet copied) throws IOException {
+        Optional<byte[]> block = finder.next()
+                .filter(_ -> searches.contains(effect.transferId()))
+                .flatMap(next -> readPrevious(effect.previousId(), next));
+        if (block.isPresent()) {
+            copy(effect, finder.search(block.get()), copied);
+            run(effect.transferId(), () -> searchNextBlock(effect, finder, copied));
+            return;
+        }
+        // A search that was ended reports nothing, because its file may have been deleted since.
+        if (!searches.remove(effect.transferId())) {
+            copied.clear();
+        } else if (!copied.isEmpty()) {
+            storage.content().sync(effect.capsuleId());
+        }
+        inbox.accept(new StateInput.ChunksReused(effect.transferId(), copied));
+    }
+
+    /** A previous version that is gone or unreadable ends the search, and the rest is fetched. */
+    private Optional<byte[]> readPrevious(Bytes32 previousId, ChunkFinder.Block block) {
+        try {
+            return storage.content().read(previousId, block.offset(), block.length());
+        } catch (IOException e) {
+            LOG.warn("a previous version cannot be reused: {}", DiskTrouble.sentence(e));
+            return Optional.empty();
+        }
+    }
+
+    private void copy(StateEffect.ReuseChunks effect, List<ChunkFinder.Found> found, BitSet copied) throws IOException {
+        for (ChunkFinder.Found chunk : found) {
+            if (searches.contains(effect.transferId())) {
+                write(effect.capsuleId(), chunk.index(), List.of(chunk.content()));
+                copied.set(chunk.index());
+            }
+        }
     }
 
     private void written(StateEffect.StoreGeneration effect) {
@@ -134,6 +203,7 @@ public final class ContentWorker implements AutoCloseable {
     }
 
     public void release(String transferId) {
+        searches.remove(transferId);
         storage.content().room().endReservation(transferId);
     }
 

@@ -96,14 +96,25 @@ public final class ServedStreams {
     }
 
     public void shard(StateEffect.ServeShard wanted) {
-        with(wanted.stream(), () -> {
-            StreamMessage answer = orReport(wanted.capsuleId(), wanted.generation(), () -> shards.shard(wanted))
-                    .orElseGet(() -> new StreamMessage.Refused(wanted.request(), StreamMessage.Refusal.NOT_HELD));
-            if (answer instanceof StreamMessage.Shard shard) {
-                metrics.served(shard.content().length);
-            }
-            return StreamCodec.encodeInPieces(answer);
-        });
+        with(
+                wanted.stream(),
+                () -> encode(
+                        wanted.request(),
+                        orReport(wanted.capsuleId(), wanted.generation(), () -> shards.shard(wanted))));
+    }
+
+    public void index(StateEffect.ServeIndex wanted) {
+        with(
+                wanted.stream(),
+                () -> encode(wanted.request(), orReport(wanted.capsuleId(), 0, () -> shards.index(wanted))));
+    }
+
+    private List<byte[]> encode(int request, Optional<StreamMessage> read) {
+        StreamMessage answer = read.orElseGet(() -> new StreamMessage.Refused(request, StreamMessage.Refusal.NOT_HELD));
+        if (answer instanceof StreamMessage.Shard shard) {
+            metrics.served(shard.content().length);
+        }
+        return StreamCodec.encodeInPieces(answer);
     }
 
     /** A chunk that should be here; when it is missing or damaged the core hears of it. */

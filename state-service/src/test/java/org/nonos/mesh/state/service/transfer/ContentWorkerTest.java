@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +25,7 @@ import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.Eviction;
+import org.nonos.mesh.state.api.MissingChunk;
 import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.service.health.StateFindings;
@@ -63,6 +65,15 @@ class ContentWorkerTest {
     private void store(int generation) {
         worker.store(
                 new StateEffect.StoreGeneration("fetch", Bytes32.ZERO, LAYOUT, generation, List.of(new byte[] {1})));
+    }
+
+    @Test
+    void aPreviousVersionThatIsGoneEndsTheSearchWithNothing() throws InterruptedException {
+        List<MissingChunk> missing = List.of(new MissingChunk(0, 1, Bytes32.ZERO));
+
+        worker.reuse(new StateEffect.ReuseChunks("fetch", Bytes32.ZERO, LAYOUT, Bytes32.ZERO, 1 << 20, missing));
+
+        assertThat(told.take()).isEqualTo(new StateInput.ChunksReused("fetch", new BitSet()));
     }
 
     @Test

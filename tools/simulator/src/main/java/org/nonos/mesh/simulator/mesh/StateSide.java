@@ -178,6 +178,13 @@ final class StateSide {
                 program.plane().reply(stream, message);
             case StateEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case StateEffect.ServeShard it -> serve(it);
+            // A simulated holder computes no index, so its fetchers get whole capsules, as from release 0.3.0.
+            case StateEffect.ServeIndex it ->
+                program.plane()
+                        .reply(
+                                it.stream(),
+                                StreamCodec.encode(
+                                        new StreamMessage.Refused(it.request(), StreamMessage.Refusal.NOT_UNDERSTOOD)));
             case StateEffect.FindGenerations it ->
                 loop.tell(new StateInput.GenerationsFound(
                         it.transferId(), node.content().present(it.capsuleId())));

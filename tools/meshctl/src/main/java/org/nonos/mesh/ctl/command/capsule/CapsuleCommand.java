@@ -147,7 +147,10 @@ public final class CapsuleCommand {
         private static String summary(TransferJson transfer) {
             return "verified " + transfer.verifiedChunks() + " chunks, rebuilt "
                     + transfer.rebuiltChunks() + " of them from parities, refused "
-                    + transfer.refusedShards() + " shards";
+                    + transfer.refusedShards() + " shards"
+                    + (transfer.reusedBytes() == 0
+                            ? ""
+                            : ", reused " + Sizes.bytes(transfer.reusedBytes()) + " of the previous version");
         }
 
         private static void save(NodeClient client, String id, Target target, boolean terminal) {

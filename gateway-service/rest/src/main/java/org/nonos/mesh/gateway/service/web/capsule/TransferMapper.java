@@ -41,6 +41,7 @@ public final class TransferMapper {
                                 leg.getPathList().stream().map(Params::onion).toList())
                         .orElse(List.of()),
                 transfer.getFare(),
-                transfer.getWaitingFor().isEmpty() ? null : transfer.getWaitingFor());
+                transfer.getWaitingFor().isEmpty() ? null : transfer.getWaitingFor(),
+                transfer.getReusedBytes());
     }
 }

@@ -1,0 +1,222 @@
+package org.nonos.mesh.state.fetch;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.nonos.mesh.protocol.capsule.CapsuleDescription;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.core.Write;
+import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.state.api.MissingChunk;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.catalogue.Catalogue;
+import org.nonos.mesh.state.catalogue.Tables;
+import org.nonos.mesh.state.fetch.Leg.Want;
+import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.reuse.IndexPage;
+
+/**
+ * The first part of a public fetch by a node that offers another version of the capsule. It gets the index from the
+ * holders, and has the shell copy the chunks that both versions share. No shard is requested until that is over.
+ */
+final class Reuse {
+
+    /** The index stays in memory until the search is over. This many pages describe 8 GiB or more. */
+    private static final int MAX_PAGES = 256;
+
+    /** After this time a page is asked of another leg too, and legs that are still opening are not waited for. */
+    private static final long LATE_MILLIS = 2_000;
+
+    /** Holders close a stream after 30 s of silence, so an idle leg asks for the receipts, which is a short exchange. */
+    private static final long KEEP_ALIVE_MILLIS = 10_000;
+
+    private enum Stage {
+        UNDECIDED,
+        INDEX,
+        SEARCH,
+        OVER
+    }
+
+    private final String transferId;
+    private final Manifest manifest;
+    private final ShardLayout layout;
+    private final Catalogue catalogue;
+    private final GenerationWindow window;
+    private final BitSet missingPages = new BitSet();
+    private final Map<Integer, Long> askedAtMillis = new HashMap<>();
+    private final Map<Integer, IndexPage.Entry> entries = new TreeMap<>();
+    private final Set<NodeId> withoutIndex = new HashSet<>();
+    private Stage stage;
+    private long refusedAtMillis;
+
+    /** @param whole false for a range, which stores nothing and so reuses nothing */
+    Reuse(String transferId, Manifest manifest, boolean whole, Catalogue catalogue, GenerationWindow window) {
+        this.transferId = transferId;
+        this.manifest = manifest;
+        this.layout = manifest.description().layout();
+        this.catalogue = catalogue;
+        this.window = window;
+        this.stage = whole ? Stage.UNDECIDED : Stage.OVER;
+    }
+
+    /** Called whenever the fetch may make requests. The disk has been searched by then, and room is reserved. */
+    void advance(TransferLegs legs, long nowMillis, Effects<StateEffect> out) {
+        if (stage == Stage.UNDECIDED) {
+            decide();
+        }
+        if (stage == Stage.INDEX && missingPages.isEmpty()) {
+            previousVersion().ifPresentOrElse(previous -> search(previous, out), this::end);
+        } else if (stage == Stage.INDEX
+                && lackIndex(legs.open())
+                && (lackIndex(legs.live()) || nowMillis - refusedAtMillis > LATE_MILLIS)) {
+            end();
+        }
+    }
+
+    private void decide() {
+        int pages = IndexPage.count(layout);
+        boolean mayPay = pages <= MAX_PAGES && window.missingGenerations() > pages;
+        if (mayPay
+                && !catalogue.marks().isUnlisted(manifest.capsuleId())
+                && previousVersion().isPresent()) {
+            stage = Stage.INDEX;
+            missingPages.set(0, pages);
+        } else {
+            end();
+        }
+    }
+
+    /**
+     * The chunks that a fetch asks for tell the holder what this node has. Only a copy that the node offers anyway may
+     * show in that way, and only one of the same publisher, who could otherwise test for any content that it guesses.
+     */
+    private Optional<Manifest> previousVersion() {
+        CapsuleDescription wanted = manifest.description();
+        return catalogue
+                .heldOrInUse()
+                .filter(catalogue::serves)
+                .map(catalogue::manifest)
+                .filter(Objects::nonNull)
+                .map(Tables.StoredManifest::manifest)
+                .filter(held -> held.description().publisher().equals(wanted.publisher())
+                        && held.description().name().equals(wanted.name()))
+                .max(Comparator.comparingLong(
+                                (Manifest held) -> held.description().publishedCycle())
+                        .thenComparing(Manifest::capsuleId));
+    }
+
+    private boolean lackIndex(List<Leg> legs) {
+        return !legs.isEmpty() && legs.stream().map(Leg::holder).allMatch(withoutIndex::contains);
+    }
+
+    /** A leg gets one page at a time, because its holder may have to read all of the page's content first. */
+    Optional<Want> next(Leg leg, long nowMillis) {
+        if (leg.waits()) {
+            return Optional.empty();
+        }
+        if (leg.quietMillis(nowMillis) > KEEP_ALIVE_MILLIS) {
+            return Optional.of(new Want.Proofs());
+        }
+        return missingPages.stream()
+                .boxed()
+                .min(Comparator.comparingLong(this::askedAtMillis))
+                .filter(page -> askedAtMillis(page) < nowMillis - LATE_MILLIS && !withoutIndex.contains(leg.holder()))
+                .map(Want.Index::new);
+    }
+
+    private long askedAtMillis(int page) {
+        return askedAtMillis.getOrDefault(page, Long.MIN_VALUE);
+    }
+
+    void asked(int page, long nowMillis) {
+        askedAtMillis.put(page, nowMillis);
+    }
+
+    /** A leg has answered for the page, or will not. */
+    void settled(int page) {
+        askedAtMillis.remove(page);
+    }
+
+    /** The holder does not know the request, like all of release 0.3.0. */
+    void refusedBy(NodeId holder, long nowMillis) {
+        if (withoutIndex.isEmpty()) {
+            refusedAtMillis = nowMillis;
+        }
+        withoutIndex.add(holder);
+    }
+
+    /** Returns false if the answer is not the page that the manifest commits to. */
+    boolean take(int number, StreamMessage.Index answer) {
+        IndexPage page = new IndexPage(layout, number);
+        Optional<List<IndexPage.Entry>> proved =
+                page.check(answer, manifest.description().shardRoot());
+        if (proved.isPresent() && stage == Stage.INDEX) {
+            missingPages.clear(number);
+            for (int i = 0; i < proved.get().size(); i++) {
+                entries.put(page.firstGeneration() + i, proved.get().get(i));
+            }
+        }
+        return proved.isPresent();
+    }
+
+    private void search(Manifest previous, Effects<StateEffect> out) {
+        stage = Stage.SEARCH;
+        entries.keySet().removeIf(window::isStored);
+        List<MissingChunk> missing = new ArrayList<>();
+        entries.forEach((generation, entry) -> IntStream.range(0, layout.chunksOf(generation))
+                .forEach(shard -> missing.add(new MissingChunk(
+                        layout.firstChunkOf(generation) + shard,
+                        entry.checksums().get(shard),
+                        entry.hashes().get(shard)))));
+        out.add(new StateEffect.ReuseChunks(
+                transferId,
+                manifest.capsuleId(),
+                layout,
+                previous.capsuleId(),
+                previous.description().length(),
+                missing));
+    }
+
+    boolean isSearching() {
+        return stage == Stage.SEARCH;
+    }
+
+    /** These chunks are verified and durable. Returns the records of the generations that they complete. */
+    List<Write> copied(BitSet chunks) {
+        window.reuse(chunks);
+        List<Write> writes = entries.entrySet().stream()
+                .filter(entry -> window.isStored(entry.getKey()))
+                .map(entry -> Tables.generation(
+                        manifest.capsuleId(), entry.getKey(), entry.getValue().hashes()))
+                .toList();
+        end();
+        return writes;
+    }
+
+    /** The capsule's file was deleted, so the result of a search that is still running is ignored. */
+    void evicted() {
+        if (stage == Stage.SEARCH) {
+            end();
+        }
+    }
+
+    private void end() {
+        stage = Stage.OVER;
+        entries.clear();
+    }
+
+    boolean isOver() {
+        return stage == Stage.OVER;
+    }
+}
