@@ -194,4 +194,21 @@ class WebConsentTest extends WithMesh {
         owner.roles.webLinks().disable(owner.owned("blog"));
         assertRefused(WebContent.Refusal.UNKNOWN);
     }
+
+    @Test
+    void anOwnerThatHasLostItsRecordAlsoTellsAMirrorThatHasDroppedOut() {
+        allowAndAsk();
+        mesh.add().invite(owner, 10 * MB);
+        owner.share("blog", mesh.bytes(2 * MB));
+        assertThat(owner.owned("blog").head().mirrors()).doesNotContain(mirror.id);
+        FileSystemUtils.deleteRecursively(
+                owner.folder().resolve("zone-keys/web-links").toFile());
+        owner.restart();
+
+        owner.roles.webLinks().disable(owner.owned("blog"));
+        mirror.roles.mirror().grants().setQuota(grant, 10 * MB);
+        owner.share("blog", SECOND);
+        assertThat(owner.owned("blog").holders()).contains(mirror.id);
+        assertRefused(WebContent.Refusal.UNKNOWN);
+    }
 }

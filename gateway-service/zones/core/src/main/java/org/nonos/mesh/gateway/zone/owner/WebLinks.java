@@ -61,10 +61,15 @@ public final class WebLinks {
         hosts.put(zone.hash(), firstHost(mirrors, mirror -> tell(mirror, zone, true)));
     }
 
-    /** A node that has recovered the zone does not know which mirror was asked, and tells all. */
+    /**
+     * A node that has recovered the zone does not know which mirror was asked, and tells all that have invited it. That includes
+     * those that the head no longer names, since a mirror that was full serves browsers again once it has caught up.
+     */
     public synchronized void disable(OwnedZone zone) {
         owner.tickets().connect();
-        for (NodeId mirror : hosts.mirrorOf(zone.hash()).map(List::of).orElseGet(() -> invitedOf(zone))) {
+        for (NodeId mirror : hosts.mirrorOf(zone.hash())
+                .map(List::of)
+                .orElseGet(() -> owner.tickets().invitedFor(zone.hash()))) {
             if (tell(mirror, zone, false).filter(NOT_SERVED::contains).isEmpty()) {
                 throw new ZoneFailure(
                         ZoneFailure.Reason.UNREACHABLE,
