@@ -340,6 +340,20 @@ class MistakesTest extends WithMesh {
     }
 
     @Test
+    void aSecondRecoveryWithoutARestartAlsoKeepsLaterZonesFromABackup() throws IOException {
+        owner.roles.owner().recovery().fetchKeys();
+        owner.roles.owner().recovery().adopt(owner.owned("x"));
+        FileSystemUtils.deleteRecursively(temp.resolve("backup"));
+        FileSystemUtils.copyRecursively(owner.folder(), temp.resolve("backup"));
+        owner.roles.owner().recovery().adopt(owner.owned("x"));
+        owner.share("diary", SECOND);
+
+        restore();
+        owner.roles.owner().recovery().fetchKeys();
+        assertThat(owner.roles.typed().owned("diary")).isEmpty();
+    }
+
+    @Test
     void anUploadThatNamesNoSourceClearsThePathsAndKeepsTheExclusions() throws IOException {
         ZoneSource watched = new ZoneSource(List.of("/notes"), List.of("*.key"), false);
         share(SECOND, false, new ShareAttempt().from(watched));

@@ -3,9 +3,11 @@ package org.nonos.mesh.gateway.zone.owner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.nonos.mesh.gateway.zone.ZoneContext;
 import org.nonos.mesh.gateway.zone.message.ZoneReply;
@@ -47,8 +49,8 @@ public final class KeyDeposits {
     private final boolean enabled;
     private final Map<Sent, ZoneVersion> sent = Collections.synchronizedMap(new BoundedMap<>(MAX_ZONES));
 
-    /** This is true once a recovery or rotation in this process has replaced the secret, which then comes from no restored backup. */
-    private boolean replaced;
+    /** The zones that a recovery of all zones has yet to adopt. It has replaced the secret for them already. */
+    private final Set<Bytes32> covered = new HashSet<>();
 
     public KeyDeposits(
             ZoneContext context, ZoneNetwork network, TicketTable tickets, RowTable.Source tables, boolean enabled) {
@@ -63,28 +65,28 @@ public final class KeyDeposits {
     /** Before a ticket is stored, so that every backup with the ticket has a secret. */
     public synchronized void prepare() {
         if (secrets.get(CURRENT).isEmpty()) {
-            makeSecret();
+            replaceSecret();
         }
     }
 
     /** After a loss or a theft: whoever has the earlier secret gets no key that is made from now on. */
     synchronized void replaceSecret() {
-        makeSecret();
-        replaced = true;
-    }
-
-    /** A recovery adopts many zones, and every earlier secret is kept, so only its first zone replaces the secret. */
-    synchronized void replaceRestoredSecret() {
-        if (!replaced) {
-            replaceSecret();
-        }
-    }
-
-    private void makeSecret() {
         secrets.get(CURRENT).ifPresent(old -> secrets.put(Hashes.sha256(old.toArray()), old));
         byte[] next = new byte[32];
         context.random().nextBytes(next);
         secrets.put(CURRENT, Hashes.sha256(next));
+    }
+
+    /** Replaces the secret once for a recovery that adopts all these zones next, because every earlier secret is kept. */
+    synchronized void replaceSecretFor(Set<Bytes32> zones) {
+        replaceSecret();
+        covered.clear();
+        covered.addAll(zones);
+    }
+
+    /** Returns whether the secret was replaced for this adoption of the zone. A backup may be made before the next one. */
+    synchronized boolean takeReplacement(Bytes32 zone) {
+        return covered.remove(zone);
     }
 
     /**

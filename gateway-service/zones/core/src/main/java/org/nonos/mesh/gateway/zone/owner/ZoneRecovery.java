@@ -70,7 +70,7 @@ public final class ZoneRecovery {
                     "The tickets have " + seen.size()
                             + " more zones whose keys this node cannot open; they need a later backup, or belong to another user of a ticket.");
         }
-        parts.deposits().replaceSecret();
+        parts.deposits().replaceSecretFor(store.zones());
         return warnings;
     }
 
@@ -99,12 +99,15 @@ public final class ZoneRecovery {
     /** Fetches the newest version, and treats it as written here. It signs nothing, but it replaces the recovery secret. */
     public Bytes32 adopt(OwnedZone known) {
         Bytes32 zone = known.hash();
+        boolean secretIsNew = parts.deposits().takeReplacement(zone);
         return heads.change(zone, known.name(), found -> {
             OwnedZone owned = store.require(zone);
             requireQuorum(found.orElseThrow(), owned.head());
             heads.requireWritable(zone, true);
             WrittenVersion version = fetched(owned.written(), owned.head(), owned.address(), found.get());
-            parts.deposits().replaceRestoredSecret();
+            if (!secretIsNew) {
+                parts.deposits().replaceSecret();
+            }
             if (owned.isOvertaken()) {
                 // The folder at the remembered place is as old as the backup.
                 store.remember(owned.name(), store.sourceOf(owned.name()).withoutPaths());
