@@ -17,6 +17,10 @@ final class Follower {
     private final Path folder;
     private final InstantSource clock;
     private final Map<String, String> own = new HashMap<>();
+
+    /** The reader's files that equalled the first version. A version may rewrite them, but may not delete them. */
+    private final Map<String, String> adopted = new HashMap<>();
+
     private String followed = "";
 
     Follower(Path folder, InstantSource clock) {
@@ -35,6 +39,7 @@ final class Follower {
     void edit(String path, String text) throws IOException {
         Folders.write(folder.resolve(path), text);
         own.put(path, text);
+        adopted.remove(path);
     }
 
     void follow(String link, OpenVersion version) throws IOException, InterruptedException {
@@ -46,8 +51,16 @@ final class Follower {
             target.update(version.json(), version);
             assertThat(occupied).as("another link's files were replaced").isFalse();
             if (!link.equals(followed)) {
+                adopted.putAll(own);
                 own.entrySet().removeAll(files.entrySet());
+                adopted.keySet().removeAll(own.keySet());
             }
+            adopted.forEach((path, text) -> {
+                if (!files.containsKey(path)) {
+                    own.put(path, text);
+                }
+            });
+            adopted.entrySet().retainAll(files.entrySet());
             followed = link;
             expected = new TreeMap<>(files);
             expected.putAll(own);

@@ -1,82 +1,83 @@
 package org.nonos.mesh.tests.model;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.nonos.mesh.gateway.zone.Intervals;
+import org.nonos.mesh.gateway.zone.owner.ShareRequest;
+import org.nonos.mesh.gateway.zone.remote.DirectChoice;
+import org.nonos.mesh.zone.Petname;
 
-/** One action of a user, or one accident. Every step is valid in every state, so any part of a sequence is a sequence. */
-record Step(Kind kind, int a, int b) {
-    /** With how often each is drawn. */
+/**
+ * One action of a user, or one accident. Every step is valid in every state, so any part of a sequence is a sequence.
+ *
+ * @param a chooses the name, or another subject
+ * @param b chooses the file, the node or the variant
+ * @param moment when a share is cancelled (see {@link Interruption}), or after how many writes a node is killed
+ * @param options they apply only if the step shares
+ */
+record Step(Kind kind, int a, int b, int moment, Set<Option> options) {
+    /** The number says how often a kind is drawn. */
     enum Kind {
-        UPDATE(14),
-        SHARE(4),
-        EDIT(2),
+        UPDATE(10),
+        SHARE(3),
+        FRESH(4),
+        SERVE_ALONE(2),
+        OVERFLOW(5),
+        MOVE(3),
+        EXCLUDE(3),
+        OVERWRITE(2),
+        CANCEL(7),
+        UPLOAD(2),
+        KEEP_WATCH(4),
+        RUN_WATCH(5),
+        WEB_ON(2),
+        WEB_OFF(2),
+        EDIT(1),
         DELETE(2),
         EMPTY_SOURCE(3),
-        EXCLUDE(3),
-        INTERRUPTED_GET(1),
-        FORCE(1),
-        OVERWRITE(1),
-        CANCEL(2),
+        INTERRUPTED_GET(2),
         LABEL(1),
         UNDO(2),
         WITHDRAW(3),
+        NEW_LINK(1),
         GET(3),
-        FOLLOW(9),
+        FOLLOW(8),
         EDIT_COPY(2),
-        BACK_UP(4),
+        BACK_UP(3),
         RESTORE(4),
         RECOVER(2),
-        ROTATE(4),
+        RECOVER_NAME(2),
+        ROTATE(3),
         REVOKE(1),
         FILL_QUOTA(2),
-        OFFLINE(3),
+        OFFLINE(5),
         CLOCK_JUMP(3),
         KILL(3),
         RESTART(2),
         REPAIR(9),
         WAIT(6);
 
-        private final int weight;
+        final int weight;
 
         Kind(int weight) {
             this.weight = weight;
         }
     }
 
-    /** What people often do next, and chance alone seldom does. */
-    private static final Map<Kind, Kind> REACTIONS = Map.of(
-            Kind.RESTORE,
-            Kind.ROTATE,
-            Kind.OFFLINE,
-            Kind.WITHDRAW,
-            Kind.CLOCK_JUMP,
-            Kind.REPAIR,
-            Kind.WITHDRAW,
-            Kind.RESTORE);
+    Step(Kind kind) {
+        this(kind, 0, 0, 0, Set.of());
+    }
 
-    /** Each sequence leaves a third of the kinds out, which lets the others meet more often (swarm testing). */
-    static List<Step> draw(long seed, int count) {
-        SplittableRandom random = new SplittableRandom(seed);
-        List<Kind> kinds = Stream.of(Kind.values())
-                .filter(it -> it == Kind.UPDATE || it == Kind.REPAIR || random.nextInt(3) > 0)
-                .flatMap(it -> Collections.nCopies(it.weight, it).stream())
-                .toList();
-        Stream<Step> opening = Stream.of(
-                new Step(Kind.SHARE, 0, 0),
-                new Step(Kind.BACK_UP, 0, 0),
-                new Step(Kind.UPDATE, 6 + random.nextInt(6), 1));
-        return Stream.concat(
-                        opening,
-                        Stream.generate(() -> new Step(
-                                kinds.get(random.nextInt(kinds.size())), random.nextInt(12), random.nextInt(12))))
-                .flatMap(it -> REACTIONS.containsKey(it.kind) && random.nextInt(3) == 0
-                        ? Stream.of(it, new Step(REACTIONS.get(it.kind), it.a, random.nextInt(12)))
-                        : Stream.of(it))
-                .limit(count)
-                .toList();
+    boolean has(Option option) {
+        return options.contains(option);
+    }
+
+    Step without(Option option) {
+        Set<Option> rest = new TreeSet<>(options);
+        rest.remove(option);
+        return new Step(kind, a, b, moment, rest);
     }
 
     /** Most steps concern one zone. */
@@ -84,12 +85,35 @@ record Step(Kind kind, int a, int b) {
         return a < 9 ? "x" : "y";
     }
 
+    String folder() {
+        return has(Option.OTHER_FOLDER) ? "other-" + name() : name();
+    }
+
     String file() {
         return List.of("a", "b", "pay.csv", "d/c").get(b % 4);
     }
 
+    ShareRequest request() {
+        return new ShareRequest(
+                Optional.of(new Petname(name())),
+                valueIf(Option.FOR_AN_HOUR, Intervals.HOUR).or(() -> valueIf(Option.FOR_A_MONTH, 30 * Intervals.DAY)),
+                valueIf(Option.NO_COPIES, 0)
+                        .or(() -> valueIf(Option.ONE_COPY, 1))
+                        .or(() -> valueIf(Option.FIVE_COPIES, 5)),
+                false,
+                has(Option.FRESH),
+                has(Option.FORCE),
+                has(Option.DIRECT) ? DirectChoice.DIRECT : DirectChoice.REMEMBERED,
+                Optional.empty());
+    }
+
+    private <T> Optional<T> valueIf(Option option, T value) {
+        return has(option) ? Optional.of(value) : Optional.empty();
+    }
+
     @Override
     public String toString() {
-        return kind + " " + a + " " + b;
+        return kind + " " + a + " " + b + (options.isEmpty() ? "" : " " + options)
+                + (has(Option.CANCEL) || kind == Kind.KILL ? " at " + moment : "");
     }
 }

@@ -47,6 +47,7 @@ import org.nonos.mesh.zone.Label;
 import org.nonos.mesh.zone.Petname;
 import org.nonos.mesh.zone.RootKey;
 import org.nonos.mesh.zone.Ticket;
+import org.nonos.mesh.zone.WebAddress;
 import org.nonos.mesh.zone.ZoneEntry;
 import org.nonos.mesh.zone.ZoneLink;
 
@@ -79,6 +80,9 @@ public final class VirtualNode implements HiddenServices {
 
     /** This runs before each request of this node is delivered, so that a test can interrupt a command at any point. */
     public volatile Consumer<ZoneRequest> beforeRequest = _ -> {};
+
+    /** The address at which the node serves browsers, from the next restart. */
+    public Optional<WebAddress> webAddress = Optional.empty();
 
     public long clockAheadMillis;
     public int writesUntilKilled;
@@ -117,6 +121,7 @@ public final class VirtualNode implements HiddenServices {
                         () -> mesh.nodes.values().stream().anyMatch(it -> !it.equals(this) && reaches(it))));
         storage = mesh.storage.apply(this);
         roles = NodeRoles.open(context, network, this, storage, limits);
+        webAddress.ifPresent(roles.webMirror()::offerAt);
         roles.ownerUpkeep().start();
     }
 
