@@ -1,5 +1,6 @@
 package org.nonos.mesh.gateway.service.link;
 
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ public record DialFilter(DialScope scope, List<Endpoint> exceptions) {
     /** An onion address leads to no IP address, but the program of a bridge connects to one from this machine. */
     boolean allows(Detour detour) {
         return detour.carrier() != Carrier.OBFS4
-                || addresses(new Endpoint(detour.host(), detour.port()).text(), false)
+                || addresses(NetUtil.toSocketAddressString(detour.host(), detour.port()), false)
                         .findAny()
                         .isPresent();
     }
