@@ -86,7 +86,8 @@ final class ZoneUsers {
                             sink -> sink.add(
                                     new ZoneEntry("file", ZoneEntry.Kind.FILE, content.length),
                                     new ByteArrayInputStream(content)));
-            return ZoneLink.to(owner.owned().require(zone).address()).secretText();
+            return ZoneLink.to(owner.owned().latest(zone).orElseThrow().address())
+                    .secretText();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

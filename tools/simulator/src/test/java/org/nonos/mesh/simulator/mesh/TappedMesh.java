@@ -138,13 +138,14 @@ final class TappedMesh implements Tap {
         return call(owner, roles -> {
             try {
                 return roles.owned()
-                        .require(roles.owner()
+                        .latest(roles.owner()
                                 .share(
                                         new ShareRequest(
                                                 Optional.empty(), Optional.empty(), Optional.of(1), true, true),
                                         sink -> sink.add(
                                                 new ZoneEntry("file", ZoneEntry.Kind.FILE, bytes),
-                                                new ByteArrayInputStream(new byte[bytes]))));
+                                                new ByteArrayInputStream(new byte[bytes]))))
+                        .orElseThrow();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
