@@ -6,14 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The folders of an owner, a mirror and a follower of 0.2.0, as {@code tests/upgrade} wrote them. Their zone may have expired by now. */
+/** The folders of an owner, a mirror and a follower of 0.2.0 and of 0.3.0, as {@code tests/upgrade} wrote them. Their zone may have expired by now. */
 class OldZonesIT {
 
-    @Test
-    void theZoneItsTicketAndItsNameGoOnWorking(@TempDir Path work) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"zones", "zones-0.3.0"})
+    void theZoneItsTicketAndItsNameGoOnWorking(String prefix, @TempDir Path work) throws IOException {
         List<String> roles = List.of("owner", "mirror", "follower");
         try (TestMesh mesh = TestMesh.of(3)
                 .settings(
@@ -22,7 +24,7 @@ class OldZonesIT {
                         "--mesh.gateway.passphrase-file=" + work.resolve("missing"))
                 .beforeStart(it -> it.nodes()
                         .forEach(node -> OldDataIT.unpack(
-                                "/data/zones-" + roles.get(node.number() - 1) + ".zip", node.folder())))
+                                "/data/" + prefix + "-" + roles.get(node.number() - 1) + ".zip", node.folder())))
                 .start()) {
             mesh.awaitLinked();
             TestNode owner = mesh.node(1);
