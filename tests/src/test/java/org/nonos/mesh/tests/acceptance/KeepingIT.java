@@ -88,7 +88,9 @@ class KeepingIT {
         assertThat(restored.resolve("note")).hasContent("first");
         assertThat(restored.resolve("pay.csv")).doesNotExist();
 
-        owner.mesh("share", "--as", "docs", "--reset-excludes").done();
+        // The upload named no source, so the earlier paths are forgotten.
+        assertThat(owner.mesh("share", "--as", "docs").refused()).contains("give a PATH");
+        owner.mesh("share", source, "--as", "docs", "--reset-excludes").done();
         assertThat(get(link).resolve("pay.csv")).exists();
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.publish.ShareSource;
 import org.nonos.mesh.gateway.zone.node.VirtualNode;
 import org.nonos.mesh.gateway.zone.owner.OwnedZone;
@@ -32,8 +33,13 @@ final class Shares {
         List<String> excludes = step.has(Option.EXCLUDE) ? List.of(step.file()) : List.of();
         boolean reset = step.has(Option.RESET_EXCLUDES);
         boolean secrets = step.has(Option.INCLUDE_SECRETS);
-        ShareSource source = new ShareSource(List.of(sources.pathOf(step.folder())), excludes, true)
-                .after(laptop.source(step.name()), reset);
+        ShareSource source;
+        try {
+            source = new ShareSource(List.of(sources.pathOf(step.folder())), excludes, true)
+                    .after(laptop.source(step.name()), reset);
+        } catch (CtlFailure refusedByTheCommand) {
+            return Optional.empty();
+        }
         Remembered next = (reset ? Remembered.NOTHING : laptop.remembered(step.name()))
                 .from(step.folder())
                 .excluding(excludes);

@@ -19,7 +19,9 @@ public record ShareSource(List<Path> paths, List<String> excludes, boolean noTim
     public ShareSource after(SourceJson remembered, boolean reset) {
         List<Path> earlier = remembered.paths().stream().map(Path::of).toList();
         if (paths.isEmpty() && earlier.isEmpty()) {
-            throw new CtlFailure(ExitCode.USAGE, "no source is remembered for that name; give a PATH");
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "no source is remembered for that name, which may have been shared last from the page or REST; give a PATH");
         }
         List<String> kept = reset
                 ? List.of()
@@ -37,13 +39,25 @@ public record ShareSource(List<Path> paths, List<String> excludes, boolean noTim
                             + PeerText.plain(String.join(", ", remembered.paths()))
                             + ", which would not hold for these paths; give --reset-excludes, and --exclude for what must still stay out");
         }
+        List<String> anchored = kept.stream().filter(ShareSource::isAnchored).toList();
+        if (earlier.isEmpty() && !merged.real().isEmpty() && !anchored.isEmpty()) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "this zone leaves out " + PeerText.plain(String.join(", ", anchored))
+                            + ", but the node no longer knows within which folder; repeat each pattern with --exclude if it is right for these paths, or give --reset-excludes");
+        }
         return merged;
+    }
+
+    /** Such a pattern is relative to the shared folder, so it means other files within another folder. */
+    private static boolean isAnchored(String pattern) {
+        return pattern.matches(".*/.+");
     }
 
     /** Whether the same files get other names in the zone, so that a pattern may no longer match them. */
     private boolean moves(List<Path> earlier, List<String> patterns) {
         List<Path> now = real();
-        boolean anchored = patterns.stream().anyMatch(it -> it.matches(".*/.+"));
+        boolean anchored = patterns.stream().anyMatch(ShareSource::isAnchored);
         boolean regrouped = (now.size() == 1) != (earlier.size() == 1);
         return now.stream()
                 .anyMatch(path -> earlier.stream()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nonos.mesh.admin.zone.SourceJson;
@@ -34,5 +35,18 @@ class ShareSourceTest {
     void pathsThatWouldEscapeAnExclusionNeedAReset(String before, String pattern, String now) {
         assertThatThrownBy(() -> after(before, pattern, now, false)).hasMessageContaining("--reset-excludes");
         assertThat(after(before, pattern, now, true).excludes()).containsExactly("new");
+    }
+
+    @Test
+    void aPatternForOneFolderMustBeRepeatedOnceThatFolderIsForgotten() {
+        SourceJson afterUpload = new SourceJson(List.of(), List.of("/pay.csv", "*.key"), false);
+        List<Path> parent = List.of(Path.of("/h"));
+
+        assertThatThrownBy(() -> new ShareSource(parent, List.of(), false).after(afterUpload, false))
+                .hasMessageContaining("leaves out /pay.csv, but");
+        assertThat(new ShareSource(parent, List.of("/pay.csv"), false)
+                        .after(afterUpload, false)
+                        .excludes())
+                .containsExactly("*.key", "/pay.csv");
     }
 }
