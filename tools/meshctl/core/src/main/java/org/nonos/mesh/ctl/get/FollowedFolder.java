@@ -100,10 +100,10 @@ public final class FollowedFolder implements AutoCloseable {
         return new LocalTree(root, staging, current, checked);
     }
 
-    /** Its files would count as obsolete, and its link may have ended. */
+    /** The other link's files would count as obsolete, and that link may have ended. Its subfolders alone are no obstacle. */
     private void forgetOtherZone() throws IOException {
         for (String name : current.paths()) {
-            if (tree().isOurs(name)) {
+            if (!FileListing.FOLDER.equals(current.entries().get(name)) && tree().isOurs(name)) {
                 throw new CtlFailure(
                         ExitCode.FAILED,
                         root

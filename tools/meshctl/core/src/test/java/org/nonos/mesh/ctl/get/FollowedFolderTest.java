@@ -25,6 +25,7 @@ class FollowedFolderTest {
     Path work;
 
     private final SortedMap<String, String> files = new TreeMap<>(ZoneEntry.PATH_ORDER);
+    private String zone = "z";
     private int revision;
 
     /** Returns the paths that were downloaded. A file's text is its tag, and an empty text makes a folder. */
@@ -63,7 +64,7 @@ class FollowedFolderTest {
                             "folder",
                             null,
                             "",
-                            "z",
+                            zone,
                             "1." + revision,
                             0,
                             true,
@@ -114,5 +115,18 @@ class FollowedFolderTest {
         follow();
 
         assertThat(OnAnyDisk.contents(out)).isEqualTo(Map.of("mine", "1", "then-a-folder", "1"));
+    }
+
+    @Test
+    void aSubfolderWithoutFilesOfTheEarlierLinkDoesNotStopAnother() throws IOException, InterruptedException {
+        files.putAll(Map.of("d", "", "d/a", "first"));
+        follow();
+        Files.writeString(work.resolve("out/d/a"), "edited by the user");
+        zone = "other";
+        files.clear();
+        files.put("b", "second");
+
+        assertThat(follow()).containsExactly("b");
+        assertThat(work.resolve("out/d/a")).hasContent("edited by the user");
     }
 }
