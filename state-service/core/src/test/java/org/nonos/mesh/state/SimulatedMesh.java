@@ -91,7 +91,7 @@ public final class SimulatedMesh {
     /** Where a generation's chunks lie. */
     public record Place(Bytes32 capsule, int generation) {}
 
-    /** What a node's replies pass before they reach the wire of their stream. */
+    /** A node's replies pass through this before they reach the wire of their stream. */
     public interface Uplink {
         void send(long stream, int bytes, Runnable sent);
     }

@@ -19,7 +19,7 @@ import org.nonos.mesh.gateway.zone.owner.FileSource;
 import org.nonos.mesh.gateway.zone.owner.ZoneSource;
 import org.nonos.mesh.zone.ZoneEntry;
 
-/** What a client sends to the node for one share, without HTTP and tar. */
+/** An upload holds what a client sends to the node for one share, without HTTP and tar. */
 record Upload(Map<String, String> files, Optional<ZoneSource> source) implements FileSource {
     /** Selects files as the command does, but without the secret scan, which waits in real time for files to settle. */
     static Upload of(ShareSource source, boolean includeSecrets) throws IOException {

@@ -9,7 +9,7 @@ import org.nonos.mesh.zone.DialPolicy;
 /** Decides whether the addresses in a link are dialled, and remembers the user's yes for the rest of the command. */
 public final class DialConsent {
 
-    /** What the user has said. A dial that the settings or a newcomer's default allow is no consent. */
+    /** This is the consent that the user has given. A dial that the settings or a newcomer's default allow is no consent. */
     public enum Given {
         NOTHING,
         /** The user has agreed at some time, but {@code dial-links=never} still forbids the dial. */

@@ -29,7 +29,7 @@ public record Watch(
     private static final String DIRECT = "--direct";
     private static final String NO_DIRECT = "--no-direct";
 
-    /** What a watch does next. */
+    /** A round says whether the watch shares its files next, or ends. */
     public sealed interface Round {
         record Share(ShareSource source, boolean includeSecrets) implements Round {}
 
