@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator;
 
+import org.nonos.mesh.simulator.mesh.CrowdCommand;
 import org.nonos.mesh.simulator.mesh.FeesCommand;
 import org.nonos.mesh.simulator.mesh.MeshCommand;
 import org.nonos.mesh.simulator.mesh.TrafficCommand;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             MeshCommand.class,
             TrafficCommand.class,
+            CrowdCommand.class,
             FeesCommand.class,
             ValleyCommand.class,
             PathsCommand.class

@@ -106,6 +106,7 @@ final class NodeProgram {
     private final SimulatedLoop<GossipInput, GossipEffect> gossip;
     private final StateSide state;
     private final ServiceCircuits circuits;
+    private final ServedStreamLimits servedStreams;
     private final Map<NodeId, TrustScore> scores = new HashMap<>();
 
     private final Set<NodeId> reachable = new LinkedHashSet<>();
@@ -122,6 +123,7 @@ final class NodeProgram {
         this.settings = settings;
         this.process = process;
         this.circuits = new ServiceCircuits(node);
+        this.servedStreams = new ServedStreamLimits(node);
         long nowMillis = process.clocks().wallMillis();
         RealmTag realm = RealmTag.of(MeshSettings.REALM);
         this.prover = new Prover(node.key(), realm, node.slots(), node.random(), settings);
@@ -163,7 +165,7 @@ final class NodeProgram {
             case ZoneStream.SERVICE -> zones().accept(stream);
             case Download.SERVICE -> Download.serve(this, stream);
             case ServiceRequest.SERVICE -> services().accept(stream);
-            default -> state.serve(stream);
+            default -> servedStreams.admit(stream, state.serve(stream));
         };
     }
 

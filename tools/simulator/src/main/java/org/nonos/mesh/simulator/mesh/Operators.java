@@ -1,11 +1,8 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -36,7 +33,7 @@ final class Operators {
     private final VirtualTime time;
     private final RandomGenerator random;
     private final RunResult result;
-    private final Map<Bytes32, SimulatedNode> publishers = new HashMap<>();
+    private final Set<Bytes32> capsules = new HashSet<>();
     private final List<Holding> acknowledged = new ArrayList<>();
     private long settledAtMillis;
     private boolean stopped;
@@ -88,7 +85,7 @@ final class Operators {
     private void publish(SimulatedNode by) {
         byte[] content = new byte[1 + random.nextInt(MOST_BYTES)];
         random.nextBytes(content);
-        by.program().state().publish("capsule-" + publishers.size(), content, answer -> {
+        by.program().state().publish("capsule-" + capsules.size(), content, answer -> {
             switch (answer) {
                 case Reply.Refused<CapsuleInfo> refusal -> result.refused(refusal.sentence());
                 case Reply.Given<CapsuleInfo>(CapsuleInfo info) ->
@@ -98,7 +95,7 @@ final class Operators {
     }
 
     private void published(Holding news) {
-        publishers.put(news.capsule(), news.node());
+        capsules.add(news.capsule());
         acknowledged.add(news);
         result.published();
         long dueMillis = population.all().size() < MeshSettings.LARGE_FROM_NODES ? WORD_MILLIS : 2 * WORD_MILLIS;
@@ -196,12 +193,7 @@ final class Operators {
 
     private void fetched(Holding wanted, long tookMillis) {
         Bytes32 capsule = wanted.capsule();
-        SimulatedNode publisher = Objects.requireNonNull(publishers.get(capsule));
-
-        result.look(
-                Invariant.UNCHANGED,
-                wanted.node().content().equalsThatOf(publisher.content(), capsule),
-                wanted.node()::toString);
+        result.look(Invariant.UNCHANGED, wanted.node().content().isAsPublished(capsule), wanted.node()::toString);
         result.fetchMillis().add(tookMillis);
         acknowledged.add(new Holding(capsule, wanted.node(), time.nowMillis()));
     }

@@ -16,6 +16,7 @@ import org.nonos.mesh.gateway.admission.ReferralBudget;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.link.LinkEnd;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.simulation.VirtualTime;
 
 /** What lies between the nodes: who reaches whom, how long it takes, and how often something is sent twice. */
@@ -41,6 +42,7 @@ final class SimulatedNetwork {
     private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
     private final Map<NodeId, Runnable> dormant = new HashMap<>();
     private final Set<NodeId> unplugged = new HashSet<>();
+    private final Map<Bytes32, CodedCapsule> capsules = new HashMap<>();
     private Tap tap = Tap.NONE;
     private ObjLongConsumer<SimulatedNode> circuitObserver = (_, _) -> {};
     private BiPredicate<SimulatedNode, SimulatedNode> reaches = (from, to) -> true;
@@ -51,6 +53,11 @@ final class SimulatedNetwork {
         this.random = random;
         this.loss = loss;
         this.gossip = new GossipLog(time);
+    }
+
+    /** Returns every capsule that a node has published, by its id. */
+    Map<Bytes32, CodedCapsule> capsules() {
+        return capsules;
     }
 
     Tap tap() {

@@ -46,7 +46,7 @@ final class SimulatedNode {
     private final SimulatedHost host;
     private final Map<String, Integer> penalties = new HashMap<>();
     private final Map<Layer, SimulatedDisk> disks = new EnumMap<>(Layer.class);
-    private final SimulatedContent content = new SimulatedContent();
+    private final SimulatedContent content;
     private final Prover.Slots slots = new Prover.Slots();
     private final Map<NodeId, SimulatedLink> links = new HashMap<>();
     private final Map<EvidenceKey, EvidenceStatement> stated = new HashMap<>();
@@ -86,6 +86,7 @@ final class SimulatedNode {
         this.random = random;
         this.time = time;
         this.network = network;
+        this.content = new SimulatedContent(network.capsules());
         byte[] seed = new byte[IdentityKey.SEED_BYTES];
         random.nextBytes(seed);
         this.key = new IdentityKey(seed);

@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collections;
@@ -51,7 +52,16 @@ final class SimulatedStream {
     }
 
     void send(byte[] message) {
-        byte[] framed = MessageFraming.frame(message);
+        sendFramed(MessageFraming.frame(message));
+    }
+
+    void sendTogether(List<byte[]> messages) {
+        ByteArrayOutputStream framed = new ByteArrayOutputStream();
+        messages.forEach(message -> framed.writeBytes(MessageFraming.frame(message)));
+        sendFramed(framed.toByteArray());
+    }
+
+    private void sendFramed(byte[] framed) {
         for (int at = 0; at < framed.length; at += RelayMessage.MAX_DATA_BYTES) {
             pieces.add(Arrays.copyOfRange(framed, at, Math.min(framed.length, at + RelayMessage.MAX_DATA_BYTES)));
         }

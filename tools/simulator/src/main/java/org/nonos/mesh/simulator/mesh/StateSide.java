@@ -126,7 +126,7 @@ final class StateSide {
 
     /** Publishes as the service does; the answer comes once the records are on the disk. */
     void publish(String name, byte[] bytes, Consumer<Reply<CapsuleInfo>> answered) {
-        SimulatedContent.Coded coded = SimulatedContent.code(bytes, Coding.FOUR_PLUS_TWO);
+        CodedCapsule coded = new CodedCapsule(bytes, Coding.FOUR_PLUS_TWO);
         long cycle = settings.cycles().cycleAt(process.clocks().wallMillis());
         Manifest manifest = Manifest.sign(
                 new CapsuleDescription(
@@ -140,7 +140,7 @@ final class StateSide {
                         "1"),
                 node.key());
         Bytes32 id = manifest.capsuleId();
-        node.content().keep(id, coded);
+        node.content().publish(id, coded);
         ReceiptFacts receipt = prover.issue(ReceiptKind.PUBLISHED, id, cycle, Bytes32.ZERO);
         Holder holder = Holder.sign(id, cycle, cycle + Timing.defaults().holderLeaseCycles(), node.key());
         ask(ask -> new StateInput.Publish(manifest, coded.hashes(), receipt, holder, ask), answered);
@@ -177,20 +177,14 @@ final class StateSide {
             case StateEffect.ServeReply(long stream, byte[] message) ->
                 program.plane().reply(stream, message);
             case StateEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
-            case StateEffect.ServeShard it -> serve(it);
-            // A simulated holder computes no index, so its fetchers get whole capsules, as from release 0.3.0.
-            case StateEffect.ServeIndex it ->
-                program.plane()
-                        .reply(
-                                it.stream(),
-                                StreamCodec.encode(
-                                        new StreamMessage.Refused(it.request(), StreamMessage.Refusal.NOT_UNDERSTOOD)));
+            case StateEffect.ServeShard it -> reply(it.stream(), node.content().shard(it, node.conduct()));
+            case StateEffect.ServeIndex it -> reply(it.stream(), node.content().index(it));
             case StateEffect.FindGenerations it ->
                 loop.tell(new StateInput.GenerationsFound(
                         it.transferId(), node.content().present(it.capsuleId())));
             case StateEffect.ReserveRoom it -> loop.tell(new StateInput.RoomAnswered(it.transferId(), true));
             case StateEffect.StoreGeneration it -> {
-                node.content().keep(it.capsuleId(), it.layout(), it.generation(), it.chunks());
+                node.content().keep(it.capsuleId(), it.generation(), it.chunks());
                 loop.tell(new StateInput.GenerationsStored(it.transferId(), List.of(it.generation())));
             }
             case StateEffect.SignHolder(Bytes32 capsule, long since, long until) ->
@@ -289,22 +283,30 @@ final class StateSide {
                     }
                 });
         session.stream = stream;
-        session.waiting.forEach(stream::send);
-        session.waiting.clear();
+        flush(session);
         loop.tell(new StateInput.SessionOpened(
                 session.number, new Way(circuit.path().hops(), circuit.path().anonymity(), circuit.drainAtMillis())));
     }
 
-    private static void send(Session session, byte[] message) {
+    /** Requests of the same moment share a cell, as they do in the service. */
+    private void send(Session session, byte[] message) {
+        if (session.waiting.isEmpty()) {
+            process.after(0, () -> flush(session));
+        }
+        session.waiting.add(message);
+    }
+
+    private static void flush(Session session) {
         SimulatedStream stream = session.stream;
-        if (stream == null) {
-            session.waiting.add(message);
-        } else {
-            stream.send(message);
+        if (stream != null) {
+            List<byte[]> messages = List.copyOf(session.waiting);
+            session.waiting.clear();
+            stream.sendTogether(messages);
         }
     }
 
     private void finish(Session session) {
+        flush(session);
         SimulatedStream stream = session.stream;
         if (stream != null) {
             stream.finish();
@@ -330,11 +332,7 @@ final class StateSide {
         };
     }
 
-    private void serve(StateEffect.ServeShard wanted) {
-        StreamMessage answer = node.content()
-                .shard(wanted, node.conduct())
-                .<StreamMessage>map(shard -> shard)
-                .orElseGet(() -> new StreamMessage.Refused(wanted.request(), StreamMessage.Refusal.NOT_HELD));
-        program.plane().reply(wanted.stream(), StreamCodec.encode(answer));
+    private void reply(long stream, StreamMessage answer) {
+        program.plane().reply(stream, StreamCodec.encode(answer));
     }
 }
