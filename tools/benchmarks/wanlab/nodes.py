@@ -31,16 +31,21 @@ class Nodes:
             until("a link", partial(self.cli, host, "join", invitation))
         time.sleep(SETTLE_SECONDS)
 
-    def up(self, host: int) -> None:
-        settings = [
-            f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"
-        ]
+    def advertisement(self, host: int) -> str:
+        return f"--set=mesh.gateway.advertised-endpoints={address(host)}:{LINK_PORT}"
+
+    def settings(self, host: int) -> list[str]:
+        settings = [self.advertisement(host)]
         if host == CLIENT:
             # Like Tor's client, it relays for nobody.
             offers = "store,gossip,verify-chaum-pedersen"
             settings.append(f"--set=mesh.discovery.capabilities={offers}")
             # Otherwise a fetch would reuse the circuits of the one before.
             settings.append("--set=mesh.routing.limits.idle-per-destination=0")
+        return settings
+
+    def up(self, host: int) -> None:
+        settings = self.settings(host)
         words = ["up", "--data", self.home(host), "--realm=wanlab", *settings]
         self.lines.start(host, f"node{host}", self.launcher, *words)
 
@@ -51,13 +56,21 @@ class Nodes:
         return self.lines.run(host, self.launcher, *words, "--data", self.home(host))
 
     def api(self, host: int, path: str, method: str = "GET") -> dict:
+        status, answer = self.request(host, method, path)
+        return json.loads(answer) if status == 200 else {}
+
+    def request(
+        self, host: int, method: str, path: str, body: bytes = b""
+    ) -> tuple[int, bytes]:
         token = (self.home(host) / "gateway/admin-token").read_text().strip()
         admin = web.Visitor("127.0.0.1", partial(self.lines.connect, host, ADMIN_PORT))
         with admin.connect() as connection:
             headers = {"Authorization": f"Bearer {token}"}
-            connection.request(method, f"/api/v1/{path}", headers=headers)
+            if body:
+                headers["Content-Type"] = "application/octet-stream"
+            connection.request(method, f"/api/v1/{path}", body or None, headers)
             answer = connection.getresponse()
-            return json.load(answer) if answer.status == 200 else {}
+            return answer.status, answer.read()
 
     def use_mirror(self, owner: int, mirror: int) -> None:
         ticket = self.cli(mirror, "mirror", "invite", "--quota", "20G")

@@ -91,6 +91,16 @@ def cell(figure: str, values: list[float]) -> str:
     return f"{statistics.median(values):.2f} ({worst:.2f})"
 
 
+def measure_each(work: Callable[[str], object], networks: list[str]) -> list:
+    """Each network is measured in a process of its own, and all at the same time."""
+    # An exit unwinds, so the lines are removed.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    ignore_interrupt = partial(signal.signal, signal.SIGINT, signal.SIG_IGN)
+    fork = multiprocessing.get_context("fork")
+    with fork.Pool(len(networks), ignore_interrupt) as processes:
+        return processes.map(work, networks)
+
+
 def main() -> None:
     launcher = Path(__file__).resolve().parents[3] / "mesh"
     parser = argparse.ArgumentParser(description=__doc__)
@@ -111,12 +121,7 @@ def main() -> None:
     )
     if "family" in options.profiles and not alone:
         parser.error("family has its own hosts; run it as: mesh --profiles family")
-    # An exit unwinds, so the lines are removed.
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    ignore_interrupt = partial(signal.signal, signal.SIGINT, signal.SIG_IGN)
-    fork = multiprocessing.get_context("fork")
-    with fork.Pool(len(options.networks), ignore_interrupt) as processes:
-        columns = processes.map(partial(measure, options), options.networks)
+    columns = measure_each(partial(measure, options), options.networks)
     print(f"| figure | {' | '.join(options.networks)} |")
     print("|---" * (1 + len(columns)) + "|")
     for figure in dict.fromkeys(figure for column in columns for figure in column):

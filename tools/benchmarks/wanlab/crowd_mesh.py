@@ -1,0 +1,80 @@
+"""A node with default settings on each host of the crowd."""
+
+import json
+import os
+import sys
+import time
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+
+from crowd_lines import FETCHERS, PUBLISHER, TIMEOUT_SECONDS
+from lines import Lines, until
+from nodes import Nodes
+
+WARM_UP_BYTES = 10_000_000
+
+
+class MeshCrowd(Nodes):
+    """Fetches start over REST, because eight starting commands would take the nodes' CPU."""
+
+    def __init__(
+        self, lines: Lines, launcher: Path, behind_nat: Sequence[int], verbose: bool
+    ) -> None:
+        self.behind_nat, self.verbose = behind_nat, verbose
+        self.version = 0
+        super().__init__(lines, launcher)
+        # The JIT compilers of nine nodes would otherwise slow down the first set.
+        self.publish("warm-up", os.urandom(WARM_UP_BYTES), FETCHERS)
+        self.fetch(FETCHERS)
+
+    def settings(self, host: int) -> list[str]:
+        return [] if host in self.behind_nat else [self.advertisement(host)]
+
+    def call(self, host: int, method: str, path: str, body: bytes = b"") -> bytes:
+        status, answer = self.request(host, method, path, body)
+        if status >= 300:
+            raise OSError(f"{method} {path} failed on node {host}: {answer.decode()}")
+        return answer
+
+    def publish(self, name: str, content: bytes, fetchers: Sequence[int]) -> None:
+        self.version += 1
+        path = f"capsules?name={name}&version={self.version}"
+        published = json.loads(self.call(PUBLISHER, "POST", path, content))
+        self.capsule = f"capsules/{published['capsule']['capsuleId']}"
+        for host in fetchers:
+            until("the announcement", partial(self.knows_holder, host))
+
+    def knows_holder(self, host: int) -> bool:
+        return bool(self.api(host, self.capsule).get("holders"))
+
+    def fetch(self, fetchers: Sequence[int]) -> dict[int, float]:
+        began = time.time()
+        with ThreadPoolExecutor(len(fetchers)) as threads:
+            transfers = list(threads.map(self.begin, fetchers))
+        seconds = {}
+        for host, path in zip(fetchers, transfers):
+            transfer = self.await_end(host, path, began + TIMEOUT_SECONDS)
+            if transfer["state"] == "done":
+                seconds[host] = transfer["endedAtMillis"] / 1e3 - began
+            if self.verbose or host not in seconds:
+                sys.stderr.write(f"node {host}: {json.dumps(transfer)}\n")
+        return seconds
+
+    def begin(self, host: int) -> str:
+        transfer = json.loads(self.call(host, "POST", f"{self.capsule}/fetch"))
+        return f"transfers/{transfer['transferId']}"
+
+    def await_end(self, host: int, path: str, deadline: float) -> dict:
+        while True:
+            transfer = json.loads(self.call(host, "GET", path))
+            if transfer["state"] != "running":
+                return transfer
+            if time.time() > deadline:
+                self.request(host, "DELETE", f"{self.capsule}/fetch")
+                return transfer
+            time.sleep(0.25)
+
+    def content(self, host: int) -> bytes:
+        return self.call(host, "GET", f"{self.capsule}/content")
