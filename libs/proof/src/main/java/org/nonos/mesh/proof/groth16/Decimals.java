@@ -18,7 +18,7 @@ import org.nonos.mesh.protocol.wire.Decoded;
  * rows of the real part and the imaginary one. Reading takes numbers without quotes too, and hexadecimal ones after
  * {@code 0x}, to the last digit; one that went through floating point is refused, since it may have lost some.
  */
-final class Decimals {
+public final class Decimals {
 
     /** Of p, the greater of the two moduli. */
     private static final int MAX_DIGITS = 115;
@@ -34,14 +34,24 @@ final class Decimals {
     private Decimals() {}
 
     static Decoded<G1Point> g1(JsonTree tree) {
+        return g1Coordinates(tree, COORDINATE_BYTES).then(G1Point::decodeCoordinates);
+    }
+
+    /** Returns x and y as big-endian numbers of {@code width} bytes. The caller checks that they are a point. */
+    public static Decoded<byte[]> g1Coordinates(JsonTree tree, int width) {
         List<JsonTree> parts = tree.items();
         if (parts.size() != 3 || !isOne(parts.get(2))) {
             return Decoded.refused("bad-point", "a point of G1 is x, y and 1");
         }
-        return coordinates(parts.subList(0, 2)).then(G1Point::decodeCoordinates);
+        return coordinates(parts.subList(0, 2), width);
     }
 
     static Decoded<G2Point> g2(JsonTree tree) {
+        return g2Coordinates(tree, COORDINATE_BYTES).then(G2Point::decodeCoordinates);
+    }
+
+    /** Works like {@link #g1Coordinates}, and puts the imaginary parts first. */
+    public static Decoded<byte[]> g2Coordinates(JsonTree tree, int width) {
         List<JsonTree> parts = tree.items();
         if (parts.size() != 3
                 || parts.stream().anyMatch(part -> part.items().size() != 2)
@@ -51,8 +61,7 @@ final class Decimals {
         }
         return coordinates(Stream.of(parts.get(0), parts.get(1))
                         .flatMap(part -> part.items().reversed().stream())
-                        .toList())
-                .then(G2Point::decodeCoordinates);
+                        .toList(), width);
     }
 
     static Decoded<Scalar> scalar(JsonTree tree) {
@@ -91,10 +100,10 @@ final class Decimals {
                 .toList();
     }
 
-    private static Decoded<byte[]> coordinates(List<JsonTree> parts) {
-        ByteWriter all = new ByteWriter(parts.size() * COORDINATE_BYTES);
+    private static Decoded<byte[]> coordinates(List<JsonTree> parts, int width) {
+        ByteWriter all = new ByteWriter(parts.size() * width);
         for (JsonTree part : parts) {
-            switch (number(part, COORDINATE_BYTES, "bad-point", "a coordinate")) {
+            switch (number(part, width, "bad-point", "a coordinate")) {
                 case Decoded.Ok<byte[]>(byte[] number) -> all.bytes(number);
                 case Decoded.Refused<byte[]> refused -> {
                     return refused;
@@ -105,7 +114,7 @@ final class Decimals {
     }
 
     /** Big-endian, in so many bytes. */
-    private static Decoded<byte[]> number(JsonTree tree, int bytes, String code, String what) {
+    public static Decoded<byte[]> number(JsonTree tree, int bytes, String code, String what) {
         Optional<BigInteger> number = digits(tree).filter(found -> found.bitLength() <= bytes * Byte.SIZE);
         if (number.isEmpty()) {
             return Decoded.refused(

@@ -1,5 +1,6 @@
 package org.nonos.mesh.proof.groth16;
 
+import java.util.function.BiPredicate;
 import java.util.List;
 import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.bls.G2Point;
@@ -35,7 +36,13 @@ public record GeneralKey(G1Point alpha, G2Point beta, G2Point gamma, G2Point del
 
     /** Whether the proof holds for these public inputs; another number of them than the key's is never right. */
     public boolean verify(Groth16Proof proof, List<Scalar> publicInputs) {
-        return publicInputs.size() == publicInputs() && prepared().verify(new VerifyingKey.Case(proof, publicInputs));
+        return verifier().test(proof, publicInputs);
+    }
+
+    /** Works like {@link #verify}, but prepares the key only once for many proofs. */
+    public BiPredicate<Groth16Proof, List<Scalar>> verifier() {
+        VerifyingKey prepared = prepared();
+        return (proof, numbers) -> numbers.size() == publicInputs() && prepared.verify(new VerifyingKey.Case(proof, numbers));
     }
 
     /** Without a name and a circuit, and so of no use for receipts. */

@@ -58,9 +58,11 @@ final class JsonReader {
     }
 
     private static Decoded<JsonTree> read(String text) {
-        if (text.length() > MAX_CHARS) {
-            return tooLong();
-        }
+        return text.length() > MAX_CHARS ? tooLong() : parse(text);
+    }
+
+    /** Reads a text whose length the caller has limited. */
+    static Decoded<JsonTree> parse(String text) {
         JsonReader reader = new JsonReader(text);
         JsonTree tree = reader.tree(0);
         reader.skipBlanks();

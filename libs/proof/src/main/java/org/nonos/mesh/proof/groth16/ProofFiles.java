@@ -75,6 +75,12 @@ public final class ProofFiles {
         return readInputs(file).asOptional().filter(inputs -> !inputs.isEmpty()).map(inputs -> Kind.INPUTS);
     }
 
+    /** Parses a file whose length the caller has limited. The result is empty if the file does not look like JSON. */
+    public static Optional<Decoded<JsonTree>> json(byte[] file) {
+        String text = SavedText.decode(file).asOptional().orElseGet(() -> new String(file, StandardCharsets.ISO_8859_1));
+        return isJson(text) ? Optional.of(JsonReader.parse(bare(text))) : Optional.empty();
+    }
+
     private static <T> Function<byte[], Decoded<T>> notEmpty(Function<byte[], Decoded<T>> form) {
         return bytes -> bytes.length == 0 ? Decoded.refused("empty", "it is empty") : form.apply(bytes);
     }

@@ -1,0 +1,69 @@
+package org.nonos.mesh.proof.attached;
+
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.nonos.mesh.protocol.text.TypedText;
+
+/**
+ * Names what a reader trusts: a key or a program, and the place of the content's hash in its statement. The place is part
+ * of the name, because otherwise a publisher could pass off a program's input as its output.
+ */
+public sealed interface ProofName {
+
+    /** This name is written {@code groth16:KEY@1,2}. */
+    record OfCircuit(Bytes32 key, HashInputs hashInputs) implements ProofName {
+        @Override
+        public String toString() {
+            return "groth16:" + key.hex() + "@" + hashInputs;
+        }
+    }
+
+    /**
+     * This name is written {@code risc0:ID} or {@code sp1:ID@32}.
+     *
+     * @param hashOffset where the journal holds the content's SHA-256; it is empty if the journal is the content
+     */
+    record OfProgram(Zkvm zkvm, Bytes32 program, OptionalInt hashOffset) implements ProofName {
+        @Override
+        public String toString() {
+            return zkvm.scheme() + ":" + program.hex() + (hashOffset.isPresent() ? "@" + hashOffset.getAsInt() : "");
+        }
+    }
+
+    /** Reads a name in either case, with or without {@code 0x}, quotes and space. */
+    static Decoded<ProofName> parse(String typed) {
+        String[] schemeAndRest = TypedText.word(typed).toLowerCase(Locale.ROOT).split(":", 2);
+        Optional<Zkvm> zkvm = Zkvm.named(schemeAndRest[0]);
+        if (schemeAndRest.length < 2 || (zkvm.isEmpty() && !schemeAndRest[0].equals("groth16"))) {
+            return refuse("a proof's name must look like groth16:KEY@1,2, risc0:IMAGE_ID or sp1:VKEY; mesh proof id prints it");
+        }
+        String[] idAndPlace = schemeAndRest[1].replaceFirst("^0x", "").split("@", 2);
+        if (!idAndPlace[0].matches("[0-9a-f]{64}")) {
+            return refuse("a proof's name must have 64 hexadecimal digits after its colon; mesh proof id prints it");
+        }
+        Bytes32 id = Bytes32.of(HexFormat.of().parseHex(idAndPlace[0]));
+        if (idAndPlace.length < 2) {
+            return zkvm.isPresent()
+                    ? Decoded.ok(new OfProgram(zkvm.get(), id, OptionalInt.empty()))
+                    : refuse("a key's name must end with the positions of the inputs that hold the content's hash, such as @1,2");
+        }
+        return zkvm.isPresent()
+                ? atOffset(zkvm.get(), id, idAndPlace[1])
+                : HashInputs.parse(idAndPlace[1]).then(inputs -> Decoded.ok(new OfCircuit(id, inputs)));
+    }
+
+    private static Decoded<ProofName> atOffset(Zkvm zkvm, Bytes32 id, String offset) {
+        int last = AttachedProof.MAX_JOURNAL_BYTES - Bytes32.LENGTH;
+        return offset.matches("[0-9]{1,4}") && Integer.parseInt(offset) <= last
+                ? Decoded.ok(new OfProgram(zkvm, id, OptionalInt.of(Integer.parseInt(offset))))
+                : refuse("the number after @ must be the offset of the content's hash in the journal, from 0 to " + last);
+    }
+
+    private static Decoded<ProofName> refuse(String why) {
+        return Decoded.refused("bad-proof-name", why);
+    }
+}
