@@ -59,6 +59,7 @@ import org.nonos.mesh.state.remote.Sessions;
 import org.nonos.mesh.state.remote.SourceRanking;
 import org.nonos.mesh.state.serve.OfferIntake;
 import org.nonos.mesh.state.serve.Responder;
+import org.nonos.mesh.state.swarm.Swarms;
 import org.nonos.mesh.state.time.AnchorChain;
 import org.nonos.mesh.state.time.TimeOfDay;
 
@@ -91,6 +92,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final Transfers transfers;
     private final RangeReads ranges;
     private final Responder responder;
+    private final Swarms swarms;
     private final StateQuestions questions;
     private final Publications publications;
     private final Imports imports;
@@ -130,6 +132,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.ownReceipts = new OwnReceipts(catalogue.receipts(), cycles, intake, checker, handovers, outbox);
         this.lookups = new Lookups(self, catalogue, intake, sessions, cycles, random);
         this.foundContent = new FoundContent(catalogue, intake, time, limits);
+        this.swarms = new Swarms(catalogue, limits, time, random);
         Transfer.Parts parts = new Transfer.Parts(
                 self,
                 catalogue,
@@ -143,10 +146,11 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 lookups,
                 ranking,
                 new TransferSlots(limits.maxTransfers()),
+                swarms,
                 random);
         this.transfers = new Transfers(parts, foundContent);
         this.ranges = new RangeReads(parts);
-        this.responder = new Responder(catalogue, new OfferIntake(intake));
+        this.responder = new Responder(catalogue, new OfferIntake(intake), swarms);
         this.questions = new StateQuestions(catalogue, cycles, transfers, exchange, outbox);
         this.publications = new Publications(catalogue, cycles, intake, time, questions);
         this.imports = new Imports(catalogue, intake, transfers, questions);
@@ -265,6 +269,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 out.add(new Answer<>(ask, ownReceipts.attest(receipt, out)));
             case StateInput.ImportReceipt(byte[] encoded, var ask) ->
                 out.add(new Answer<>(ask, ownReceipts.bring(encoded, out)));
+            case StateInput.SwarmOfferSigned(String id, var offer) ->
+                transfers.with(id, out, transfer -> transfer.offerSigned(offer, nowMillis, out));
+            case StateInput.ServeEnded(long stream) -> swarms.streamEnded(stream);
             case StateInput.ServeRequest(long stream, byte[] message) ->
                 responder.request(stream, message, nowMillis, out);
         }

@@ -155,6 +155,7 @@ public final class SimulatedMesh {
         public int lastRequestType = Integer.MAX_VALUE;
 
         public Limits limits = Limits.defaults();
+        public Timing timing = Timing.defaults();
         public final FakeReceipts receipts = new FakeReceipts();
         public StateCore core;
 
@@ -176,7 +177,7 @@ public final class SimulatedMesh {
             core = new StateCore(
                     key.nodeId(),
                     limits,
-                    Timing.defaults(),
+                    timing,
                     CYCLES,
                     receipts,
                     store,
@@ -312,8 +313,7 @@ public final class SimulatedMesh {
                         open(leg.session(), leg.holder(), avoid);
                     });
                 case StateEffect.SendRequest(long session, byte[] message) -> request(session, message);
-                case StateEffect.CloseSession(long session) ->
-                    streams.values().removeIf(s -> s.from() == this && s.session() == session);
+                case StateEffect.CloseSession(long session) -> close(session);
                 case StateEffect.ServeReply(long stream, byte[] message) -> reply(stream, message);
                 case StateEffect.ServeShard wanted -> later(() -> serveShard(wanted));
                 case StateEffect.ServeIndex wanted -> later(() -> serveIndex(wanted));
@@ -340,6 +340,8 @@ public final class SimulatedMesh {
                     later(() ->
                             step(new StateInput.GenerationsStored(stored.transferId(), List.of(stored.generation()))));
                 }
+                case StateEffect.SignSwarmOffer wanted ->
+                    later(() -> step(gatewayAway ? wanted.unsigned() : wanted.signedBy(key)));
                 case StateEffect.SignHolder wanted ->
                     later(() -> step(gatewayAway ? wanted.unsigned() : wanted.signedBy(key)));
                 case StateEffect.IssuePublished(Bytes32 capsule, long cycle, Bytes32 ignored) -> {
@@ -407,14 +409,16 @@ public final class SimulatedMesh {
             }
             List<Bytes32> neighbours = new ArrayList<>(hashes(wanted.capsuleId(), wanted.generation()));
             neighbours.remove(wanted.shard());
-            ShardTree tree = trees.computeIfAbsent(wanted.capsuleId(), capsule -> tree(capsule, layout));
+            List<Bytes32> path = wanted.path()
+                    .orElseGet(() -> trees.computeIfAbsent(wanted.capsuleId(), capsule -> tree(capsule, layout))
+                            .path(wanted.generation()));
             int shard = wanted.shard();
             reply(
                     wanted.stream(),
                     StreamCodec.encode(new StreamMessage.Shard(
                             wanted.request(),
                             neighbours,
-                            tree.path(wanted.generation()),
+                            path,
                             shard < chunks.size()
                                     ? chunks.get(shard)
                                     : layout.shards(wanted.generation(), chunks).get(shard),
@@ -490,6 +494,15 @@ public final class SimulatedMesh {
             path.add(to.id());
             Way way = new Way(path, path.size() == 1 ? "1 hop" : path.size() + " hops", 0);
             later(() -> step(new StateInput.SessionOpened(session, way)));
+        }
+
+        private void close(long session) {
+            new HashMap<>(streams).forEach((number, stream) -> {
+                if (stream.from() == this && stream.session() == session) {
+                    streams.remove(number);
+                    stream.forth().send(1, () -> stream.to().step(new StateInput.ServeEnded(number)));
+                }
+            });
         }
 
         /** A circuit breaks: this node hears of it, the far one does not. */

@@ -2,6 +2,7 @@ package org.nonos.mesh.fuzz;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.nonos.mesh.state.message.MessageFraming;
 import org.nonos.mesh.state.message.RootsFrame;
 import org.nonos.mesh.state.message.StreamCodec;
 import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.message.SwarmOffer;
 import org.nonos.mesh.state.tree.Prefix;
 import org.nonos.mesh.state.tree.TreeNode;
 import org.nonos.mesh.trust.EvidenceSlot;
@@ -211,6 +213,20 @@ final class LayerTargets {
                         StreamCodec.encode(new StreamMessage.Padding(9, 40)),
                         StreamCodec.encode(new StreamMessage.GetIndex(15, keys.getFirst(), 1)),
                         StreamCodec.encode(new StreamMessage.Index(16, keys, List.of(1L, -1L), keys, 250)),
+                        StreamCodec.encode(new StreamMessage.GetHave(
+                                17,
+                                keys.getFirst(),
+                                -1,
+                                StreamMessage.Need.MISSING,
+                                1,
+                                Samples.bytes(SwarmOffer.BYTES, 105))),
+                        StreamCodec.encode(new StreamMessage.Have(
+                                18,
+                                StreamMessage.Role.MEMBER,
+                                true,
+                                3,
+                                BitSet.valueOf(new byte[] {5, 1}),
+                                List.of(Samples.bytes(SwarmOffer.BYTES, 106)))),
                         StreamCodec.encode(new StreamMessage.GetRing(13, keys.getFirst(), 1)),
                         StreamCodec.encode(new StreamMessage.RingPart(14, Samples.bytes(30, 104))),
                         StreamCodec.encode(new StreamMessage.OfferRecords(

@@ -32,6 +32,7 @@ import org.nonos.mesh.protocol.trust.RingStatement;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.state.message.SwarmOffer;
 
 /** What nodes sign and others pass on. Every target signs anew what is refused for its signature alone. */
 final class RecordTargets {
@@ -44,6 +45,7 @@ final class RecordTargets {
         return List.of(
                 manifest(),
                 holder(),
+                swarmOffer(),
                 event(),
                 linkState(),
                 rollEntry(),
@@ -74,6 +76,17 @@ final class RecordTargets {
     private static CapsuleDescription capsule(Coding coding, List<Integer> proofs, String name, String version) {
         return new CapsuleDescription(
                 Samples.KEY.nodeId(), Samples.CYCLE, 1_000_003, coding, Samples.hash(20), proofs, name, version);
+    }
+
+    private static Target<SwarmOffer> swarmOffer() {
+        return signed(
+                Target.of("swarm-offer", SwarmOffer.BYTES + 8, SwarmOffer::decode, "SwarmOffer.decode"),
+                SignatureDomain.SWARM_OFFER,
+                0,
+                Oracle.canonicalWhenSigned((it, signer) -> SwarmOffer.sign(it.capsuleId(), it.expiresAtMillis(), signer)
+                        .encode()),
+                SwarmOffer.sign(Samples.hash(21), 1_800_000_000_000L, Samples.KEY)
+                        .encode());
     }
 
     private static Target<Holder> holder() {

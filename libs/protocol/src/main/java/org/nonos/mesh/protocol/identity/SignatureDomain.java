@@ -21,7 +21,8 @@ public enum SignatureDomain {
     AIR_BEACON("air-beacon"),
     AIR_SYMBOL("air-symbol"),
     CHEQUE("cheque"),
-    POST_QUANTUM_KEY("post-quantum-key");
+    POST_QUANTUM_KEY("post-quantum-key"),
+    SWARM_OFFER("swarm-offer");
 
     private final String label;
 

@@ -16,6 +16,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.identity.Signer;
 import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.message.SwarmOffer;
 
 /** What the state layer's core wants done, in order. */
 public sealed interface StateEffect {
@@ -60,8 +61,20 @@ public sealed interface StateEffect {
 
     record ServeReply(long stream, byte[] message) implements StateEffect {}
 
-    /** Replies with a shard of a held capsule, after checking it. */
-    record ServeShard(long stream, int request, Bytes32 capsuleId, ShardLayout layout, int generation, int shard)
+    /**
+     * Replies with a shard, after checking it.
+     *
+     * @param path leads from the generation to the shard root; it is given only while the capsule is still being fetched,
+     *     because the shell cannot compute the path without the other generations
+     */
+    record ServeShard(
+            long stream,
+            int request,
+            Bytes32 capsuleId,
+            ShardLayout layout,
+            int generation,
+            int shard,
+            Optional<List<Bytes32>> path)
             implements StateEffect {}
 
     /** Replies with a page of a held capsule's index. */
@@ -121,6 +134,22 @@ public sealed interface StateEffect {
         }
     }
 
+    /** Signs the offer with which a public fetch joins a swarm. The offer is never gossiped or stored. */
+    record SignSwarmOffer(String transferId, Bytes32 capsuleId, long expiresAtMillis)
+            implements StateEffect, Signing<StateInput> {
+
+        @Override
+        public StateInput signedBy(Signer signer) {
+            return new StateInput.SwarmOfferSigned(
+                    transferId, Optional.of(SwarmOffer.sign(capsuleId, expiresAtMillis, signer)));
+        }
+
+        @Override
+        public StateInput unsigned() {
+            return new StateInput.SwarmOfferSigned(transferId, Optional.empty());
+        }
+    }
+
     /** Makes a receipt that this node served the capsule. */
     record IssueSeeded(Bytes32 capsuleId, long cycle, Bytes32 anchor) implements StateEffect {}
 
@@ -176,6 +205,9 @@ public sealed interface StateEffect {
         SHARD_SERVED,
         CHUNK_REBUILT,
         CHUNK_REUSED,
+        SHARD_DECLINED,
+        SWARM_ENTERED,
+        SWARM_TOO_SLOW,
         LEG_OPENED,
         LEG_LOST,
         RECONCILED,

@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.topology.Storers;
 import org.nonos.mesh.protocol.trust.PrivateScore;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.message.SwarmOffer;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 
 /**
@@ -244,6 +245,9 @@ public sealed interface StateInput {
 
     record HolderSigned(Holder holder) implements StateInput {}
 
+    /** The offer is empty if the gateway could not sign. */
+    record SwarmOfferSigned(String transferId, Optional<SwarmOffer> offer) implements StateInput {}
+
     record HolderUnsigned(Bytes32 capsuleId) implements StateInput {}
 
     record ReceiptIssued(ReceiptFacts receipt) implements StateInput {}
@@ -256,4 +260,7 @@ public sealed interface StateInput {
 
     /** One whole message on a stream that a far node opened to this one. */
     record ServeRequest(long stream, byte[] message) implements StateInput {}
+
+    /** A stream that a far node had opened to this one has ended. */
+    record ServeEnded(long stream) implements StateInput {}
 }

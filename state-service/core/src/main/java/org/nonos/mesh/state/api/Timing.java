@@ -15,6 +15,7 @@ package org.nonos.mesh.state.api;
  * @param fetchRounds how often all holders are tried before a fetch fails
  * @param holderLeaseCycles how long a first offer to serve stands; see {@code HolderOffers}
  * @param seededReceipts whether serving a capsule makes a receipt, at most one per capsule and cycle
+ * @param serveWhileFetching whether a public fetch serves what it has before the capsule is complete
  */
 public record Timing(
         long rootsGapMillis,
@@ -27,7 +28,8 @@ public record Timing(
         long fetchRetryMillis,
         int fetchRounds,
         int holderLeaseCycles,
-        boolean seededReceipts) {
+        boolean seededReceipts,
+        boolean serveWhileFetching) {
 
     public Timing {
         check("roots-gap-millis", rootsGapMillis, 50, 60_000);
@@ -43,7 +45,7 @@ public record Timing(
     }
 
     public static Timing defaults() {
-        return new Timing(1_000, 5_000, 30_000, 1_500, 2_000, 30_000, 15_000, 1_000, 6, 1_440, true);
+        return new Timing(1_000, 5_000, 30_000, 1_500, 2_000, 30_000, 15_000, 1_000, 6, 1_440, true, true);
     }
 
     private static void check(String key, long value, long least, long most) {

@@ -34,4 +34,9 @@ public record TransferInfo(
         holders = List.copyOf(holders);
         legs = List.copyOf(legs);
     }
+
+    /** Returns how much this node served to others during the fetch. */
+    public long servedBytes() {
+        return progress.servedBytes();
+    }
 }

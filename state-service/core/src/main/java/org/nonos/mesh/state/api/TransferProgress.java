@@ -9,6 +9,7 @@ package org.nonos.mesh.state.api;
  * @param rebuiltChunks those of them that were computed from parities
  * @param refusedShards answers that did not prove what they should have
  * @param reusedBytes content copied from a previous version since the node started; it is not stored
+ * @param servedBytes counts the shards that others got from this fetch before it was complete; it is not stored
  */
 public record TransferProgress(
         long doneBytes,
@@ -17,4 +18,5 @@ public record TransferProgress(
         int verifiedChunks,
         int rebuiltChunks,
         int refusedShards,
-        long reusedBytes) {}
+        long reusedBytes,
+        long servedBytes) {}

@@ -319,9 +319,14 @@ public final class Catalogue {
 
     /** Whether others may know that it is here, and are served. */
     public boolean serves(Bytes32 capsuleId) {
+        return holds(capsuleId) && mayServe(capsuleId);
+    }
+
+    /** Returns whether the operator lets this node serve the capsule, whether or not the node holds it yet. */
+    public boolean mayServe(Bytes32 capsuleId) {
         StoredManifest known = manifest(capsuleId);
         boolean own = known != null && isOwn(known.manifest());
-        return holds(capsuleId) && !marks.isUnlisted(capsuleId) && (own || !marks.isUnlisted(CapsuleMarks.OF_OTHERS));
+        return !marks.isUnlisted(capsuleId) && (own || !marks.isUnlisted(CapsuleMarks.OF_OTHERS));
     }
 
     public DenyList denied() {

@@ -323,6 +323,7 @@ public final class Tables {
                 (int) reader.u32(),
                 (int) reader.u32(),
                 (int) reader.u32(),
+                0,
                 0);
         String failure = reader.text(MAX_FAILURE_BYTES);
         long started = reader.i64();

@@ -23,11 +23,16 @@ import org.nonos.mesh.state.fetch.GenerationWindow.Complete;
 import org.nonos.mesh.state.fetch.GenerationWindow.Place;
 import org.nonos.mesh.state.fetch.GenerationWindow.Taken;
 import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.swarm.PartialCopy;
 
 /** The shards of one fetch as they come: each is verified, and each generation that is complete goes to the sink. */
 final class ArrivingContent {
 
+    /** A swarm can have any number of sources, and only this many are listed. */
+    private static final int MAX_HOLDERS = 256;
+
     private final Sink sink;
+    private final PartialCopy copy;
     private final Manifest manifest;
     private final ShardLayout layout;
     private final GenerationWindow window;
@@ -41,7 +46,8 @@ final class ArrivingContent {
         void accept(Complete generation, Effects<StateEffect> out);
     }
 
-    ArrivingContent(Sink sink, Manifest manifest, GenerationWindow window) {
+    ArrivingContent(Sink sink, Manifest manifest, GenerationWindow window, PartialCopy copy) {
+        this.copy = copy;
         this.sink = sink;
         this.manifest = manifest;
         this.layout = manifest.description().layout();
@@ -56,11 +62,16 @@ final class ArrivingContent {
             out.add(new Counted(Happening.SHARD_REFUSED, 1));
             return false;
         }
-        holders.add(holder);
+        if (holders.size() < MAX_HOLDERS) {
+            holders.add(holder);
+        }
         out.add(new Counted(Happening.SHARD_VERIFIED, 1));
         switch (window.take(place, shard.content(), hashes.get())) {
             case Taken.Kept() -> {}
-            case Taken.Completed(Complete complete) -> store(complete, out);
+            case Taken.Completed(Complete complete) -> {
+                copy.proved(place.generation(), shard.path());
+                store(complete, out);
+            }
             case Taken.FalseParities() -> {
                 out.add(new Refused("false-parities"));
                 out.add(new Observe(manifest.description().publisher(), Behaviour.FALSE_CONTENT, "false-parities"));
@@ -81,8 +92,10 @@ final class ArrivingContent {
     List<Write> stored(List<Integer> generations) {
         List<Write> writes = new ArrayList<>();
         for (int generation : generations) {
-            window.stored(generation)
-                    .ifPresent(hashes -> writes.add(Tables.generation(manifest.capsuleId(), generation, hashes)));
+            window.stored(generation).ifPresent(hashes -> {
+                writes.add(Tables.generation(manifest.capsuleId(), generation, hashes));
+                copy.stored(generation);
+            });
         }
         return writes;
     }
@@ -100,6 +113,7 @@ final class ArrivingContent {
                 verifiedChunks,
                 rebuiltChunks,
                 refusedShards,
-                window.reusedBytes());
+                window.reusedBytes(),
+                copy.servedBytes());
     }
 }

@@ -4,6 +4,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -13,6 +15,9 @@ import org.nonos.mesh.protocol.wire.Bytes32;
  * that is asked for until all of it is on the disk; so a fetch's memory is bounded whatever the legs send.
  */
 final class GenerationWindow {
+
+    /** In a swarm the next generation is drawn from this many, so that fetches differ but content still comes roughly in order. */
+    private static final int DRAWN_GENERATIONS = 24;
 
     private final ShardLayout layout;
     private final int most;
@@ -86,11 +91,75 @@ final class GenerationWindow {
         if (!mayBeginAnother()) {
             return Optional.empty();
         }
-        int next = begun.nextClearBit(0);
-        begun.set(next);
-        OpenGeneration opened = new OpenGeneration(layout, next, reusedOf(next));
-        open.put(next, opened);
-        return pick(opened, leg, legs);
+        return pick(begin(begun.nextClearBit(0)), leg, legs);
+    }
+
+    private OpenGeneration begin(int number) {
+        begun.set(number);
+        OpenGeneration opened = new OpenGeneration(layout, number, reusedOf(number));
+        open.put(number, opened);
+        return opened;
+    }
+
+    /**
+     * Returns a shard that nobody has been asked for yet, for a leg in a swarm. Only whole generations can be passed on,
+     * so a leg finishes its own generation first. It helps with another leg's generation only if it can begin no new one.
+     *
+     * @param offered holds the generations that the leg's node has
+     * @param allowed holds those of them that the leg may take up
+     * @param rare holds those that no other leg offers
+     */
+    Optional<Place> freshInSwarm(int leg, BitSet offered, BitSet allowed, BitSet rare) {
+        return pickOpen(
+                        leg,
+                        it -> it.shareOf(leg) > 0
+                                ? offered.get(it.number())
+                                : allowed.get(it.number()) && !it.isRequested())
+                .or(() -> draw(allowed, rare).flatMap(number -> pick(begin(number), leg, 1)))
+                .or(() -> pickOpen(leg, it -> allowed.get(it.number())));
+    }
+
+    private Optional<Place> pickOpen(int leg, Predicate<OpenGeneration> eligible) {
+        return open.values().stream()
+                .filter(eligible)
+                .flatMap(generation -> pick(generation, leg, 1).stream())
+                .findFirst();
+    }
+
+    private Optional<Integer> draw(BitSet allowed, BitSet rare) {
+        List<Integer> lowest = without(allowed, begun).stream()
+                .limit(DRAWN_GENERATIONS)
+                .boxed()
+                .toList();
+        if (lowest.isEmpty() || open.size() >= most) {
+            return Optional.empty();
+        }
+        List<Integer> rarest = lowest.stream().filter(rare::get).toList();
+        List<Integer> choices = rarest.isEmpty() ? lowest : rarest;
+        return Optional.of(choices.get(random.nextInt(choices.size())));
+    }
+
+    private static BitSet without(BitSet all, BitSet removed) {
+        BitSet rest = (BitSet) all.clone();
+        rest.andNot(removed);
+        return rest;
+    }
+
+    boolean hasUnbegun(BitSet generations) {
+        return !without(generations, begun).isEmpty();
+    }
+
+    boolean needsAnyOf(BitSet generations) {
+        return !without(generations, stored).isEmpty();
+    }
+
+    int firstMissing() {
+        return stored.nextClearBit(0);
+    }
+
+    /** Closes the generations of which nothing has arrived and nothing is requested, so that they cannot fill the window. */
+    void dropUnrequested() {
+        drop(generation -> generation.hashes().isEmpty() && !generation.isRequested());
     }
 
     /** Whether {@link #fresh} would find a shard. */
@@ -118,8 +187,14 @@ final class GenerationWindow {
 
     /** A shard that makes up for one that was lost, or that another leg is late with. */
     Optional<Place> substitute(int leg, Lateness lateness) {
+        return substitute(leg, lateness, _ -> true);
+    }
+
+    /** Finds a substitute among the generations that the leg's node offers. */
+    Optional<Place> substitute(int leg, Lateness lateness, IntPredicate offered) {
         for (OpenGeneration generation : open.values()) {
-            Optional<Integer> shard = generation.substitute(leg, lateness);
+            Optional<Integer> shard =
+                    offered.test(generation.number()) ? generation.substitute(leg, lateness) : Optional.empty();
             if (shard.isPresent()) {
                 return Optional.of(new Place(generation.number(), shard.get()));
             }
@@ -199,10 +274,12 @@ final class GenerationWindow {
 
     /** Frees the memory of generations that lack shards; they are begun anew. No leg may still be asked for one of them. */
     void dropIncomplete() {
-        open.values().stream()
-                .filter(generation -> !generation.isComplete())
-                .forEach(generation -> begun.clear(generation.number()));
-        open.values().removeIf(generation -> !generation.isComplete());
+        drop(generation -> !generation.isComplete());
+    }
+
+    private void drop(Predicate<OpenGeneration> dropped) {
+        open.values().stream().filter(dropped).forEach(generation -> begun.clear(generation.number()));
+        open.values().removeIf(dropped);
     }
 
     /** Whether all generations have come, though some may not be on the disk yet. */

@@ -10,6 +10,7 @@ import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.Way;
 import org.nonos.mesh.state.fetch.GenerationWindow.Place;
 import org.nonos.mesh.state.message.StreamMessage;
+import org.nonos.mesh.state.message.StreamMessage.Need;
 import org.nonos.mesh.state.remote.Sessions;
 import org.nonos.mesh.state.time.TimeOfDay;
 
@@ -25,10 +26,12 @@ final class Leg implements Sessions.SessionUser {
     private final TimeOfDay time;
     private final TreeMap<Integer, Request> asked = new TreeMap<>();
     private final LegPace pace = new LegPace();
+    private final LegSupply supply = new LegSupply();
     private LegState state = LegState.OPENING;
     private Way way = Way.UNKNOWN;
     private long drainAtMillis = Long.MAX_VALUE;
     private long quietSinceMillis;
+    private long fruitlessSinceMillis;
     private int requests;
     private int shards;
 
@@ -42,6 +45,9 @@ final class Leg implements Sessions.SessionUser {
         record Shard(Place place) implements Want {}
 
         record Padding() implements Want {}
+
+        /** Asks which generations the node offers. */
+        record Supply(Need need, int page) implements Want {}
     }
 
     private record Request(Want want, long atMillis) {}
@@ -70,7 +76,7 @@ final class Leg implements Sessions.SessionUser {
     }
 
     void ask(Want want, StreamMessage message, long nowMillis, Effects<StateEffect> out) {
-        if (asked.isEmpty()) {
+        if (asked() == 0) {
             quietSinceMillis = nowMillis;
         }
         asked.put(message.request(), new Request(want, nowMillis));
@@ -91,6 +97,7 @@ final class Leg implements Sessions.SessionUser {
         if (state == LegState.OPENING) {
             state = LegState.OPEN;
             quietSinceMillis = nowMillis;
+            fruitlessSinceMillis = nowMillis;
             user.legOpened(this, nowMillis, out);
         }
     }
@@ -102,8 +109,13 @@ final class Leg implements Sessions.SessionUser {
             user.lied(this, "unasked-reply", nowMillis, out);
             return;
         }
-        pace.answered(nowMillis - request.atMillis(), quietMillis(nowMillis));
-        quietSinceMillis = nowMillis;
+        // The short answers of a swarm say nothing about the rate, and must not hide that shards are overdue.
+        if (!(request.want() instanceof Want.Supply)
+                && !(message instanceof StreamMessage.Refused refused
+                        && refused.refusal() == StreamMessage.Refusal.BUSY)) {
+            pace.answered(nowMillis - request.atMillis(), quietMillis(nowMillis));
+            quietSinceMillis = nowMillis;
+        }
         user.answered(this, request.want(), message, nowMillis, out);
     }
 
@@ -163,8 +175,23 @@ final class Leg implements Sessions.SessionUser {
         return !asked.isEmpty();
     }
 
+    /** Counts the open requests, without a question about the node's supply. */
     int asked() {
-        return asked.size();
+        return asked.size() - (supply.isPolling() ? 1 : 0);
+    }
+
+    /** Returns whether the leg has been opening, or has owed an answer, for longer than the limit. */
+    boolean isOverdue(long limitMillis, long nowMillis) {
+        return (state == LegState.OPENING || waits()) && quietMillis(nowMillis) > limitMillis;
+    }
+
+    /** Returns the time since the leg opened or last delivered a shard. */
+    long fruitlessMillis(long nowMillis) {
+        return nowMillis - fruitlessSinceMillis;
+    }
+
+    LegSupply supply() {
+        return supply;
     }
 
     long quietMillis(long nowMillis) {
@@ -177,6 +204,7 @@ final class Leg implements Sessions.SessionUser {
 
     void brought() {
         shards++;
+        fruitlessSinceMillis = time.steadyMillis();
     }
 
     int shards() {

@@ -84,6 +84,11 @@ final class OpenGeneration {
         return share;
     }
 
+    /** Returns whether some leg still owes a shard of this generation. */
+    boolean isRequested() {
+        return Arrays.stream(outstanding).anyMatch(count -> count > 0);
+    }
+
     /** How many of the first shards have come. */
     private int arrivedOf(int shards) {
         int there = 0;

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
+import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
 import org.nonos.mesh.protocol.identity.NodeId;
@@ -25,6 +26,7 @@ import org.nonos.mesh.state.catalogue.Tables;
 import org.nonos.mesh.state.fetch.Leg.Want;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.reuse.IndexPage;
+import org.nonos.mesh.state.swarm.PartialCopy;
 
 /**
  * The first part of a public fetch by a node that offers another version of the capsule. It gets the index from the
@@ -53,6 +55,7 @@ final class Reuse {
     private final ShardLayout layout;
     private final Catalogue catalogue;
     private final GenerationWindow window;
+    private final PartialCopy copy;
     private final BitSet missingPages = new BitSet();
     private final Map<Integer, Long> askedAtMillis = new HashMap<>();
     private final Map<Integer, IndexPage.Entry> entries = new TreeMap<>();
@@ -61,7 +64,14 @@ final class Reuse {
     private long refusedAtMillis;
 
     /** @param whole false for a range, which stores nothing and so reuses nothing */
-    Reuse(String transferId, Manifest manifest, boolean whole, Catalogue catalogue, GenerationWindow window) {
+    Reuse(
+            String transferId,
+            Manifest manifest,
+            boolean whole,
+            Catalogue catalogue,
+            GenerationWindow window,
+            PartialCopy copy) {
+        this.copy = copy;
         this.transferId = transferId;
         this.manifest = manifest;
         this.layout = manifest.description().layout();
@@ -172,7 +182,11 @@ final class Reuse {
 
     private void search(Manifest previous, Effects<StateEffect> out) {
         stage = Stage.SEARCH;
+        ShardTree tree = new ShardTree(entries.values().stream()
+                .map(entry -> ShardTree.leaf(entry.hashes()))
+                .toList());
         entries.keySet().removeIf(window::isStored);
+        entries.keySet().forEach(generation -> copy.proved(generation, tree.path(generation)));
         List<MissingChunk> missing = new ArrayList<>();
         entries.forEach((generation, entry) -> IntStream.range(0, layout.chunksOf(generation))
                 .forEach(shard -> missing.add(new MissingChunk(
@@ -195,6 +209,7 @@ final class Reuse {
     /** These chunks are verified and durable. Returns the records of the generations that they complete. */
     List<Write> copied(BitSet chunks) {
         window.reuse(chunks);
+        entries.keySet().stream().filter(window::isStored).forEach(copy::stored);
         List<Write> writes = entries.entrySet().stream()
                 .filter(entry -> window.isStored(entry.getKey()))
                 .map(entry -> Tables.generation(

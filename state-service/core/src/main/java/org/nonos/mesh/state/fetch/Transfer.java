@@ -37,9 +37,12 @@ import org.nonos.mesh.state.message.StreamMessage.GetPadding;
 import org.nonos.mesh.state.message.StreamMessage.GetShard;
 import org.nonos.mesh.state.message.StreamMessage.Records;
 import org.nonos.mesh.state.message.StreamMessage.RecordsReply;
+import org.nonos.mesh.state.message.SwarmOffer;
 import org.nonos.mesh.state.reconcile.Neighbourhood;
 import org.nonos.mesh.state.remote.Sessions;
 import org.nonos.mesh.state.remote.SourceRanking;
+import org.nonos.mesh.state.swarm.PartialCopy;
+import org.nonos.mesh.state.swarm.Swarms;
 import org.nonos.mesh.state.time.AnchorChain;
 import org.nonos.mesh.state.time.TimeOfDay;
 
@@ -65,6 +68,9 @@ public final class Transfer implements Leg.User {
     private final ProofRequests proofs;
     private final Reuse reuse;
     private final TransferLegs legs;
+    private final PartialCopy copy;
+    private final SwarmMembership membership;
+    private final SwarmFetch swarm;
     private final TransferTurn turn;
     private final LegLoad load;
     private final LegPatience patience;
@@ -90,6 +96,7 @@ public final class Transfer implements Leg.User {
             Lookups lookups,
             SourceRanking ranking,
             TransferSlots slots,
+            Swarms swarms,
             RandomGenerator random) {}
 
     /**
@@ -122,19 +129,23 @@ public final class Transfer implements Leg.User {
         boolean ahead = options.profile() == Profile.FAST;
         this.window = new GenerationWindow(
                 layout, range.map(Range::window).orElse(parts.limits().maxGenerations()), ahead, parts.random());
-        this.content = new ArrivingContent(range.map(Range::reader).orElse(this::store), manifest, window);
+        this.copy = new PartialCopy(layout);
+        this.membership = new SwarmMembership(id, manifest, whole, parts);
+        this.content = new ArrivingContent(range.map(Range::reader).orElse(this::store), manifest, window, copy);
         this.proofs =
                 new ProofRequests(manifest, parts.catalogue(), parts.intake().privately());
-        this.reuse = new Reuse(id, manifest, whole, parts.catalogue(), window);
+        this.reuse = new Reuse(id, manifest, whole, parts.catalogue(), window, copy);
         this.legs = new TransferLegs(
                 manifest,
                 whole,
+                membership.isSharing(),
                 options.legs(),
                 options.fare()
                         .sharedBy(Hashes.sha256(id.getBytes(StandardCharsets.US_ASCII))
                                 .start()),
                 parts,
                 this);
+        this.swarm = new SwarmFetch(manifest, whole, window, legs, membership, parts);
         this.patience = new LegPatience(legs, parts.timing(), this);
         this.turn = new TransferTurn(id, manifest, whole ? parts.slots() : new TransferSlots(1), whole);
         this.load = new LegLoad(parts.limits().legWindow(), parts.random());
@@ -165,6 +176,7 @@ public final class Transfer implements Leg.User {
         if (state == TransferState.RUNNING && !searching && turn.phase() != TransferPhase.WAITING_FOR_SLOT) {
             searching = true;
             out.add(new FindGenerations(id, capsuleId, layout));
+            membership.begin(copy);
         }
         patience.tick(nowMillis, out);
         goOn(nowMillis, out);
@@ -181,6 +193,9 @@ public final class Transfer implements Leg.User {
         proofs.next(legs.open()).ifPresent(leg -> ask(leg, new Want.Proofs(), nowMillis, out));
         if (parts.catalogue().isProven(manifest)) {
             reuse.advance(legs, nowMillis, out);
+            if (reuse.isOver()) {
+                swarm.poll((leg, want) -> ask(leg, want, nowMillis, out), nowMillis);
+            }
             load.fill(legs.open(), leg -> next(leg, nowMillis), (leg, want) -> ask(leg, want, nowMillis, out));
         }
         legs.live().stream()
@@ -189,8 +204,11 @@ public final class Transfer implements Leg.User {
     }
 
     private void keepConnected(long nowMillis, Effects<StateEffect> out) {
+        if (turn.mayOpenLegs() && swarm.isActive()) {
+            swarm.maintain(nowMillis, out);
+        }
         // Until the disk is searched, it may turn out that no holder is needed.
-        if (turn.mayOpenLegs() && !legs.maintain(nowMillis, out) && searched) {
+        if (turn.mayOpenLegs() && !swarm.isActive() && !legs.maintain(nowMillis, out) && searched) {
             fail(legs.failure(whole ? "What came is kept; fetch again to go on." : "Try again later."), nowMillis, out);
             return;
         }
@@ -212,14 +230,18 @@ public final class Transfer implements Leg.User {
         if (!reuse.isOver()) {
             return reuse.next(leg, nowMillis);
         }
+        Optional<Place> shard = swarm.isActive() ? swarm.next(leg, nowMillis) : nextShard(leg, nowMillis);
+        return shard.isEmpty() && paddingLeft > 0 && swarm.mayPad(leg)
+                ? Optional.of(new Want.Padding())
+                : shard.map(Want.Shard::new);
+    }
+
+    private Optional<Place> nextShard(Leg leg, long nowMillis) {
         int sharing = legs.sharing(nowMillis);
         Lateness lateness = window.hasFresh(leg.number(), sharing)
                 ? Lateness.ofSilentLegs(leg, legs.live(), nowMillis)
                 : Lateness.atTheEnd(leg, legs.live(), nowMillis);
-        Optional<Want> shard = window.substitute(leg.number(), lateness)
-                .or(() -> window.fresh(leg.number(), sharing))
-                .map(Want.Shard::new);
-        return shard.isEmpty() && paddingLeft > 0 ? Optional.of(new Want.Padding()) : shard;
+        return window.substitute(leg.number(), lateness).or(() -> window.fresh(leg.number(), sharing));
     }
 
     private void ask(Leg leg, Want want, long nowMillis, Effects<StateEffect> out) {
@@ -241,6 +263,7 @@ public final class Transfer implements Leg.User {
                 paddingLeft--;
                 yield new GetPadding(request, capsuleId);
             }
+            case Want.Supply asked -> swarm.question(leg, request, asked);
         };
         leg.ask(want, message, nowMillis, out);
     }
@@ -259,19 +282,12 @@ public final class Transfer implements Leg.User {
     public void answered(Leg leg, Want want, StreamMessage answer, long nowMillis, Effects<StateEffect> out) {
         settle(want);
         switch (answer) {
-            case StreamMessage.Refused(int _, StreamMessage.Refusal why)
-            when why == StreamMessage.Refusal.NOT_UNDERSTOOD
-                    && want instanceof Want.Shard(Place place)
-                    && window.isParity(place) -> doWithout(place);
-            case StreamMessage.Refused(int _, StreamMessage.Refusal why)
-            when why == StreamMessage.Refusal.NOT_UNDERSTOOD && want instanceof Want.Index ->
-                reuse.refusedBy(leg.holder(), nowMillis);
-            case StreamMessage.Refused(int _, StreamMessage.Refusal why) -> {
-                takeBack(want);
-                if (why == StreamMessage.Refusal.NOT_HELD) {
-                    legs.denied(leg.holder());
+            case StreamMessage.Refused(int _, StreamMessage.Refusal why) -> refused(leg, want, why, nowMillis, out);
+            case StreamMessage.Have have
+            when want instanceof Want.Supply asked -> {
+                if (!swarm.heard(leg, asked, have, nowMillis, out)) {
+                    lied(leg, "forged-referral", nowMillis, out);
                 }
-                leave(leg, "a holder does not have it after all", nowMillis, out);
             }
             case RecordsReply(int ignored, Records kind, List<byte[]> encoded)
             when want instanceof Want.Proofs && kind == Records.RECEIPTS -> proven(leg, encoded, nowMillis, out);
@@ -288,6 +304,25 @@ public final class Transfer implements Leg.User {
             default -> lied(leg, "unasked-reply", nowMillis, out);
         }
         goOn(nowMillis, out);
+    }
+
+    private void refused(Leg leg, Want want, StreamMessage.Refusal why, long nowMillis, Effects<StateEffect> out) {
+        takeBack(want);
+        boolean notUnderstood = why == StreamMessage.Refusal.NOT_UNDERSTOOD;
+        if (notUnderstood && want instanceof Want.Shard(Place place) && window.isParity(place)) {
+            doWithout(place);
+        } else if (notUnderstood && want instanceof Want.Index) {
+            reuse.refusedBy(leg.holder(), nowMillis);
+        } else if (notUnderstood && want instanceof Want.Supply asked) {
+            swarm.notUnderstood(leg, asked);
+        } else if (why == StreamMessage.Refusal.BUSY && leg.supply().mayDecline(want)) {
+            swarm.declined(leg, want, nowMillis, out);
+        } else {
+            if (!notUnderstood) {
+                legs.denied(leg.holder());
+            }
+            leave(leg, "a holder does not have it after all", nowMillis, out);
+        }
     }
 
     /**
@@ -310,9 +345,15 @@ public final class Transfer implements Leg.User {
     private void arrived(Leg leg, Place place, StreamMessage.Shard shard, long nowMillis, Effects<StateEffect> out) {
         if (content.take(leg.holder(), place, shard, out)) {
             legs.brought(leg);
+            swarm.delivered(leg, nowMillis);
         } else {
             lied(leg, "shard-mismatch", nowMillis, out);
         }
+    }
+
+    public void offerSigned(Optional<SwarmOffer> offer, long nowMillis, Effects<StateEffect> out) {
+        membership.signed(offer, nowMillis);
+        goOn(nowMillis, out);
     }
 
     /** What the disk holds already is not asked for. */
@@ -363,6 +404,7 @@ public final class Transfer implements Leg.User {
         state = TransferState.DONE;
         endedAtMillis = nowMillis;
         turn.end(out);
+        membership.end();
         parts.catalogue().leases().awaitPickup(capsuleId, clients, nowMillis);
         return true;
     }
@@ -416,7 +458,7 @@ public final class Transfer implements Leg.User {
             case Want.Proofs() -> proofs.settled();
             case Want.Index(int page) -> reuse.settled(page);
             case Want.Shard(Place place) -> window.settled(place);
-            case Want.Padding() -> {}
+            case Want.Padding(), Want.Supply _ -> {}
         }
     }
 
@@ -430,6 +472,7 @@ public final class Transfer implements Leg.User {
             failure = sentence;
             endedAtMillis = nowMillis;
             turn.end(out);
+            membership.end();
             legs.closeAll(out);
         }
     }
@@ -451,6 +494,7 @@ public final class Transfer implements Leg.User {
     /** What it had stored is gone. */
     void evicted() {
         window.clear();
+        copy.clear();
         reuse.evicted();
     }
 

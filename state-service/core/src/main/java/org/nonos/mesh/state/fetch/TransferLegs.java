@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.fee.FareOrder;
@@ -42,8 +44,11 @@ final class TransferLegs {
     /** A holder that says "not held" is asked once more: it may have been repairing its copy. */
     private static final int MAX_DENIALS = 2;
 
+    private static final int MAX_LIARS = 1_024;
+
     private final Manifest manifest;
     private final boolean whole;
+    private final boolean named;
     private final int wanted;
     private final FareOrder fare;
     private final Transfer.Parts parts;
@@ -65,11 +70,23 @@ final class TransferLegs {
     private long firstOpenedAtMillis = Long.MAX_VALUE;
     private String trouble = "";
 
-    /** @param whole false for a range, which is never offered */
-    TransferLegs(Manifest manifest, boolean whole, int wanted, FareOrder fare, Transfer.Parts parts, Leg.User user) {
+    /**
+     * @param whole false for a range, which is never offered
+     * @param named whether the fetch may join a swarm under this node's name; what unlisted fetches have learned about
+     *     holders must then not affect the choice of holders
+     */
+    TransferLegs(
+            Manifest manifest,
+            boolean whole,
+            boolean named,
+            int wanted,
+            FareOrder fare,
+            Transfer.Parts parts,
+            Leg.User user) {
         this.fare = fare;
         this.manifest = manifest;
         this.whole = whole;
+        this.named = named;
         this.wanted = wanted;
         this.parts = parts;
         this.user = user;
@@ -81,9 +98,7 @@ final class TransferLegs {
      * @return false when there are none, and every holder was tried as often as it may be
      */
     boolean maintain(long nowMillis, Effects<StateEffect> out) {
-        legs.stream()
-                .filter(leg -> leg.isOpen() && nowMillis >= leg.drainAtMillis())
-                .forEach(Leg::drain);
+        drainExpiring(nowMillis);
         int missing = wanted
                 - (int) legs.stream()
                         .filter(leg -> leg.isLive() && !leg.isDraining())
@@ -117,6 +132,12 @@ final class TransferLegs {
         return true;
     }
 
+    void drainExpiring(long nowMillis) {
+        legs.stream()
+                .filter(leg -> leg.isOpen() && nowMillis >= leg.drainAtMillis())
+                .forEach(Leg::drain);
+    }
+
     private boolean isHeldByNobody() {
         return liars.isEmpty() && !knowsHolders();
     }
@@ -139,7 +160,7 @@ final class TransferLegs {
         return !holders().isEmpty();
     }
 
-    private Set<NodeId> holders() {
+    Set<NodeId> holders() {
         Set<NodeId> all = new LinkedHashSet<>();
         NodeId publisher = manifest.description().publisher();
         if (!parts.catalogue().hasWithdrawn(manifest.capsuleId(), publisher)) {
@@ -147,10 +168,21 @@ final class TransferLegs {
         }
         all.addAll(
                 parts.catalogue().offering(manifest.capsuleId(), parts.cycles().current()));
-        all.remove(parts.self());
-        all.removeAll(liars);
-        all.removeIf(holder -> denials.getOrDefault(holder, 0) >= MAX_DENIALS);
+        all.removeIf(this::isExcluded);
         return all;
+    }
+
+    boolean isExcluded(NodeId node) {
+        return node.equals(parts.self()) || liars.contains(node) || denials.getOrDefault(node, 0) >= MAX_DENIALS;
+    }
+
+    /** Referrals can name any number of nodes, so a fetch must stop following them before these tables grow too large. */
+    boolean hasMetTooManyLiars() {
+        return liars.size() + denials.size() + failures.size() >= MAX_LIARS;
+    }
+
+    int wanted() {
+        return wanted;
     }
 
     private int roundsOver(Set<NodeId> holders) {
@@ -169,22 +201,33 @@ final class TransferLegs {
 
     private void open(int missing, Set<NodeId> holders, long nowMillis, Effects<StateEffect> out) {
         Set<NodeId> avoid = avoided();
-        List<NodeId> ranked = parts.ranking().order(holders);
+        List<NodeId> ranked =
+                named ? parts.ranking().orderPeers(holders) : parts.ranking().order(holders);
+        Predicate<NodeId> distrusted = named ? parts.ranking()::isDistrustedPeer : parts.ranking()::isDistrusted;
         // Offers cost nothing, so strangers get only the legs that the publisher and established holders leave.
         Set<NodeId> preferred = new HashSet<>(parts.catalogue().established().among(ranked));
         if (!parts.catalogue().storers().verified().isEmpty()) {
             preferred.add(manifest.description().publisher());
         }
-        List<LegOpening> openings = new ArrayList<>();
+        List<NodeId> chosen = new ArrayList<>();
         for (int i = 0; i < missing; i++) {
             NodeId holder = ranked.stream()
                     .min(Comparator.<NodeId>comparingInt(node -> failures.getOrDefault(node, 0))
-                            .thenComparing(parts.ranking()::isDistrusted)
-                            .thenComparingInt(node -> endingAt(node).size())
+                            .thenComparing(distrusted::test)
+                            .thenComparingInt(node -> endingAt(node).size() + Collections.frequency(chosen, node))
                             .thenComparing(node -> !preferred.contains(node)))
                     .orElseThrow();
+            chosen.add(holder);
+        }
+        openTo(chosen, avoid, !avoid.isEmpty(), nowMillis, out);
+    }
+
+    /** Opens one leg to each node. A leg that is kept apart is closed again if avoiding nodes has cost it a hop. */
+    void openTo(List<NodeId> nodes, Set<NodeId> avoid, boolean keptApart, long nowMillis, Effects<StateEffect> out) {
+        List<LegOpening> openings = new ArrayList<>();
+        for (NodeId holder : nodes) {
             opened++;
-            Leg leg = new Leg(opened, holder, !avoid.isEmpty(), user, parts.sessions(), parts.time(), nowMillis);
+            Leg leg = new Leg(opened, holder, keptApart, user, parts.sessions(), parts.time(), nowMillis);
             legs.add(leg);
             openings.add(new LegOpening(leg.session(), holder));
         }
@@ -207,7 +250,7 @@ final class TransferLegs {
     }
 
     private void forgetOldest() {
-        while (legs.size() > REMEMBERED + wanted) {
+        while (legs.size() > Math.max(REMEMBERED + wanted, live().size())) {
             legs.remove(legs.stream().filter(leg -> !leg.isLive()).findFirst().orElseThrow());
         }
     }

@@ -74,6 +74,7 @@ public final class StreamCodec {
     private static final int GET_STARTING = 11;
     private static final int GET_RING = 12;
     private static final int GET_INDEX = 13;
+    private static final int GET_HAVE = 14;
     private static final int TREE_NODES = 129;
     private static final int MANIFESTS = 130;
     private static final int RECEIPTS = 131;
@@ -84,6 +85,7 @@ public final class StreamCodec {
     private static final int SKETCH = 138;
     private static final int RING_PART = 140;
     private static final int INDEX = 141;
+    private static final int HAVE = 142;
     private static final int REFUSED = 255;
 
     private static final int EMPTY_NODE = 0;
@@ -155,6 +157,8 @@ public final class StreamCodec {
             case StreamMessage.GetIndex(int request, Bytes32 capsule, int page) ->
                 head(writer, GET_INDEX, request).bytes32(capsule).u32(page);
             case StreamMessage.Index index -> fill(writeIndex(writer, index), index.messageBytes());
+            case StreamMessage.GetHave asked -> SwarmCodec.write(head(writer, GET_HAVE, asked.request()), asked);
+            case StreamMessage.Have have -> SwarmCodec.write(head(writer, HAVE, have.request()), have);
             case Shard shard -> fill(writeShardHead(writer, shard).bytes(shard.content()), shard.messageBytes());
             case GetPadding(int request, Bytes32 capsule) ->
                 head(writer, GET_PADDING, request).bytes32(capsule);
@@ -212,6 +216,8 @@ public final class StreamCodec {
             case RING_PART -> new StreamMessage.RingPart(request, reader.var(RING_PART_BYTES));
             case GET_INDEX -> new StreamMessage.GetIndex(request, reader.bytes32(), smallNumber(reader));
             case INDEX -> readIndex(reader, request, bytes.length);
+            case GET_HAVE -> SwarmCodec.readGetHave(reader, request);
+            case HAVE -> SwarmCodec.readHave(reader, request);
             case GET_PADDING -> new GetPadding(request, reader.bytes32());
             case PADDING -> {
                 readZeros(reader);
@@ -317,7 +323,7 @@ public final class StreamCodec {
         return new Offered(kind, reader.var(kind.longestBytes()));
     }
 
-    private static <T> T readOneOf(ByteReader reader, List<T> all) {
+    static <T> T readOneOf(ByteReader reader, List<T> all) {
         int number = reader.u8();
         if (number >= all.size()) {
             reader.fail("unknown-kind", "number " + number + ", known are 0 to " + (all.size() - 1));
@@ -487,6 +493,10 @@ public final class StreamCodec {
             reader.fail("unknown-message", "message type " + type);
             return Refusal.NOT_UNDERSTOOD;
         }
-        return reader.u8() == Refusal.NOT_HELD.wireNumber() ? Refusal.NOT_HELD : Refusal.NOT_UNDERSTOOD;
+        int number = reader.u8();
+        return Arrays.stream(Refusal.values())
+                .filter(refusal -> refusal.wireNumber() == number)
+                .findFirst()
+                .orElse(Refusal.NOT_UNDERSTOOD);
     }
 }

@@ -1,5 +1,6 @@
 package org.nonos.mesh.state.message;
 
+import java.util.BitSet;
 import java.util.List;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.sketch.Sketch;
@@ -57,7 +58,9 @@ public sealed interface StreamMessage {
         /** The capsule, or this part of it, is not here. */
         NOT_HELD(1),
         /** The request makes no sense here, is of a newer version, or names a parity whose published hash is false. */
-        NOT_UNDERSTOOD(2);
+        NOT_UNDERSTOOD(2),
+        /** A busy holder leaves this request to the swarm. Only a stream that has sent {@link GetHave} gets this answer. */
+        BUSY(3);
 
         private final int wireNumber;
 
@@ -165,5 +168,49 @@ public sealed interface StreamMessage {
      * @param messageBytes length of the whole message, filled up with zeros
      */
     record Index(int request, List<Bytes32> hashes, List<Long> checksums, List<Bytes32> path, int messageBytes)
+            implements StreamMessage {}
+
+    /** A fetch uses these values to tell a busy holder how much it needs from that holder. */
+    enum Need {
+        /** The fetch knows of no crowd, and has already sent requests that a busy holder should decline. */
+        UNAWARE,
+        /** The fetch takes the generations that the holder has sent to nobody. */
+        UNSENT,
+        /** The fetch also takes generations that were sent a while ago, because its other sources lack them. */
+        MISSING,
+        /** The swarm serves the fetch too slowly, so the holder must decline nothing. */
+        EVERYTHING
+    }
+
+    /** A node uses these values to say how it serves a capsule to the fetch that has asked. */
+    enum Role {
+        /** The node holds the whole capsule and serves every request. */
+        HOLDER,
+        /** The node holds the whole capsule, but a crowd wants it, so the node sends each generation about once. */
+        BUSY_HOLDER,
+        /** The node is fetching the capsule or has just finished, and serves all that it has. */
+        MEMBER
+    }
+
+    /**
+     * Asks which generations a node offers, and who else offers some.
+     *
+     * @param ticket is a random number that all legs of one fetch use at this node
+     * @param page selects the bitmap that begins at generation {@code page * }{@value SwarmCodec#PAGE_GENERATIONS}
+     * @param offer is the asker's encoded {@link SwarmOffer} if it joins the swarm, and otherwise empty
+     */
+    record GetHave(int request, Bytes32 capsuleId, long ticket, Need need, int page, byte[] offer)
+            implements StreamMessage {}
+
+    /**
+     * Answers {@link GetHave}. Everything in the answer is advice, which the fetch need not believe.
+     *
+     * @param admitted is false if the node has enough fetches to serve and asks this one to go elsewhere
+     * @param shardsPerSecond is the rate that each fetch would get if the whole crowd asked this busy holder
+     * @param generations is counted from the start of the page, and is empty in the role {@link Role#HOLDER}
+     * @param referrals are the encoded {@link SwarmOffer}s of other nodes
+     */
+    record Have(
+            int request, Role role, boolean admitted, int shardsPerSecond, BitSet generations, List<byte[]> referrals)
             implements StreamMessage {}
 }

@@ -67,7 +67,7 @@ public final class SourceRanking {
         return tally.getOrDefault(node, PrivateScore.unknown(node));
     }
 
-    private boolean isDistrustedPeer(NodeId node) {
+    public boolean isDistrustedPeer(NodeId node) {
         StateInput.TrustChanged known = trust.get(node);
         return known != null && known.distrusted();
     }

@@ -38,18 +38,22 @@ import org.nonos.mesh.state.message.StreamMessage.TreeNodes;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.reuse.IndexPage;
 import org.nonos.mesh.state.sketch.Sketch;
+import org.nonos.mesh.state.swarm.PartialCopy;
+import org.nonos.mesh.state.swarm.Swarms;
 import org.nonos.mesh.state.tree.PrefixTree;
 import org.nonos.mesh.state.tree.TreeNode;
 
-/** Answers requests of far nodes, whoever they are. Remembers nothing of them, only which capsules were served. */
+/** Answers requests of far nodes, whoever they are. {@link Swarms} keeps the little that is remembered of them. */
 public final class Responder {
 
     private final Catalogue catalogue;
     private final OfferIntake offers;
+    private final Swarms swarms;
     private final SketchAllowance sketches = new SketchAllowance();
     private final Set<Bytes32> servedThisCycle = new HashSet<>();
 
-    public Responder(Catalogue catalogue, OfferIntake offers) {
+    public Responder(Catalogue catalogue, OfferIntake offers, Swarms swarms) {
+        this.swarms = swarms;
         this.offers = offers;
         this.catalogue = catalogue;
     }
@@ -82,15 +86,22 @@ public final class Responder {
                 reply(stream, new RecordsReply(request, records, records(records, starting(records, starts))), out);
             case GetAbout(int request, Records records, Bytes32 capsuleId) ->
                 reply(stream, new RecordsReply(request, records, about(records, capsuleId)), out);
-            case GetShard(int request, Bytes32 capsuleId, int generation, int shard) ->
-                shard(stream, request, capsuleId, generation, shard, nowMillis, out);
+            case GetShard asked -> shard(stream, asked, nowMillis, out);
             case GetPadding(int request, Bytes32 capsuleId) -> {
-                if (held(capsuleId).isPresent()) {
+                if (heldOrPartial(capsuleId).isEmpty()) {
+                    refuse(stream, request, Refusal.NOT_HELD, out);
+                } else if (swarms.servesPadding(stream, capsuleId)) {
                     reply(stream, new StreamMessage.Padding(request, TransferShape.ANSWER_BYTES), out);
                 } else {
-                    refuse(stream, request, Refusal.NOT_HELD, out);
+                    refuse(stream, request, Refusal.BUSY, out);
                 }
             }
+            case StreamMessage.GetHave asked ->
+                heldOrPartial(asked.capsuleId())
+                        .ifPresentOrElse(
+                                layout -> reply(stream, swarms.answer(stream, asked, layout, out), out),
+                                () -> refuse(stream, asked.request(), Refusal.NOT_HELD, out));
+            case StreamMessage.Have m -> notARequest(stream, m, out);
             case StreamMessage.GetIndex asked -> index(stream, asked, nowMillis, out);
             case StreamMessage.Index m -> notARequest(stream, m, out);
             case StreamMessage.OfferRecords offer -> reply(stream, offers.take(offer, nowMillis, out), out);
@@ -146,23 +157,28 @@ public final class Responder {
         refuse(stream, message.request(), Refusal.NOT_UNDERSTOOD, out);
     }
 
-    private void shard(
-            long stream,
-            int request,
-            Bytes32 capsuleId,
-            int generation,
-            int shard,
-            long nowMillis,
-            Effects<StateEffect> out) {
-        Optional<ShardLayout> layout =
-                held(capsuleId).filter(held -> generation < held.generations() && shard < held.shardsOf(generation));
+    private void shard(long stream, GetShard asked, long nowMillis, Effects<StateEffect> out) {
+        Bytes32 capsuleId = asked.capsuleId();
+        int generation = asked.generation();
+        Optional<List<Bytes32>> partialPath =
+                swarms.partialCopy(capsuleId).flatMap(copy -> copy.serve(generation, asked.shard()));
+        Optional<ShardLayout> layout = (partialPath.isPresent() ? heldOrPartial(capsuleId) : held(capsuleId))
+                .filter(held -> generation < held.generations() && asked.shard() < held.shardsOf(generation));
         if (layout.isEmpty()) {
-            refuse(stream, request, Refusal.NOT_HELD, out);
+            refuse(stream, asked.request(), Refusal.NOT_HELD, out);
             return;
         }
-        servedThisCycle.add(capsuleId);
-        catalogue.leases().served(capsuleId, nowMillis);
-        out.add(new ServeShard(stream, request, capsuleId, layout.get(), generation, shard));
+        if (!swarms.servesShard(stream, capsuleId, generation)) {
+            refuse(stream, asked.request(), Refusal.BUSY, out);
+            out.add(new Counted(Happening.SHARD_DECLINED, 1));
+            return;
+        }
+        if (partialPath.isEmpty()) {
+            servedThisCycle.add(capsuleId);
+            catalogue.leases().served(capsuleId, nowMillis);
+        }
+        out.add(new ServeShard(
+                stream, asked.request(), capsuleId, layout.get(), generation, asked.shard(), partialPath));
         out.add(new Counted(Happening.SHARD_SERVED, 1));
     }
 
@@ -174,6 +190,10 @@ public final class Responder {
         }
         catalogue.leases().served(asked.capsuleId(), nowMillis);
         out.add(new StateEffect.ServeIndex(stream, asked.request(), asked.capsuleId(), layout.get(), asked.page()));
+    }
+
+    private Optional<ShardLayout> heldOrPartial(Bytes32 capsuleId) {
+        return held(capsuleId).or(() -> swarms.partialCopy(capsuleId).map(PartialCopy::layout));
     }
 
     /** How a capsule lies, if it is held. */

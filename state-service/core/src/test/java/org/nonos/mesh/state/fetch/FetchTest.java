@@ -247,7 +247,8 @@ class FetchTest {
         second.answers.clear();
         second.step(fetch(Bytes32.ZERO));
         assertThat(second.answers.getLast()).isInstanceOf(Reply.Refused.class);
-        var huge = publisher.manifest("huge", 1L << 31, java.util.List.of(java.util.List.of(Bytes32.ZERO)));
+        var huge = publisher.manifest(
+                "huge", Limits.defaults().maxCapsuleBytes() + 1, java.util.List.of(java.util.List.of(Bytes32.ZERO)));
         second.step(new StateInput.Gossiped(
                 org.nonos.mesh.protocol.layer.GossipKind.MANIFEST, huge.encode(), java.util.Optional.empty(), false));
         second.step(fetch(huge.capsuleId()));

@@ -18,6 +18,7 @@ public final class StateMetrics {
     private final Timer publish;
     private final Timer sync;
     private final Counter servedBytes;
+    private final Counter swarmServedBytes;
     private final Counter storedBytes;
 
     public StateMetrics(MeterRegistry registry) {
@@ -42,6 +43,10 @@ public final class StateMetrics {
                 .description("Bytes of shards served to far nodes")
                 .baseUnit("bytes")
                 .register(registry);
+        swarmServedBytes = Counter.builder("mesh.state.swarm.served")
+                .description("Bytes of shards served from capsules that this node was still fetching")
+                .baseUnit("bytes")
+                .register(registry);
         storedBytes = Counter.builder("mesh.state.stored")
                 .description("Bytes of content written to the disk")
                 .baseUnit("bytes")
@@ -63,7 +68,8 @@ public final class StateMetrics {
         return sync;
     }
 
-    public void served(int bytes) {
+    public void served(int bytes, boolean whileFetching) {
+        swarmServedBytes.increment(whileFetching ? bytes : 0);
         servedBytes.increment(bytes);
     }
 

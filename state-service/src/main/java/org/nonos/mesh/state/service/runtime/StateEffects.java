@@ -97,6 +97,7 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.DeleteContent(Bytes32 capsuleId) -> content.delete(capsuleId);
             case StateEffect.KeepManifest(Manifest manifest) -> keeper.keep(manifest);
             case StateEffect.ContentWaits(int capsules) -> findings.contentWaits(capsules);
+            case StateEffect.SignSwarmOffer sign -> pen.accept(sign);
             case StateEffect.SignHolder sign -> pen.accept(sign);
             case StateEffect.IssueSeeded(Bytes32 capsuleId, long cycle, Bytes32 anchor) ->
                 prover.issue(ReceiptKind.SEEDED, capsuleId, cycle, anchor);

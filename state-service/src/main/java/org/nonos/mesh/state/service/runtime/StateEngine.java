@@ -81,7 +81,7 @@ public final class StateEngine implements EffectHandler<StateEffect>, AutoClosea
 
     StateEngine(Parts parts) {
         Limits limits = parts.properties().limits().toLimits();
-        Timing timing = parts.properties().timing().toTiming();
+        Timing timing = parts.properties().toTiming();
         StateCore core = new StateCore(
                 parts.signer().nodeId(),
                 limits,

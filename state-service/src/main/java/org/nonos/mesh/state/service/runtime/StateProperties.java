@@ -13,6 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param inputQueue inputs that may wait for the core, 64 to 65536; more frames are refused
  * @param serveIdleMillis after this silence a stream of a far node is closed, 1000 to 600000
  * @param diskThreads threads that write and check content, 1 to 64
+ * @param serveWhileFetching whether a public fetch joins swarms, which tells its sources who is fetching
  * @param storage how much of the disk capsules may take
  * @param limits what the layer bounds
  * @param timing when the layer does things by itself
@@ -24,6 +25,7 @@ public record StateProperties(
         @DefaultValue("4096") int inputQueue,
         @DefaultValue("30000") long serveIdleMillis,
         @DefaultValue("4") int diskThreads,
+        @DefaultValue("true") boolean serveWhileFetching,
         @DefaultValue StorageSettings storage,
         @DefaultValue LimitSettings limits,
         @DefaultValue TimingSettings timing) {
@@ -34,7 +36,11 @@ public record StateProperties(
         between("serve-idle-millis", serveIdleMillis, 1_000, 600_000);
         between("disk-threads", diskThreads, 1, 64);
         limits.toLimits();
-        timing.toTiming();
+        timing.toTiming(serveWhileFetching);
+    }
+
+    public Timing toTiming() {
+        return timing.toTiming(serveWhileFetching);
     }
 
     /**
@@ -58,7 +64,7 @@ public record StateProperties(
 
     /** {@code mesh.state.limits.*}; reasons stand at {@link Limits}. */
     public record LimitSettings(
-            @DefaultValue("1342177280") long maxCapsuleBytes,
+            @DefaultValue("2684354560") long maxCapsuleBytes,
             @DefaultValue("100000") int maxManifests,
             @DefaultValue("100000") int maxReceipts,
             @DefaultValue("200000") int maxHolders,
@@ -114,7 +120,7 @@ public record StateProperties(
             @DefaultValue("1440") int holderLeaseCycles,
             @DefaultValue("true") boolean seededReceipts) {
 
-        public Timing toTiming() {
+        Timing toTiming(boolean serveWhileFetching) {
             return new Timing(
                     rootsGapMillis,
                     rootsChangedMillis,
@@ -126,7 +132,8 @@ public record StateProperties(
                     fetchRetryMillis,
                     fetchRounds,
                     holderLeaseCycles,
-                    seededReceipts);
+                    seededReceipts,
+                    serveWhileFetching);
         }
     }
 

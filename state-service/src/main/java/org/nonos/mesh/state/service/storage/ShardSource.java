@@ -59,15 +59,20 @@ public final class ShardSource {
     }
 
     /**
-     * The answer to a request for a shard of a held capsule: the shard with its proof, or a refusal if it is a parity
+     * The answer to a request for a stored shard: the shard with its proof, or a refusal if it is a parity
      * whose hash the publisher has stated falsely. Sending that parity would make this node look like a liar.
      *
      * @return empty when the disk does not have the content, or has it damaged
      */
     public Optional<StreamMessage> shard(ServeShard wanted) throws IOException {
-        Optional<List<Bytes32>> hashes = hashes(wanted.capsuleId(), wanted.layout(), wanted.generation());
-        Optional<ShardTree> tree = tree(wanted.capsuleId(), wanted.layout());
-        if (hashes.isEmpty() || tree.isEmpty() || wanted.shard() >= hashes.get().size()) {
+        boolean partial = wanted.path().isPresent();
+        Optional<List<Bytes32>> hashes = partial
+                ? storage.shardHashes(wanted.capsuleId(), wanted.generation())
+                : hashes(wanted.capsuleId(), wanted.layout(), wanted.generation());
+        Optional<List<Bytes32>> path = partial
+                ? wanted.path()
+                : tree(wanted.capsuleId(), wanted.layout()).map(tree -> tree.path(wanted.generation()));
+        if (hashes.isEmpty() || path.isEmpty() || wanted.shard() >= hashes.get().size()) {
             return Optional.empty();
         }
         int chunks = wanted.layout().chunksOf(wanted.generation());
@@ -82,8 +87,8 @@ public final class ShardSource {
         }
         List<Bytes32> neighbours = new ArrayList<>(hashes.get());
         neighbours.remove(wanted.shard());
-        return content.map(bytes -> new Shard(
-                wanted.request(), neighbours, tree.get().path(wanted.generation()), bytes, TransferShape.ANSWER_BYTES));
+        return content.map(
+                bytes -> new Shard(wanted.request(), neighbours, path.get(), bytes, TransferShape.ANSWER_BYTES));
     }
 
     /** A page of a held capsule's index; empty when the disk does not have its content, or has it damaged. */

@@ -84,6 +84,7 @@ public final class ServedStreams {
     void ended(ServedStream stream) {
         if (streams.remove(stream.number()) != null) {
             places.release();
+            inbox.tell(new StateInput.ServeEnded(stream.number()));
         }
     }
 
@@ -96,11 +97,14 @@ public final class ServedStreams {
     }
 
     public void shard(StateEffect.ServeShard wanted) {
-        with(
-                wanted.stream(),
-                () -> encode(
-                        wanted.request(),
-                        orReport(wanted.capsuleId(), wanted.generation(), () -> shards.shard(wanted))));
+        with(wanted.stream(), () -> {
+            Optional<StreamMessage> read =
+                    orReport(wanted.capsuleId(), wanted.generation(), () -> shards.shard(wanted));
+            if (read.orElse(null) instanceof StreamMessage.Shard shard) {
+                metrics.served(shard.content().length, wanted.path().isPresent());
+            }
+            return encode(wanted.request(), read);
+        });
     }
 
     public void index(StateEffect.ServeIndex wanted) {
@@ -109,11 +113,8 @@ public final class ServedStreams {
                 () -> encode(wanted.request(), orReport(wanted.capsuleId(), 0, () -> shards.index(wanted))));
     }
 
-    private List<byte[]> encode(int request, Optional<StreamMessage> read) {
+    private static List<byte[]> encode(int request, Optional<StreamMessage> read) {
         StreamMessage answer = read.orElseGet(() -> new StreamMessage.Refused(request, StreamMessage.Refusal.NOT_HELD));
-        if (answer instanceof StreamMessage.Shard shard) {
-            metrics.served(shard.content().length);
-        }
         return StreamCodec.encodeInPieces(answer);
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,6 @@ class ShardSourceTest {
     }
 
     private static ServeShard request(int shard) {
-        return new ServeShard(1, 7, CAPSULE, LAYOUT, 0, shard);
+        return new ServeShard(1, 7, CAPSULE, LAYOUT, 0, shard, Optional.empty());
     }
 }

@@ -124,6 +124,6 @@ class StateStorageTest {
                 .rootCause()
                 .hasMessageContaining("mesh.state.receipt-lifetime-cycles must be 1 to 43200");
         assertThat(Settings.bind(Map.of()).limits().toLimits()).isEqualTo(org.nonos.mesh.state.api.Limits.defaults());
-        assertThat(Settings.bind(Map.of()).timing().toTiming()).isEqualTo(org.nonos.mesh.state.api.Timing.defaults());
+        assertThat(Settings.bind(Map.of()).toTiming()).isEqualTo(org.nonos.mesh.state.api.Timing.defaults());
     }
 }

@@ -187,6 +187,7 @@ final class StateSide {
                 node.content().keep(it.capsuleId(), it.generation(), it.chunks());
                 loop.tell(new StateInput.GenerationsStored(it.transferId(), List.of(it.generation())));
             }
+            case StateEffect.SignSwarmOffer it -> loop.tell(it.signedBy(node.key()));
             case StateEffect.SignHolder(Bytes32 capsule, long since, long until) ->
                 loop.tell(new StateInput.HolderSigned(Holder.sign(capsule, since, until, node.key())));
             case StateEffect.IssuePublished(Bytes32 capsule, long cycle, Bytes32 anchor) ->
@@ -327,7 +328,7 @@ final class StateSide {
 
             @Override
             public void ended(String reason) {
-                // Nothing is kept for a stream that others open.
+                loop.tell(new StateInput.ServeEnded(stream));
             }
         };
     }

@@ -1,0 +1,267 @@
+package org.nonos.mesh.state.fetch;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.nonos.mesh.protocol.capsule.Manifest;
+import org.nonos.mesh.protocol.core.Effects;
+import org.nonos.mesh.protocol.wire.Hashes;
+import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.fetch.GenerationWindow.Place;
+import org.nonos.mesh.state.fetch.Leg.Want;
+import org.nonos.mesh.state.message.StreamMessage.GetHave;
+import org.nonos.mesh.state.message.StreamMessage.Have;
+import org.nonos.mesh.state.message.StreamMessage.Need;
+import org.nonos.mesh.state.message.StreamMessage.Role;
+import org.nonos.mesh.state.message.SwarmCodec;
+import org.nonos.mesh.state.swarm.Swarms;
+
+/**
+ * Steers one fetch while a crowd wants the same capsule. Each leg sends GET_HAVE ahead of its first shard requests and
+ * does not wait for the answer, so a lone fetch loses no time. Once a holder says that it is busy, the fetch is in the
+ * swarm: it follows referrals, and asks each leg only for what that leg's node offers.
+ */
+final class SwarmFetch {
+
+    /** A fetch of up to this size ends before a swarm could form. The size is the upper end of a size class. */
+    static final long MAX_SMALL_BYTES = 512 * 1_024;
+
+    /** After this time without a shard, the fetch leaves the swarm and uses only complete holders. */
+    static final long GIVE_UP_MILLIS = 30_000;
+
+    private static final long STALLED_MILLIS = 3_000;
+
+    /** The legs are looked after this often, and whenever a node has sent news. */
+    private static final long MAINTAIN_MILLIS = 100;
+
+    /** A longer gap between two calls means that the fetch was waiting for a slot, which is not the swarm's fault. */
+    private static final long MAX_STEP_MILLIS = 1_000;
+
+    private enum Stage {
+        UNDECIDED,
+        ALONE,
+        IN_SWARM,
+        OFF
+    }
+
+    private final Manifest manifest;
+    private final int generations;
+    private final GenerationWindow window;
+    private final TransferLegs legs;
+    private final SwarmMembership membership;
+    private final Transfer.Parts parts;
+    private final Referrals referrals;
+    private final SwarmLegs sources;
+    private final Shortfall shortfall = new Shortfall();
+    private final byte[] ticketKey = new byte[16];
+    private Stage stage;
+    private boolean hasPublishersRate;
+    private boolean hasNews;
+    private long enteredAtMillis;
+    private long maintainedAtMillis;
+    private long fruitlessMillis;
+
+    /** @param whole is false for a range, which reads from complete holders only */
+    SwarmFetch(
+            Manifest manifest,
+            boolean whole,
+            GenerationWindow window,
+            TransferLegs legs,
+            SwarmMembership membership,
+            Transfer.Parts parts) {
+        this.manifest = manifest;
+        this.generations = manifest.description().layout().generations();
+        this.window = window;
+        this.legs = legs;
+        this.membership = membership;
+        this.parts = parts;
+        this.referrals = new Referrals(manifest.capsuleId());
+        this.sources = new SwarmLegs(legs, referrals, window, legs.wanted() + 1, parts);
+        this.stage = whole ? Stage.UNDECIDED : Stage.OFF;
+    }
+
+    boolean isActive() {
+        return stage == Stage.IN_SWARM;
+    }
+
+    /** Sends the questions that are due. The caller calls this before it requests shards, once reuse is over. */
+    void poll(BiConsumer<Leg, Want> ask, long nowMillis) {
+        if (stage == Stage.UNDECIDED) {
+            decide();
+        }
+        if (stage == Stage.ALONE) {
+            legs.open().stream()
+                    .filter(leg -> !leg.supply().wasPolled() && !window.allArrived())
+                    .forEach(leg -> poll(leg, Need.UNAWARE, ask, nowMillis));
+        } else if (isActive() && !membership.awaitsSignature(nowMillis)) {
+            Need need = need(nowMillis);
+            for (Leg leg : legs.open()) {
+                boolean hasWork = window.hasUnbegun(leg.supply().generations());
+                if (leg.supply().isPollDue(need, hasWork, leg.shards(), nowMillis)
+                        && !(window.allArrived() && leg.supply().isAware())) {
+                    poll(leg, need, ask, nowMillis);
+                }
+            }
+        }
+    }
+
+    private void decide() {
+        stage = manifest.description().length() - window.reusedBytes() > MAX_SMALL_BYTES ? Stage.ALONE : Stage.OFF;
+        if (stage == Stage.ALONE) {
+            parts.random().nextBytes(ticketKey);
+        }
+    }
+
+    private Need need(long nowMillis) {
+        if (shortfall.isTooLarge()) {
+            return Need.EVERYTHING;
+        }
+        boolean exhausted =
+                nowMillis - enteredAtMillis >= STALLED_MILLIS && !window.hasUnbegun(offeredBy(_ -> true, nowMillis));
+        return exhausted ? Need.MISSING : Need.UNSENT;
+    }
+
+    private void poll(Leg leg, Need need, BiConsumer<Leg, Want> ask, long nowMillis) {
+        ask.accept(leg, new Want.Supply(need, window.firstMissing() / SwarmCodec.PAGE_GENERATIONS));
+        leg.supply().polled(need, leg.shards(), nowMillis);
+    }
+
+    /** Each node gets another ticket, so that two nodes cannot link an unlisted fetch by comparing tickets. */
+    GetHave question(Leg leg, int request, Want.Supply asked) {
+        long ticket =
+                Hashes.domain("swarm-ticket", ticketKey, leg.holder().toArray()).start();
+        return new GetHave(
+                request, manifest.capsuleId(), ticket, asked.need(), asked.page(), membership.encodedOffer());
+    }
+
+    /** Takes the answer to a question, and returns false if a referral in it is forged. */
+    boolean heard(Leg leg, Want.Supply asked, Have have, long nowMillis, Effects<StateEffect> out) {
+        if (!referrals.take(leg.holder(), have.referrals())) {
+            return false;
+        }
+        leg.supply().answered(asked, have, generations);
+        boolean isPublisher = leg.holder().equals(manifest.description().publisher());
+        if (have.role() == Role.BUSY_HOLDER && (isPublisher || !hasPublishersRate)) {
+            hasPublishersRate = isPublisher;
+            shortfall.expect(have.shardsPerSecond());
+        }
+        noteRole(leg, nowMillis, out);
+        return true;
+    }
+
+    /** A node of release 0.3.0 does not know the question. Such a node serves every request. */
+    void notUnderstood(Leg leg, Want.Supply asked) {
+        leg.supply().answered(asked, new Have(0, Role.HOLDER, true, 0, new BitSet(), List.of()), generations);
+    }
+
+    void declined(Leg leg, Want want, long nowMillis, Effects<StateEffect> out) {
+        leg.supply().declined(want);
+        window.dropUnrequested();
+        noteRole(leg, nowMillis, out);
+    }
+
+    private void noteRole(Leg leg, long nowMillis, Effects<StateEffect> out) {
+        hasNews = true;
+        if (stage == Stage.ALONE && !leg.supply().isIdleHolder()) {
+            stage = Stage.IN_SWARM;
+            enteredAtMillis = nowMillis;
+            maintainedAtMillis = nowMillis;
+            out.add(new StateEffect.Counted(StateEffect.Happening.SWARM_ENTERED, 1));
+        }
+        if (isActive()) {
+            sources.heard(leg);
+        }
+    }
+
+    /** Notes that a leg has delivered a verified shard. */
+    void delivered(Leg leg, long nowMillis) {
+        if (!isActive()) {
+            return;
+        }
+        fruitlessMillis = 0;
+        sources.delivered(leg.holder(), nowMillis);
+        if (!leg.supply().isBusyHolder() || leg.supply().isRationed()) {
+            shortfall.delivered();
+        }
+        // What an unlisted fetch has learned must not show in this node's answers.
+        referrals.delivered(leg.holder()).filter(_ -> membership.isSharing()).ifPresent(parts.swarms()::recommend);
+    }
+
+    /** Keeps the legs in the swarm, or leaves a swarm that delivers nothing. */
+    void maintain(long nowMillis, Effects<StateEffect> out) {
+        long stepMillis = Math.min(MAX_STEP_MILLIS, nowMillis - maintainedAtMillis);
+        if (stepMillis < MAINTAIN_MILLIS && !hasNews) {
+            return;
+        }
+        hasNews = false;
+        maintainedAtMillis = nowMillis;
+        fruitlessMillis += stepMillis;
+        if (fruitlessMillis >= GIVE_UP_MILLIS || legs.hasMetTooManyLiars()) {
+            stage = Stage.OFF;
+            legs.open().forEach(Leg::drain);
+            return;
+        }
+        membership.renew(nowMillis, out);
+        window.dropUnrequested();
+        measureShortfall(stepMillis, nowMillis, out);
+        sources.maintain(fruitlessMillis >= STALLED_MILLIS, shortfall.isTooLarge(), nowMillis, out);
+    }
+
+    /** While the publisher is working on this fetch's requests, asking the publisher for more would gain nothing. */
+    private void measureShortfall(long stepMillis, long nowMillis, Effects<StateEffect> out) {
+        boolean wasTooLarge = shortfall.isTooLarge();
+        if (wasTooLarge
+                || legs.endingAt(manifest.description().publisher()).stream().allMatch(leg -> leg.asked() == 0)) {
+            shortfall.pass(stepMillis, sources.sources(nowMillis).isEmpty());
+        }
+        if (shortfall.isTooLarge() && !wasTooLarge) {
+            out.add(new StateEffect.Counted(StateEffect.Happening.SWARM_TOO_SLOW, 1));
+        }
+    }
+
+    /** Returns the next shard for a leg. A busy holder is not asked for what another source offers. */
+    Optional<Place> next(Leg leg, long nowMillis) {
+        LegSupply supply = leg.supply();
+        BitSet offered = supply.generations();
+        if (leg.asked() >= Swarms.FIRST_WINDOW + leg.shards()
+                || offered.isEmpty()
+                || (supply.isTurnedAway() && fruitlessMillis < STALLED_MILLIS)) {
+            return Optional.empty();
+        }
+        BitSet rare = (BitSet) offered.clone();
+        rare.andNot(offeredBy(other -> other.number() != leg.number(), nowMillis));
+        BitSet allowed = supply.isRationed() ? rare : offered;
+        Lateness lateness = window.hasUnbegun(allowed) || supply.isRationed()
+                ? Lateness.ofSilentLegs(leg, legs.live(), nowMillis)
+                : Lateness.atTheEnd(leg, legs.live(), nowMillis);
+        return window.substitute(leg.number(), lateness, allowed::get)
+                .or(() -> window.freshInSwarm(leg.number(), offered, allowed, rare));
+    }
+
+    /** Only the offers of legs that deliver count, so a false bitmap cannot keep the fetch from asking elsewhere. */
+    private BitSet offeredBy(Predicate<Leg> selected, long nowMillis) {
+        BitSet offered = new BitSet();
+        for (Leg leg : legs.open()) {
+            if (selected.test(leg)
+                    && !leg.supply().isBusyHolder()
+                    && leg.shards() > 0
+                    && !leg.isOverdue(SwarmLegs.IDLE_MILLIS, nowMillis)) {
+                offered.or(leg.supply().generations());
+            }
+        }
+        return offered;
+    }
+
+    /** In a swarm, padding waits for the content, and goes to a busy holder only if the fetch has no other source. */
+    boolean mayPad(Leg leg) {
+        if (!isActive()) {
+            return true;
+        }
+        return window.allArrived()
+                && leg.supply().isAware()
+                && (!leg.supply().isBusyHolder()
+                        || legs.open().stream().allMatch(other -> other.supply().isBusyHolder()));
+    }
+}
