@@ -60,6 +60,7 @@ public final class SimulatedMesh {
 
     public static final ProofCycles CYCLES = ProofCycles.ofSeconds(60);
 
+    public static final int GET_HAVE = 14;
     private static final long START_MILLIS = CYCLES.startMillis(1_000);
 
     /** Of receipts. */
@@ -76,6 +77,7 @@ public final class SimulatedMesh {
     private final Map<Long, Stream> streams = new HashMap<>();
 
     private long streamNumbers;
+    private boolean jitters = true;
 
     private final Map<Bytes32, ShardTree> trees = new HashMap<>();
 
@@ -94,6 +96,22 @@ public final class SimulatedMesh {
     /** A node's replies pass through this before they reach the wire of their stream. */
     public interface Uplink {
         void send(long stream, int bytes, Runnable sent);
+    }
+
+    /** Keys come from a generator of their own, so that one more key does not change the other choices of a seeded run. */
+    private static final class CoreRandom extends Random {
+        private static final long serialVersionUID = 1L;
+        private final Random keys;
+
+        CoreRandom(long seed) {
+            super(seed);
+            keys = new Random(~seed);
+        }
+
+        @Override
+        public void nextBytes(byte[] bytes) {
+            keys.nextBytes(bytes);
+        }
     }
 
     private record Stream(Node from, long session, Node to, SimulatedWire forth, SimulatedWire back) {}
@@ -181,7 +199,7 @@ public final class SimulatedMesh {
                     CYCLES,
                     receipts,
                     store,
-                    new Random(random.nextLong()),
+                    new CoreRandom(random.nextLong()),
                     host.clocks().wallMillis());
             loop = new SimulatedLoop<>(
                     (input, clocks, out) -> core.step(
@@ -500,7 +518,7 @@ public final class SimulatedMesh {
             new HashMap<>(streams).forEach((number, stream) -> {
                 if (stream.from() == this && stream.session() == session) {
                     streams.remove(number);
-                    stream.forth().send(1, () -> stream.to().step(new StateInput.ServeEnded(number)));
+                    sendWithoutJitter(stream.forth(), 1, () -> stream.to().step(new StateInput.ServeEnded(number)));
                 }
             });
         }
@@ -514,7 +532,7 @@ public final class SimulatedMesh {
         private void request(long session, byte[] message) {
             streams.forEach((number, stream) -> {
                 if (stream.from() == this && stream.session() == session) {
-                    stream.forth().send(message.length, () -> {
+                    send(stream.forth(), message, () -> {
                         if (reaches(stream.from(), stream.to())) {
                             stream.to().serve(number, message);
                         }
@@ -551,7 +569,7 @@ public final class SimulatedMesh {
                         stream.from().step(new StateInput.SessionReply(stream.session(), said));
                     }
                 };
-                uplink.send(number, said.length, () -> stream.back().send(said.length, arrival));
+                uplink.send(number, said.length, () -> send(stream.back(), said, arrival));
             }
         }
 
@@ -707,8 +725,23 @@ public final class SimulatedMesh {
         return new SimulatedWire(time, this::delayMicros);
     }
 
+    /** GET_HAVE and HAVE draw no jitter, so a lone fetch meets the same delays as one of release 0.3.0 with the same seed. */
+    private void send(SimulatedWire wire, byte[] message, Runnable arrival) {
+        if (message.length > 0 && (message[0] & 0x7f) == GET_HAVE) {
+            sendWithoutJitter(wire, message.length, arrival);
+        } else {
+            wire.send(message.length, arrival);
+        }
+    }
+
+    private void sendWithoutJitter(SimulatedWire wire, int bytes, Runnable arrival) {
+        jitters = false;
+        wire.send(bytes, arrival);
+        jitters = true;
+    }
+
     private long delayMicros() {
-        return 1_000L * (5 + random.nextInt(jitterMillis));
+        return 1_000L * (5 + (jitters ? random.nextInt(jitterMillis) : 0));
     }
 
     /** The true time of day. */

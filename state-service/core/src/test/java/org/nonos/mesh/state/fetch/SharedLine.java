@@ -14,7 +14,7 @@ import org.nonos.mesh.state.SimulatedMesh;
 /**
  * A holder's uplink and the relays behind it. Streams take turns of random length on the uplink, up to the 32 cells
  * that one acknowledgement of a circuit releases, so answers arrive in bursts. Legs are numbered from 0 in the order of
- * their first answer.
+ * their first shard.
  */
 final class SharedLine implements SimulatedMesh.Uplink {
 
@@ -80,6 +80,12 @@ final class SharedLine implements SimulatedMesh.Uplink {
 
     @Override
     public void send(long stream, int bytes, Runnable sent) {
+        if (bytes < CELL_BYTES && !paths.containsKey(stream)) {
+            // A short answer ahead of the first shard takes no turn of its own.
+            sentBytes += bytes;
+            time.after(1_000 * delayMillis, sent);
+            return;
+        }
         Path path = paths.computeIfAbsent(stream, _ -> newPath());
         path.answers.add(new Answer(bytes, sent));
         if (!waiting.contains(path)) {
