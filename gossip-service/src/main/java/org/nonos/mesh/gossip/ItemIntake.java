@@ -8,6 +8,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.gossip.GossipFrame;
 import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.identity.NodeId;
+import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** A peer's item from its arrival to the queue for a verifier: deduplication, room, its source's tokens and delay. */
@@ -58,12 +59,45 @@ final class ItemIntake {
             Optional<Wants.Want> want = wants.arrived(salted, peer, now);
             if (known.isInvalid(id)) {
                 Conduct.knownInvalidItem(peer, item.kind(), out);
-            } else if (pending.find(id).isPresent() || known.heardAgain(item.lane(), id, now)) {
+            } else if (leavesSlowLane(peer, id, now)) {
+                broughtFirst(peer, item, id, salted, want, now, out);
+            } else if (pending.find(id).isPresent() || known.heardAgain(item, id, now)) {
                 out.add(new Count(Counter.DUPLICATE, item.kind(), 1));
                 broughtAgain(peer, id, salted, now);
+            } else if (item.kind() == GossipKind.ATTACHED_PROOF
+                    && !pacing.publishers().admit(peer.id, item, now)) {
+                broughtSlowProof(peer, item, salted, want, now, out);
             } else {
                 broughtFirst(peer, item, id, salted, want, now, out);
             }
+        }
+    }
+
+    /** A peer that has no allowance must not keep a trusted publisher's proof in the slow lane by bringing it first. */
+    private boolean leavesSlowLane(PeerState peer, Bytes32 id, long now) {
+        Optional<TrackedItem> promoted = pending.find(id)
+                .filter(item -> item.slowProof && item.awaitsVerification() && item.publishers.isEmpty())
+                .filter(item -> pacing.publishers().admit(peer.id, item.item, now));
+        promoted.ifPresent(pending::drop);
+        return promoted.isPresent();
+    }
+
+    /** It takes none of the peer's tokens: an honest peer forwards valid junk, and its other items must not wait for that. */
+    private void broughtSlowProof(
+            PeerState peer,
+            GossipItem item,
+            long salted,
+            Optional<Wants.Want> want,
+            long now,
+            Effects<GossipEffect> out) {
+        if (trust.isDisproved(peer.id, now)) {
+            out.addAll(Refused.item("source-disproved", item.kind()));
+        } else if (peer.pendingSlowProofs >= SlowProofs.MAX_PENDING_PER_PEER
+                || !pending.hasRoom(peer, item.encodedBytes())) {
+            out.addAll(Refused.item("slow-proofs-full", item.kind()));
+        } else {
+            long heard = want.map(wanted -> wanted.firstMillis).orElse(now);
+            hold(pending.trackSlowProof(item, item.id(), salted, heard, peer), peer, want, 0, now);
         }
     }
 
@@ -71,7 +105,7 @@ final class ItemIntake {
     void ringsChanged(PeerState peer, long now, Effects<GossipEffect> out) {
         for (GossipItem item : peer.ringless.takeAll(now)) {
             Bytes32 id = item.id();
-            boolean isHere = pending.find(id).isPresent() || known.heardAgain(item.lane(), id, now);
+            boolean isHere = pending.find(id).isPresent() || known.heardAgain(item, id, now);
             if (!isHere && !known.isInvalid(id)) {
                 broughtFirst(peer, item, id, salts.ours(id), Optional.empty(), now, out);
             }
@@ -119,7 +153,7 @@ final class ItemIntake {
 
     private void hasIt(PeerState peer, TrackedItem item, long now) {
         item.knownBy.set(peer.slot);
-        if (item.phase != TrackedItem.Phase.HELD) {
+        if (item.phase != TrackedItem.Phase.HELD || item.slowProof) {
             return;
         }
         long release = now + Math.max(trust.delayMillis(peer.id), pacing.workWaitMillis(peer.id, item.costUnits, now));
@@ -144,7 +178,7 @@ final class ItemIntake {
             out.addAll(Refused.item("pending-full", item.kind()));
             return;
         }
-        long tokens = reserved ? 0 : pacing.reserveSource(peer.id, item.lane(), now);
+        long tokens = reserved ? 0 : pacing.reserveSource(peer.id, TrackedItem.bestLane(item), now);
         if (tokens == Pacer.TOO_LONG) {
             out.addAll(Refused.item("source-rate", item.kind()));
             return;
@@ -155,17 +189,20 @@ final class ItemIntake {
             return;
         }
         long heard = want.map(wanted -> wanted.firstMillis).orElse(now);
-        TrackedItem tracked = pending.track(item, id, salted, heard, peer);
+        hold(pending.track(item, id, salted, heard, peer), peer, want, Math.max(tokens, work), now);
+    }
+
+    private void hold(TrackedItem tracked, PeerState peer, Optional<Wants.Want> want, long waitMillis, long now) {
         want.ifPresent(wanted -> wanted.markAnnouncers(tracked));
         tracked.earlierMinutes = want.filter(wanted -> wanted.heardFrom.contains(peer))
                 .map(wanted -> wanted.ageMinutes)
                 .orElse(0);
         long bestDelay = trust.delayMillis(peer.id);
-        tracked.releaseMillis = now + Math.max(bestDelay, Math.max(tokens, work));
+        tracked.releaseMillis = now + Math.max(bestDelay, waitMillis);
         if (tracked.releaseMillis == now) {
             queue(tracked, now);
         } else {
-            planRelease(id, tracked.releaseMillis);
+            planRelease(tracked.id, tracked.releaseMillis);
         }
     }
 

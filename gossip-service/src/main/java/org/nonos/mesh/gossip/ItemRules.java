@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.nonos.mesh.proof.attached.ProvedCapsule;
 import org.nonos.mesh.proof.budget.VerificationCost;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.capsule.Holder;
@@ -91,6 +92,13 @@ record ItemRules(
                         VerificationCost::ofSlashing,
                         Worth.PROOF,
                         false);
+            case ATTACHED_PROOF ->
+                new ItemRules(
+                                means -> Optional.of(new AttachedProofItems(means.cycles())),
+                                _ -> VerificationCost.ATTACHED_PROOF_UNITS,
+                                Worth.PROOF,
+                                true)
+                        .keptBy(ProvedCapsule::decode, item -> item.manifest().capsuleId());
             case MANIFEST ->
                 signed(Manifest::decode, manifest -> manifest.description().publisher())
                         .onPage()

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nonos.mesh.protocol.gossip.GossipItem;
 import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
@@ -45,8 +46,12 @@ final class KnownIds {
         put(invalid, item, nowMillis, limits.invalidIds());
     }
 
-    /** Whether an item of this lane was accepted; hearing of it again keeps it remembered. */
-    boolean heardAgain(int lane, Bytes32 id, long nowMillis) {
+    /** Whether the item was accepted, in any lane that it may take; hearing of it again keeps it remembered. */
+    boolean heardAgain(GossipItem item, Bytes32 id, long nowMillis) {
+        return heardAgain(item.lane(), id, nowMillis) || heardAgain(TrackedItem.bestLane(item), id, nowMillis);
+    }
+
+    private boolean heardAgain(int lane, Bytes32 id, long nowMillis) {
         Map<Bytes32, Entry> table = seen.get(lane);
         Entry entry = table.remove(id);
         if (entry == null) {

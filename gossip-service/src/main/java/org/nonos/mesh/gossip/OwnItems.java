@@ -32,7 +32,7 @@ final class OwnItems {
     /** No delay, no tokens, but our own verification all the same. */
     void publish(GossipItem item, Ask<Decoded<Bytes32>> ask, long now, Effects<GossipEffect> out) {
         Bytes32 id = item.id();
-        if (known.heardAgain(item.lane(), id, now)) {
+        if (known.heardAgain(item, id, now)) {
             out.add(new GossipEffect.Published(ask, Decoded.ok(id)));
             return;
         }

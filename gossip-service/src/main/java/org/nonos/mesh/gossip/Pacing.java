@@ -19,6 +19,7 @@ final class Pacing {
     private final Map<NodeId, Pacer> introducers;
     private final WorkBudget work;
     private final ReservedRate reserved;
+    private final PublisherBudgets publishers;
 
     Pacing(GossipLimits limits, TrustView trust) {
         this.limits = limits;
@@ -28,6 +29,11 @@ final class Pacing {
         this.introducers = new BoundedMap<>(limits.origins());
         this.work = new WorkBudget(limits.origins());
         this.reserved = new ReservedRate(limits);
+        this.publishers = new PublisherBudgets(limits, trust);
+    }
+
+    PublisherBudgets publishers() {
+        return publishers;
     }
 
     ReservedRate reserved() {

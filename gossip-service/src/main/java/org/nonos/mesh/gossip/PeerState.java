@@ -69,6 +69,7 @@ final class PeerState {
     final Pacer pullPacer = new Pacer();
 
     int pendingCount;
+    int pendingSlowProofs;
     long pendingBytes;
     int wantedCount;
     int pullsInFlight;

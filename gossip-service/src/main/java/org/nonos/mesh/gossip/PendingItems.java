@@ -53,6 +53,13 @@ final class PendingItems {
         return tracked;
     }
 
+    TrackedItem trackSlowProof(GossipItem item, Bytes32 id, long salted, long heardMillis, PeerState source) {
+        TrackedItem tracked = track(item, id, salted, heardMillis, source);
+        tracked.slowProof = true;
+        source.pendingSlowProofs++;
+        return tracked;
+    }
+
     /** As if it had never come. */
     void drop(TrackedItem item) {
         remove(item);
@@ -79,7 +86,7 @@ final class PendingItems {
     /** The items like this that peers brought and that nobody has begun to verify. */
     List<TrackedItem> notBegun(Predicate<TrackedItem> like) {
         return items.values().stream()
-                .filter(item -> item.phase == TrackedItem.Phase.HELD || item.phase == TrackedItem.Phase.QUEUED)
+                .filter(TrackedItem::awaitsVerification)
                 .filter(item -> item.publishers.isEmpty())
                 .filter(like)
                 .toList();
@@ -112,6 +119,7 @@ final class PendingItems {
             ownBytes += change;
         } else {
             source.pendingCount += sign;
+            source.pendingSlowProofs += item.slowProof ? sign : 0;
             source.pendingBytes += change;
         }
     }

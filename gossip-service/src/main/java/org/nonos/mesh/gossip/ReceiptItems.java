@@ -1,6 +1,7 @@
 package org.nonos.mesh.gossip;
 
 import java.util.List;
+import org.nonos.mesh.proof.receipt.InvalidReason;
 import org.nonos.mesh.proof.receipt.RememberingVerifier;
 import org.nonos.mesh.proof.receipt.Verdict;
 import org.nonos.mesh.protocol.time.ProofCycles;
@@ -31,10 +32,13 @@ final class ReceiptItems implements ItemVerifier {
     private ItemVerdict verdict(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Valid(var receipt) -> new ItemVerdict.Valid(verifier.proverOf(receipt));
-            case Verdict.Invalid(var reason) ->
-                reason.isMisbehaviour()
-                        ? new ItemVerdict.Invalid(reason.code())
-                        : new ItemVerdict.Undecided(reason.code());
+            case Verdict.Invalid(var reason) -> refusal(reason);
         };
+    }
+
+    static ItemVerdict refusal(InvalidReason reason) {
+        return reason.isMisbehaviour()
+                ? new ItemVerdict.Invalid(reason.code())
+                : new ItemVerdict.Undecided(reason.code());
     }
 }

@@ -62,6 +62,9 @@ final class TrackedItem {
     /** For how long it had been in the mesh when it was announced to us. */
     int earlierMinutes;
 
+    /** Whether it is an attached proof that waits among the {@link SlowProofs}. */
+    boolean slowProof;
+
     long releaseMillis;
     long acceptedMillis;
 
@@ -92,7 +95,20 @@ final class TrackedItem {
     }
 
     int lane() {
-        return item.lane();
+        return slowProof ? item.lane() : bestLane(item);
+    }
+
+    /** Returns the item's lane unless it is a slow proof. */
+    static int bestLane(GossipItem item) {
+        return item.kind() == GossipKind.ATTACHED_PROOF ? GossipKind.RECEIPT.lane() : item.lane();
+    }
+
+    boolean isAttachedProof() {
+        return item.kind() == GossipKind.ATTACHED_PROOF;
+    }
+
+    boolean awaitsVerification() {
+        return phase == Phase.HELD || phase == Phase.QUEUED;
     }
 
     boolean isUrgent() {

@@ -63,6 +63,11 @@ final class VerdictHandler {
         if (ItemRules.of(item.item.kind()).worth() == ItemRules.Worth.CREDITED_PROOF) {
             credits.receiptVerified(origin, source, out);
         }
+        if (item.isAttachedProof() && !item.slowProof) {
+            origin.ifPresent(publisher -> pacing.publishers().charge(publisher, now));
+            accept(item, now, out);
+            return;
+        }
         long wait = source == null || !item.publishers.isEmpty() || origin.isEmpty()
                 ? 0
                 : pacing.reserveOrigin(origin.get(), source.id, now);
@@ -88,7 +93,8 @@ final class VerdictHandler {
         known.addSeen(item, now);
         recent.add(item, now);
         PeerState source = item.source;
-        if (source != null) {
+        // Anybody can make valid proofs under a junk key, so bringing one earns nothing.
+        if (source != null && !item.isAttachedProof()) {
             credits.broughtFirst(source, now, out);
         }
         out.add(new Count(Counter.ACCEPTED, item.item.kind(), 1));

@@ -34,6 +34,8 @@ final class VerificationQueue {
     private final WeightedLanes<TrackedItem> cheap = new WeightedLanes<>(1, _ -> 1);
     private final FairQueue trusted = new FairQueue();
     private final FairQueue strangers = new FairQueue();
+    private final SlowProofs slow = new SlowProofs();
+    private final Agenda.Alarm slowDue;
     private final Map<Long, Batch> running = new HashMap<>();
     private long batches;
     private int cheapRunning;
@@ -46,6 +48,7 @@ final class VerificationQueue {
         this.handler = handler;
         this.limits = limits;
         this.agenda = agenda;
+        this.slowDue = agenda.alarm((_, _) -> changed = true);
     }
 
     /** @param peer on whose word it is verified; empty for this node's own */
@@ -55,6 +58,8 @@ final class VerificationQueue {
         item.standing = standing;
         if (item.costUnits == 0) {
             cheap.add(item.lane(), item);
+        } else if (item.slowProof) {
+            slow.add(peer, item);
         } else {
             (standing == SourceClass.STRANGER ? strangers : trusted).add(peer, item);
         }
@@ -62,7 +67,7 @@ final class VerificationQueue {
 
     /** A queued receipt of a stranger that somebody better has brought as well need not wait behind that stranger's. */
     boolean raise(TrackedItem item, Optional<NodeId> peer, SourceClass standing) {
-        if (item.costUnits == 0 || item.standing != SourceClass.STRANGER) {
+        if (item.costUnits == 0 || item.slowProof || item.standing != SourceClass.STRANGER) {
             return false;
         }
         add(item, peer, standing);
@@ -119,6 +124,9 @@ final class VerificationQueue {
         }
         List<TrackedItem> batch = strangers.take(limits.verification().strangerBatchItems(), true);
         if (batch.isEmpty()) {
+            batch = slow.take(now);
+        }
+        if (batch.isEmpty()) {
             return false;
         }
         ask(batch, true, true, now, out);
@@ -148,6 +156,9 @@ final class VerificationQueue {
         changed = true;
         batch.timeout.cancel();
         count(batch, -1);
+        if (batch.items.getFirst().slowProof) {
+            slowDue.setBy(slow.finished(now));
+        }
         for (int i = 0; i < batch.items.size(); i++) {
             handler.decide(batch.items.get(i), i < verdicts.size() ? verdicts.get(i) : OVERDUE, now, out);
         }

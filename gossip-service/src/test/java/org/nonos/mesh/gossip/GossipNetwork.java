@@ -270,6 +270,9 @@ final class GossipNetwork {
     }
 
     private int costUnits(GossipItem item) {
+        if (item.kind() == GossipKind.ATTACHED_PROOF) {
+            return ItemVerifiers.costUnits(item);
+        }
         return item.kind() == GossipKind.RECEIPT ? receiptUnits : 0;
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.nonos.mesh.gossip.ItemVerdict;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.proof.chaumpedersen.ChaumPedersen;
 import org.nonos.mesh.proof.groth16.Groth16;
 import org.nonos.mesh.proof.triptych.Triptych;
@@ -22,7 +23,7 @@ final class VerificationMetrics {
     static final String OTHER = "other";
 
     private static final List<String> SYSTEMS =
-            List.of(ChaumPedersen.ID.text(), Triptych.ID.text(), Groth16.ID.text(), OTHER);
+            List.of(ChaumPedersen.ID.text(), Triptych.ID.text(), Groth16.ID.text(), ProvedReceipt.SYSTEM.text(), OTHER);
 
     private static final Duration[] BUCKETS = LongStream.of(
                     100, 250, 500, 1_000, 2_000, 4_000, 8_000, 16_000, 32_000, 100_000)

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.nonos.mesh.gossip.GossipEffect;
 import org.nonos.mesh.gossip.ItemVerdict;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.proof.receipt.Receipt;
+import org.nonos.mesh.protocol.layer.GossipKind;
 import org.nonos.mesh.protocol.wire.Decoded;
 
 /** Writes down how each batch of proofs was verified: for metrics, and for people who ask about one receipt. */
@@ -29,6 +31,10 @@ final class VerificationRecorder implements VerifierPool.Listener {
     }
 
     private void one(GossipEffect.Verify.Task task, ItemVerdict verdict, long nanos, int batchItems) {
+        if (task.item().kind() == GossipKind.ATTACHED_PROOF) {
+            metrics.verified(ProvedReceipt.SYSTEM.text(), verdict, nanos / batchItems);
+            return;
+        }
         switch (Receipt.decode(task.item().payload())) {
             case Decoded.Refused<Receipt> _ -> metrics.verified(VerificationMetrics.OTHER, verdict, nanos / batchItems);
             case Decoded.Ok<Receipt>(Receipt receipt) -> {

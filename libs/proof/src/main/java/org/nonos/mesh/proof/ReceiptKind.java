@@ -7,7 +7,9 @@ public enum ReceiptKind {
     EXECUTED(1),
     PUBLISHED(2),
     RELAYED(3),
-    SEEDED(4);
+    SEEDED(4),
+    /** The publisher attaches a proof of her own. Only {@code ProvedReceipt} verifies this kind. */
+    PROVED(5);
 
     private final int wireNumber;
 

@@ -37,9 +37,11 @@ import org.nonos.mesh.state.fetch.RangeReads;
 import org.nonos.mesh.state.fetch.Transfer;
 import org.nonos.mesh.state.fetch.TransferSlots;
 import org.nonos.mesh.state.fetch.Transfers;
+import org.nonos.mesh.state.holding.BindingChecks;
 import org.nonos.mesh.state.holding.DamagedCapsules;
 import org.nonos.mesh.state.holding.Denials;
 import org.nonos.mesh.state.holding.Imports;
+import org.nonos.mesh.state.holding.ProofLookups;
 import org.nonos.mesh.state.holding.Publications;
 import org.nonos.mesh.state.holding.Retention;
 import org.nonos.mesh.state.holding.RunningReports;
@@ -53,6 +55,7 @@ import org.nonos.mesh.state.offer.OwnReceipts;
 import org.nonos.mesh.state.offer.ReceiptOutbox;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
 import org.nonos.mesh.state.receipt.ReceiptFacts;
+import org.nonos.mesh.state.reconcile.MissingProofs;
 import org.nonos.mesh.state.reconcile.Neighbourhood;
 import org.nonos.mesh.state.reconcile.RootExchange;
 import org.nonos.mesh.state.remote.Sessions;
@@ -101,6 +104,9 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
     private final DamagedCapsules damaged;
     private final Retention retention;
     private final Denials denials;
+    private final BindingChecks bindings;
+    private final ProofLookups proofLookups;
+    private final MissingProofs missingProofs;
     private final Restorer restorer;
     private boolean hasBegun;
 
@@ -159,6 +165,10 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         this.damaged = new DamagedCapsules(catalogue, transfers);
         this.retention = new Retention(self, catalogue, transfers, cycles, random);
         this.denials = new Denials(catalogue, transfers, ranges, retention);
+        this.bindings = new BindingChecks(catalogue, transfers, retention);
+        this.proofLookups = new ProofLookups(parts, questions);
+        this.missingProofs =
+                new MissingProofs(self, catalogue, intake.proofs(), sessions, neighbourhood.linked(), random);
         this.restorer = new Restorer(catalogue, cycles, checker, transfers, foundContent, outbox);
     }
 
@@ -183,6 +193,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
             if (effect instanceof Persist persist) {
                 writes.addAll(persist.writes());
             } else {
+                bindings.besideContent(effect).ifPresent(effects::add);
                 effects.add(effect);
             }
         });
@@ -197,7 +208,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         time.turnTo(clocks);
         begin(out);
         turnCycle(out);
-        if (denials.intercepts(input, out)) {
+        if (denials.intercepts(input, out) || bindings.intercepts(input, out)) {
             return;
         }
         long nowMillis = clocks.steadyMillis();
@@ -259,6 +270,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                     transfers.repair(capsuleId, nowMillis, out);
                 }
             }
+            case StateInput.ContentHashed hashed -> bindings.hashed(hashed, nowMillis, out);
             case StateInput.HolderSigned(Holder holder) -> offers.signed(holder, out);
             case StateInput.HolderUnsigned(Bytes32 ignored) -> {
                 // Asked for again with all that is, after a while.
@@ -297,6 +309,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                         Math.min(exchange.dueMillis(), handovers.dueMillis()),
                         Math.min(intake.declined().dueMillis(), outbox.dueMillis()))
                 : nowMillis;
+        dueMillis = Math.min(dueMillis, missingProofs.dueMillis());
         return Math.clamp(dueMillis, nowMillis, nowMillis + cycles.millisLeft(clocks.wallMillis())) - nowMillis;
     }
 
@@ -355,11 +368,13 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
         exchange.tick(nowMillis, out);
         offers.tick(nowMillis, out);
         ownReceipts.tick(nowMillis, out);
+        missingProofs.tick(cycles.current(), nowMillis, out);
     }
 
     private void afterLookup(StateInput.NeedsManifest<?> request, long nowMillis, Effects<StateEffect> out) {
         switch (request) {
             case StateInput.Fetch fetch -> fetch(fetch, nowMillis, out);
+            case StateInput.FindProof find -> proofLookups.find(find, nowMillis, out);
             case StateInput.FindCapsule(Bytes32 id, var ask) ->
                 out.add(questions.answer(new StateInput.AskCapsule(id, ask)));
         }
@@ -379,6 +394,7 @@ public final class StateCore implements LayerCore<StateInput, StateEffect> {
                 item.verified()
                         ? intake.verifiedReceipt(item.payload(), out)
                         : intake.receipt(item.payload(), false, out);
+            case ATTACHED_PROOF -> intake.proofs().gossiped(item.payload(), item.verified(), out);
             case HOLDER -> intake.holder(item.payload(), out);
             case EVIDENCE, OPERATOR_EVENT, LINK_STATE, ROLL_LINE, RING, SLASHING -> Result.LEFT;
         };

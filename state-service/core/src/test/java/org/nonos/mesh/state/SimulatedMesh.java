@@ -17,6 +17,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.nonos.mesh.proof.ReceiptKind;
+import org.nonos.mesh.proof.attached.AttachedProof;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Holder;
@@ -30,6 +33,7 @@ import org.nonos.mesh.protocol.identity.IdentityKey;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.time.ProofCycles;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.simulation.SimulatedDisk;
 import org.nonos.mesh.simulation.SimulatedHost;
 import org.nonos.mesh.simulation.SimulatedLoop;
@@ -135,6 +139,14 @@ public final class SimulatedMesh {
 
         /** Manifests that lie beside content. */
         public final Map<Bytes32, byte[]> beside = new HashMap<>();
+
+        private final Map<Bytes32, byte[]> proofsBeside = new HashMap<>();
+
+        /** What it attaches to its publications, true or not. */
+        public Optional<AttachedProof> attaches = Optional.empty();
+
+        /** How long the comparison of a capsule with its proof takes. */
+        public long hashMillis = 10;
 
         public final Map<Node, SimulatedWire> links = new LinkedHashMap<>();
         public final List<StateEffect> seen = new ArrayList<>();
@@ -369,6 +381,14 @@ public final class SimulatedMesh {
                     }
                 }
                 case StateEffect.KeepManifest(Manifest manifest) -> beside.put(manifest.capsuleId(), manifest.encode());
+                case StateEffect.KeepProof proof ->
+                    proofsBeside.put(proof.capsuleId(), proof.receipt().encode());
+                case StateEffect.HashContent(Manifest manifest) -> {
+                    Bytes32 hash = Hashes.sha256(content(
+                            manifest.capsuleId(), (int) manifest.description().length()));
+                    process.after(
+                            1_000 * hashMillis, () -> step(new StateInput.ContentHashed(manifest, Optional.of(hash))));
+                }
                 case StateEffect.CheckContent(Manifest manifest) -> {
                     List<List<Bytes32>> hashes = hashesOnDisk(manifest);
                     later(() -> step(new StateInput.ContentChecked(manifest.capsuleId(), hashes)));
@@ -397,8 +417,11 @@ public final class SimulatedMesh {
             step(new StateInput.ContentFound(disk.keySet().stream()
                     .map(Place::capsule)
                     .distinct()
-                    .map(capsule ->
-                            new StateInput.ContentFile(capsule, Optional.ofNullable(beside.get(capsule)), false))
+                    .map(capsule -> new StateInput.ContentFile(
+                            capsule,
+                            Optional.ofNullable(beside.get(capsule)),
+                            Optional.ofNullable(proofsBeside.get(capsule)),
+                            false))
                     .toList()));
             step(new StateInput.ContentListed(true));
         }
@@ -642,7 +665,9 @@ public final class SimulatedMesh {
                             length,
                             coding,
                             root,
-                            List.of(FakeReceipts.PUBLISHED),
+                            attaches.isEmpty()
+                                    ? List.of(FakeReceipts.PUBLISHED)
+                                    : List.of(FakeReceipts.PUBLISHED, ReceiptKind.PROVED.wireNumber()),
                             name,
                             "1"),
                     key);
@@ -658,6 +683,7 @@ public final class SimulatedMesh {
                                     manifest.capsuleId(), manifest.capsuleId(), cycle, cycle + lifetimeCycles)
                             : FakeReceipts.published(id(), manifest.capsuleId(), cycle, cycle + lifetimeCycles),
                     Holder.sign(manifest.capsuleId(), cycle, cycle + 1_440, key),
+                    attaches.map(proof -> ProvedReceipt.sign(manifest, proof, key)),
                     reply -> true);
         }
 

@@ -35,8 +35,10 @@ final class ShellRules {
     /** All that a shell may compose or decode. A new format is closed to shells until it stands here, under its reason. */
     private static final Set<String> CARRIED = Set.of(
             // Cross the local API, or are shown to the operator.
+            "AttachedProof",
             "NodeId",
             "ProofKey",
+            "ProvedReceipt",
             "Receipt",
             "SlashingRecord",
             "VerifyingKeyCodec",

@@ -13,6 +13,9 @@ import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.RealmTag;
 import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.proof.Statement;
+import org.nonos.mesh.proof.attached.ProvedCapsule;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
+import org.nonos.mesh.proof.attached.TrapdoorKey;
 import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.bls.G2Point;
 import org.nonos.mesh.proof.bls.Scalar;
@@ -32,6 +35,9 @@ import org.nonos.mesh.proof.triptych.Ring;
 import org.nonos.mesh.proof.triptych.Triptych;
 import org.nonos.mesh.proof.triptych.TriptychLimits;
 import org.nonos.mesh.proof.triptych.UnnamedProver;
+import org.nonos.mesh.protocol.capsule.CapsuleDescription;
+import org.nonos.mesh.protocol.capsule.Coding;
+import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.discovery.ProofKey;
 import org.nonos.mesh.protocol.layer.Realm;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -63,7 +69,17 @@ final class ProofTargets {
         byte[] point = G1Point.generator().encode();
         byte[] scalar = Scalar.reduce(Samples.bytes(48, 82)).encode();
         byte[] publicInputs = receipt.statement().publicInputs().toArray();
+        byte[] proved = provedCapsule();
         return List.of(
+                Target.of(
+                                "proved-capsule",
+                                Manifest.MAX_BYTES + Receipt.MAX_BYTES + 8,
+                                ProvedCapsule::decode,
+                                "ProvedCapsule.decode",
+                                "ProvedReceipt.decode")
+                        .holding(Oracle.canonical(ProvedCapsule::encode))
+                        .within(Bound.HANDSHAKE)
+                        .seededWith(proved),
                 Target.of("receipt", Receipt.MAX_BYTES + 8, Receipt::decode, "Receipt.decode", "ReceiptCodec.decode")
                         .holding(Oracle.canonical(Receipt::encode))
                         .seededWith(receipt.encode(), unnamed),
@@ -114,6 +130,24 @@ final class ProofTargets {
                 Target.of("scalar", 40, Scalar::decode, "Scalar.decode")
                         .holding(Oracle.canonical(Scalar::encode))
                         .seededWith(scalar));
+    }
+
+    private static byte[] provedCapsule() {
+        Manifest manifest = Manifest.sign(
+                new CapsuleDescription(
+                        Samples.KEY.nodeId(),
+                        Samples.CYCLE,
+                        100_000,
+                        Coding.FOUR_PLUS_TWO,
+                        Samples.hash(92),
+                        List.of(ReceiptKind.PROVED.wireNumber()),
+                        "proved",
+                        "1"),
+                Samples.KEY);
+        return new ProvedCapsule(
+                        manifest,
+                        ProvedReceipt.sign(manifest, TrapdoorKey.fromSeed(93).prove(Samples.hash(94)), Samples.KEY))
+                .encode();
     }
 
     private static Decoded<Verdict> verdict(byte[] input) {

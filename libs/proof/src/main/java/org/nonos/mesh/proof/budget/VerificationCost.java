@@ -14,6 +14,9 @@ public final class VerificationCost {
     /** What every receipt costs at least: whatever is refused at once costs less. */
     public static final int LEAST_UNITS = 1;
 
+    /** The cost of a proof that a publisher has attached, with the checks of a key that was never seen before. */
+    public static final int ATTACHED_PROOF_UNITS = 16;
+
     private static final int GROTH16_UNITS = 3;
     private static final int TRIPTYCH_FIXED_UNITS = 3;
     private static final int TRIPTYCH_KEYS_PER_UNIT = 28;

@@ -15,6 +15,7 @@ import org.nonos.mesh.proof.ProofSystems;
 import org.nonos.mesh.proof.ProofVerdict;
 import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.RealmTag;
+import org.nonos.mesh.proof.ReceiptKind;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
@@ -78,6 +79,10 @@ public final class ReceiptVerifier {
     /** Realm, system, and the cycles as seen from {@code currentCycle}; empty if nothing is wrong. */
     public Optional<InvalidReason> checkCircumstances(Receipt receipt, long currentCycle) {
         Attestation said = receipt.attestation();
+        if (said.kind() == ReceiptKind.PROVED) {
+            // Release 0.3.0 gives this verdict too, so the kind enters no node's receipts tree.
+            return Optional.of(InvalidReason.UNKNOWN_KIND);
+        }
         if (!said.realm().equals(realm)) {
             return Optional.of(InvalidReason.WRONG_REALM);
         }

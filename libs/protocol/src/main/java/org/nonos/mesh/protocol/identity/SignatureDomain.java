@@ -22,7 +22,8 @@ public enum SignatureDomain {
     AIR_SYMBOL("air-symbol"),
     CHEQUE("cheque"),
     POST_QUANTUM_KEY("post-quantum-key"),
-    SWARM_OFFER("swarm-offer");
+    SWARM_OFFER("swarm-offer"),
+    ATTACHED_PROOF("attached-proof");
 
     private final String label;
 

@@ -17,7 +17,9 @@ public enum GossipKind {
     HOLDER(6, 3, Spreading.URGENT, Layer.STATE),
     RING(7, 1, Spreading.URGENT, Layer.TRUST),
     SLASHING(8, 0, Spreading.URGENT, Layer.TRUST),
-    ROLL_LINE(9, 3, Spreading.ANNOUNCED, Layer.ROUTING);
+    ROLL_LINE(9, 3, Spreading.ANNOUNCED, Layer.ROUTING),
+    /** Gossip moves the proofs of trusted publishers to the lane of receipts. */
+    ATTACHED_PROOF(10, 3, Spreading.URGENT, Layer.STATE);
 
     /** How items of a kind are passed on. */
     public enum Spreading {

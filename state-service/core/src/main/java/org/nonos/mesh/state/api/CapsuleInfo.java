@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.api;
 
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.identity.NodeId;
 
@@ -10,6 +11,7 @@ import org.nonos.mesh.protocol.identity.NodeId;
  * @param held all chunks are here
  * @param readableBytes content that is here from the beginning without a gap
  * @param holders who offers it now, this node included when it does
+ * @param proof what its publisher has attached, once that is here
  */
 public record CapsuleInfo(
         Manifest manifest,
@@ -17,7 +19,8 @@ public record CapsuleInfo(
         long readableBytes,
         List<NodeId> holders,
         long storedAtMillis,
-        boolean pinned) {
+        boolean pinned,
+        Optional<KnownProof> proof) {
 
     public CapsuleInfo {
         holders = List.copyOf(holders);

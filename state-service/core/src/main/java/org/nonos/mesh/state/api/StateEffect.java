@@ -3,6 +3,7 @@ package org.nonos.mesh.state.api;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
@@ -113,6 +114,12 @@ public sealed interface StateEffect {
     /** Finds out what the content hashes to that lies on the disk for a capsule. There is time. */
     record CheckContent(Manifest manifest) implements StateEffect {}
 
+    /** Computes the SHA-256 of a stored capsule from verified chunks, and answers with {@link StateInput.ContentHashed}. */
+    record HashContent(Manifest manifest) implements StateEffect {}
+
+    /** Keeps an attached proof beside the content, as {@link KeepManifest} does the manifest. */
+    record KeepProof(Bytes32 capsuleId, ProvedReceipt receipt) implements StateEffect {}
+
     record DeleteContent(Bytes32 capsuleId) implements StateEffect {}
 
     /** Keeps a manifest beside the content of its capsule, for the day on which the records are lost. */
@@ -213,6 +220,8 @@ public sealed interface StateEffect {
         RECONCILED,
         RECONCILE_FAILED,
         RECORD_RECONCILED,
+        PROOF_CAUGHT_UP,
+        PROOF_UNBOUND,
         CYCLE_CLOSED
     }
 

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Ask;
@@ -60,8 +61,19 @@ public sealed interface StateInput {
             List<List<Bytes32>> generations,
             ReceiptFacts receipt,
             Holder holder,
+            Optional<ProvedReceipt> proof,
             Ask<Reply<CapsuleInfo>> ask)
             implements StateInput {
+        /** Publishes a capsule without an attached proof. */
+        public Publish(
+                Manifest manifest,
+                List<List<Bytes32>> generations,
+                ReceiptFacts receipt,
+                Holder holder,
+                Ask<Reply<CapsuleInfo>> ask) {
+            this(manifest, generations, receipt, holder, Optional.empty(), ask);
+        }
+
         public Publish {
             generations = List.copyOf(generations);
         }
@@ -71,7 +83,7 @@ public sealed interface StateInput {
     record ExpectImport(byte[] manifest, List<byte[]> receipts, Ask<Reply<CapsuleInfo>> ask) implements StateInput {}
 
     /** Its content is on the disk, and these shard hashes are the manifest's. */
-    record Import(Manifest manifest, List<List<Bytes32>> generations, Ask<Reply<CapsuleInfo>> ask)
+    record Import(Manifest manifest, List<List<Bytes32>> generations, Bytes32 contentHash, Ask<Reply<CapsuleInfo>> ask)
             implements StateInput {}
 
     /** A request that waits while an unknown manifest is looked up. */
@@ -79,7 +91,19 @@ public sealed interface StateInput {
         Bytes32 capsuleId();
 
         Ask<Reply<A>> ask();
+
+        /** Returns whether it serves a public fetch, and so must not share circuits with unlisted ones. */
+        default boolean announced() {
+            return this instanceof Fetch fetch && !fetch.unlisted();
+        }
     }
+
+    /** As {@link FindCapsule}, but it also asks other nodes for an attached proof that is not here. */
+    record FindProof(Bytes32 capsuleId, boolean announced, Ask<Reply<CapsuleInfo>> ask)
+            implements NeedsManifest<CapsuleInfo> {}
+
+    /** Answers {@link StateEffect.HashContent}. The hash is empty if a chunk is missing or damaged. */
+    record ContentHashed(Manifest manifest, Optional<Bytes32> contentHash) implements StateInput {}
 
     /** As {@link AskCapsule}, after a lookup if need be. */
     record FindCapsule(Bytes32 capsuleId, Ask<Reply<CapsuleInfo>> ask) implements NeedsManifest<CapsuleInfo> {}
@@ -222,9 +246,15 @@ public sealed interface StateInput {
      * One file of content.
      *
      * @param manifest what lies beside it as its manifest, of unknown origin
+     * @param proof what lies beside it as its attached proof, likewise
      * @param isRecorded whether this node's records tell of any part of it
      */
-    record ContentFile(Bytes32 capsuleId, Optional<byte[]> manifest, boolean isRecorded) {}
+    record ContentFile(Bytes32 capsuleId, Optional<byte[]> manifest, Optional<byte[]> proof, boolean isRecorded) {
+        /** Describes a file without a proof beside it. */
+        public ContentFile(Bytes32 capsuleId, Optional<byte[]> manifest, boolean isRecorded) {
+            this(capsuleId, manifest, Optional.empty(), isRecorded);
+        }
+    }
 
     /**
      * All of them were named.

@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.proof.ReceiptKind;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Write;
@@ -26,6 +28,7 @@ import org.nonos.mesh.state.catalogue.Tables.StoredManifest;
 import org.nonos.mesh.state.message.RootsFrame;
 import org.nonos.mesh.state.message.StreamMessage.Tree;
 import org.nonos.mesh.state.receipt.ReceiptChecker;
+import org.nonos.mesh.state.receipt.ReceiptFacts;
 import org.nonos.mesh.state.tree.PrefixTree;
 
 /**
@@ -44,6 +47,7 @@ public final class Catalogue {
     private final long manifestCycles;
     private final ManifestTable manifests;
     private final ReceiptTable receipts;
+    private final ProofTable proofs;
     private final HolderTable holders;
     private final EstablishedNodes established;
     private final RingArchive rings;
@@ -77,6 +81,7 @@ public final class Catalogue {
         this.manifestCycles = MANIFEST_DAYS * cyclesPerDay;
         this.manifests = new ManifestTable(limits.maxManifests());
         this.receipts = new ReceiptTable(self, limits.maxReceipts(), manifests, this::keeps, rows, checker);
+        this.proofs = new ProofTable(rows);
         this.rings = new RingArchive(rows, checker.rings());
         this.established = new EstablishedNodes(self, manifests);
         this.holders = new HolderTable(limits, cyclesPerDay, established);
@@ -105,6 +110,7 @@ public final class Catalogue {
         }
         privateRecords.removeManifest(id, writes);
         receipts.learned(manifest);
+        proofs.learned(manifest);
         holders.manifestKnown(id, true);
         return Outcome.NEW;
     }
@@ -179,6 +185,7 @@ public final class Catalogue {
         } else if (privateRecords.manifest(id) == null) {
             forgetPrivate(id, writes);
         }
+        proofs.forgetPublic(manifest, privateRecords.manifest(id) != null);
         manifests.remove(manifest);
         writes.add(Tables.noManifest(manifest.capsuleId()));
         receipts.forgotten(manifest);
@@ -186,6 +193,7 @@ public final class Catalogue {
     }
 
     private void forgetPrivate(Bytes32 capsuleId, List<Write> writes) {
+        Optional.ofNullable(manifest(capsuleId)).map(StoredManifest::manifest).ifPresent(proofs::forgetPrivate);
         privateRecords.remove(capsuleId, writes);
         writes.addAll(marks.clear(capsuleId));
     }
@@ -244,6 +252,22 @@ public final class Catalogue {
         return receipts;
     }
 
+    public ProofTable proofs() {
+        return proofs;
+    }
+
+    /** Returns the encoded receipts for another node that fetches the capsule. A private proof is among them only if this node serves it. */
+    public Stream<byte[]> receiptsForOthers(Bytes32 capsuleId) {
+        Optional<byte[]> attached = Optional.ofNullable(manifests.get(capsuleId))
+                .map(StoredManifest::manifest)
+                .filter(ProvedReceipt::isRequiredBy)
+                .flatMap(manifest -> serves(capsuleId)
+                        ? proofs.of(manifest).map(proof -> proof.receipt().encode())
+                        : proofs.publicProof(capsuleId));
+        return Stream.concat(
+                attached.stream(), receipts.requiredOf(capsuleId).stream().map(ReceiptFacts::encoded));
+    }
+
     public RingArchive rings() {
         return rings;
     }
@@ -256,6 +280,8 @@ public final class Catalogue {
     public List<Integer> missingProofs(Manifest manifest) {
         return receipts.missing(manifest).stream()
                 .filter(kind -> !privateRecords.hasProof(manifest.capsuleId(), kind))
+                .filter(kind -> kind != ReceiptKind.PROVED.wireNumber()
+                        || proofs.of(manifest).isEmpty())
                 .toList();
     }
 
@@ -494,9 +520,10 @@ public final class Catalogue {
         return new CapsuleInfo(
                 stored.manifest(),
                 holds(id),
-                readableBytes,
+                proofs.isUnchecked(stored.manifest()) ? 0 : readableBytes,
                 List.copyOf(offers),
                 stored.storedAtMillis(),
-                marks.isPinned(id));
+                marks.isPinned(id),
+                proofs.of(stored.manifest()));
     }
 }

@@ -43,6 +43,11 @@ public final class EstablishedNodes {
                 .forEach(node -> manifests.setEstablished(node, contains(node)));
     }
 
+    /** Returns whether the node has earned some trust, in a mesh of any size. */
+    public boolean hasTrust(NodeId node) {
+        return scored.contains(node);
+    }
+
     private boolean contains(NodeId node) {
         return verified.contains(node) || (!verified.isEmpty() && scored.contains(node));
     }

@@ -35,6 +35,12 @@ public final class Tables {
     public static final String PRIVATE_RECEIPT = "private_receipt";
     /** Receipt id → an anonymous receipt of this node that has not come back from the mesh. */
     public static final String OUTBOX = "outbox";
+    /** Capsule id → the receipt with its attached proof, read when needed. */
+    public static final String PROOF = "proof";
+
+    /** Capsule id → {@code binding u8 | receipt}, for the capsules that this node reads or holds. */
+    public static final String PRIVATE_PROOF = "private_proof";
+
     /** Ring root → its members, read when needed. */
     static final String RING = "ring";
     /** Ring root → {@code last cycle in which a receipt needs it i64 | bytes charged i32}. */

@@ -65,7 +65,7 @@ public final class Lookups {
 
     /** The fetch comes back out of {@link #tick}, unless it is refused here. */
     public <A> void findManifest(StateInput.NeedsManifest<A> fetch, long nowMillis, Effects<StateEffect> out) {
-        boolean announced = fetch instanceof StateInput.Fetch whole && !whole.unlisted();
+        boolean announced = fetch.announced();
         if (waiting.size() < MOST_WAITING
                 && start(fetch.capsuleId(), announced, storersOf(fetch.capsuleId(), Set.of(self)), nowMillis)) {
             waiting.add(fetch);

@@ -1,6 +1,7 @@
 package org.nonos.mesh.state.fetch;
 
 import java.util.Optional;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -36,7 +37,7 @@ final class SwarmMembership {
                 && manifest.description().length() > SwarmFetch.MAX_SMALL_BYTES
                 && parts.timing().serveWhileFetching()
                 && parts.catalogue().mayServe(capsuleId)
-                && !manifest.description().requiredProofs().contains(5);
+                && !ProvedReceipt.isRequiredBy(manifest);
     }
 
     boolean isSharing() {

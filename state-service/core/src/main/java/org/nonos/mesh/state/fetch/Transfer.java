@@ -398,7 +398,8 @@ public final class Transfer implements Leg.User {
         if (state != TransferState.RUNNING
                 || !searched
                 || !window.allStored()
-                || !parts.catalogue().isProven(manifest)) {
+                || !parts.catalogue().isProven(manifest)
+                || !parts.catalogue().proofs().admit(manifest, out)) {
             return false;
         }
         state = TransferState.DONE;

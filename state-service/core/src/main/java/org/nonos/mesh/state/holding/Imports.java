@@ -2,6 +2,7 @@ package org.nonos.mesh.state.holding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
@@ -40,6 +41,7 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
         intake.manifest(manifest, out);
         // What is too old for the public tables is kept privately until the content is held.
         intake.privately().manifest(manifest, out);
+        intake.proofs().publicly(manifest, receipts, out);
         receipts.forEach(receipt -> intake.receipt(receipt, true, out));
         for (byte[] receipt : receipts) {
             if (!catalogue.missingProofs(manifest).isEmpty()) {
@@ -56,6 +58,13 @@ public record Imports(Catalogue catalogue, RecordIntake intake, Transfers transf
         Bytes32 id = manifest.capsuleId();
         if (!catalogue.holds(id)) {
             transfers.cancel(id, nowMillis, out);
+            catalogue.proofs().compare(manifest, Optional.of(imported.contentHash()));
+            if (catalogue.proofs().isUnchecked(manifest)) {
+                out.add(new StateEffect.DeleteContent(id));
+                out.add(new StateEffect.Answer<>(
+                        imported.ask(), Reply.refused(Reply.Why.BAD_REQUEST, BindingChecks.DIFFERS)));
+                return;
+            }
             List<Write> writes = new ArrayList<>();
             for (int generation = 0; generation < imported.generations().size(); generation++) {
                 writes.add(

@@ -2,6 +2,8 @@ package org.nonos.mesh.state.holding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.nonos.mesh.proof.attached.ProvedCapsule;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
@@ -54,15 +56,31 @@ public final class Publications {
                     out);
             return false;
         }
+        if (hasOtherProof(publish)) {
+            out.add(
+                    new Answer<>(
+                            publish.ask(),
+                            Reply.refused(
+                                    Why.BAD_REQUEST,
+                                    "This node has just published the same bytes, name and version with another proof. Give this capsule another name or version.")));
+            return false;
+        }
         catalogue.hold(id, publish.holder().untilCycle(), writes);
         catalogue.add(new StoredManifest(manifest, time.nowMillis()), cycles.current(), writes);
         catalogue.receipts().add(publish.receipt(), cycles.current());
+        publish.proof().ifPresent(proof -> {
+            catalogue.proofs().addPublic(manifest, proof);
+            catalogue.proofs().compare(manifest, Optional.of(proof.contentHash()));
+        });
         for (int generation = 0; generation < publish.generations().size(); generation++) {
             writes.add(Tables.generation(id, generation, publish.generations().get(generation)));
         }
         catalogue.offer(publish.holder(), cycles.current(), writes);
         out.add(new Persist(writes));
         out.add(new Answer<>(publish.ask(), questions.capsule(id)));
+        publish.proof()
+                .ifPresent(proof ->
+                        out.add(new Gossip(GossipKind.ATTACHED_PROOF, new ProvedCapsule(manifest, proof).encode())));
         out.add(new Gossip(GossipKind.MANIFEST, manifest.encode()));
         out.add(new Gossip(GossipKind.RECEIPT, publish.receipt().encoded()));
         out.add(new Gossip(GossipKind.HOLDER, publish.holder().encode()));
@@ -70,6 +88,15 @@ public final class Publications {
         out.add(new Counted(Happening.CAPSULE_PUBLISHED, 1));
         out.add(new Notify("capsule-published", RecordIntake.about(manifest)));
         return true;
+    }
+
+    /** The capsule id does not cover the proof, so two publications in one cycle can have the same id. */
+    private boolean hasOtherProof(StateInput.Publish publish) {
+        return catalogue
+                .proofs()
+                .of(publish.manifest())
+                .filter(known -> !publish.proof().equals(Optional.of(known.receipt())))
+                .isPresent();
     }
 
     private static void refuse(StateInput.Publish publish, String sentence, Effects<StateEffect> out) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.core.Write;
@@ -65,11 +66,12 @@ public final class FoundContent {
             Optional<Manifest> beside = file.manifest()
                     .flatMap(bytes -> Manifest.decode(bytes).asOptional())
                     .filter(manifest -> manifest.capsuleId().equals(id));
+            releaseIfUnchecked(id, out);
             if (catalogue.denied().contains(id)) {
                 // A crash came between the denial and the deletion.
                 out.add(new StateEffect.DeleteContent(id));
             } else if (catalogue.holds(id)) {
-                keepManifest(id, beside, out);
+                keepManifest(id, beside.filter(it -> file.proof().isPresent() || !ProvedReceipt.isRequiredBy(it)), out);
             } else if ((beside.isPresent() || !file.isRecorded()) && waiting.size() < most) {
                 waiting.add(id);
                 beside.ifPresent(manifest -> {
@@ -78,10 +80,21 @@ public final class FoundContent {
                     }
                     intake.manifest(manifest.encode(), out);
                     intake.privately().manifest(manifest, out);
+                    intake.proofs().privately(manifest, file.proof().stream().toList(), out);
                 });
             }
         }
         fruitlessManifests = -1;
+    }
+
+    /** A damaged store can lose the comparison with a capsule's proof and keep the rest. The capsule is then checked again. */
+    private void releaseIfUnchecked(Bytes32 id, Effects<StateEffect> out) {
+        StoredManifest known = catalogue.manifest(id);
+        if (known != null && catalogue.holds(id) && catalogue.proofs().isUnchecked(known.manifest())) {
+            List<Write> writes = new ArrayList<>();
+            catalogue.loseHold(id, writes);
+            out.add(new Persist(writes));
+        }
     }
 
     private void keepManifest(Bytes32 id, Optional<Manifest> beside, Effects<StateEffect> out) {
@@ -155,7 +168,8 @@ public final class FoundContent {
         boolean allowed = !catalogue.denied().contains(capsuleId);
         boolean damaged = wasHeld && allowed;
         if (allowed && stored != null && stored.manifest().describes(generations)) {
-            damaged = false;
+            // The repair finds every chunk on the disk, and only compares them with the proof.
+            damaged = wasHeld && catalogue.proofs().isUnchecked(stored.manifest());
             if (!wasHeld && !catalogue.holds(capsuleId) && !fetching && !catalogue.isOwn(stored.manifest())) {
                 // Unlisted copies have no manifest beside them, and their marks were lost with the records.
                 out.add(new Persist(catalogue.marks().unlist(capsuleId, true)));
@@ -180,6 +194,10 @@ public final class FoundContent {
         List<Write> writes = new ArrayList<>();
         for (int generation = 0; generation < generations.size(); generation++) {
             writes.add(Tables.generation(id, generation, generations.get(generation)));
+        }
+        if (catalogue.proofs().isUnchecked(manifest)) {
+            out.add(new Persist(writes));
+            return;
         }
         catalogue.hold(id, 0, writes);
         out.add(new Persist(writes));

@@ -2,6 +2,7 @@ package org.nonos.mesh.state.intake;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.Holder;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.core.Effects;
@@ -66,6 +67,9 @@ public final class PrivateIntake {
 
     /** Keeps a receipt, expired or not, if it is a proof that this manifest lacks. */
     public Result proof(Manifest manifest, byte[] encoded, Effects<StateEffect> out) {
+        if (ProvedReceipt.isOfThisKind(encoded)) {
+            return intake.proofs().privately(manifest, List.of(encoded), out);
+        }
         return switch (checker.check(encoded, cycles.current())) {
             case ReceiptChecker.Checked.Bad(String code, boolean misbehaviour) ->
                 RecordIntake.refuse(code, misbehaviour, out);

@@ -55,6 +55,11 @@ public final class RecordIntake {
         return privately;
     }
 
+    /** Returns the intake for the proofs that publishers attach. */
+    public ProofIntake proofs() {
+        return new ProofIntake(catalogue.proofs(), this);
+    }
+
     /** What became of the bytes. */
     public enum Result {
         NEW,

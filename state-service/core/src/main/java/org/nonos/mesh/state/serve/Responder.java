@@ -229,9 +229,9 @@ public final class Responder {
                         .map(Holder::encode)
                         .toList();
             case RECEIPTS ->
-                catalogue.receipts().requiredOf(capsuleId).stream()
+                catalogue
+                        .receiptsForOthers(capsuleId)
                         .limit(Records.RECEIPTS.most())
-                        .map(ReceiptFacts::encoded)
                         .toList();
             case MANIFESTS -> List.of();
         };

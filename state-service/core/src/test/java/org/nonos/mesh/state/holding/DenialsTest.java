@@ -84,7 +84,7 @@ class DenialsTest {
                         new StateInput.Pin(capsule, true, _ -> true),
                         new StateInput.ReportRunning(new Running(capsule, capsule, 0), _ -> true),
                         new StateInput.ExpectImport(manifest.encode(), List.of(), _ -> true),
-                        new StateInput.Import(manifest, List.of(), _ -> true),
+                        new StateInput.Import(manifest, List.of(), Bytes32.ZERO, _ -> true),
                         publisher.publication(manifest, List.of()))
                 .forEach(reader::step);
         assertThat(reader.answers).hasSize(10).containsOnly(DenyList.refusal());

@@ -34,7 +34,12 @@ public final class CoreCalls {
 
     /** As {@link #ask}, for what the core may refuse; a refusal is thrown as a status too. */
     public <A> A request(Function<Ask<Reply<A>>, StateInput> request) {
-        return switch (ask(request)) {
+        return request(request, PATIENCE_MILLIS);
+    }
+
+    /** As {@link #request(Function)}, for an answer that waits for other nodes. */
+    public <A> A request(Function<Ask<Reply<A>>, StateInput> request, long timeoutMillis) {
+        return switch (ask(request, timeoutMillis)) {
             case Reply.Given<A>(A answer) -> answer;
             case Reply.Refused<A>(Reply.Why why, String sentence) ->
                 throw status(why).withDescription(sentence).asRuntimeException();

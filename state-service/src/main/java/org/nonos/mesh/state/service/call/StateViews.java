@@ -3,8 +3,10 @@ package org.nonos.mesh.state.service.call;
 import com.google.protobuf.ByteString;
 import java.util.Locale;
 import java.util.Optional;
+import org.nonos.mesh.local.state.AttachedProofView;
 import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.local.state.CapsulesResponse;
+import org.nonos.mesh.local.state.ContentBinding;
 import org.nonos.mesh.local.state.FetchProfile;
 import org.nonos.mesh.local.state.LegView;
 import org.nonos.mesh.local.state.PeerRoot;
@@ -15,6 +17,7 @@ import org.nonos.mesh.local.state.RunningCapsule;
 import org.nonos.mesh.local.state.TransferView;
 import org.nonos.mesh.proof.ProofSystemId;
 import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.proof.receipt.Meaning;
 import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
@@ -22,6 +25,7 @@ import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.CapsuleInfo;
+import org.nonos.mesh.state.api.KnownProof;
 import org.nonos.mesh.state.api.LegInfo;
 import org.nonos.mesh.state.api.RecordPage;
 import org.nonos.mesh.state.api.RootsInfo;
@@ -55,7 +59,22 @@ public final class StateViews {
                 .setSignedManifest(ByteString.copyFrom(info.manifest().encode()))
                 .setStoredAtMillis(info.storedAtMillis());
         info.holders().forEach(holder -> view.addHolders(bytes(holder)));
+        if (ProvedReceipt.isRequiredBy(info.manifest())) {
+            view.setProof(info.proof().map(StateViews::proof).orElse(AttachedProofView.getDefaultInstance()));
+        }
         return view.build();
+    }
+
+    private static AttachedProofView proof(KnownProof proof) {
+        return AttachedProofView.newBuilder()
+                .setReceipt(ByteString.copyFrom(proof.receipt().encode()))
+                .setBinding(
+                        switch (proof.binding()) {
+                            case UNCHECKED -> ContentBinding.UNCHECKED;
+                            case MATCHES -> ContentBinding.MATCHES;
+                            case DIFFERS -> ContentBinding.DIFFERS;
+                        })
+                .build();
     }
 
     public static CapsulesResponse capsules(RecordPage<CapsuleInfo> page) {

@@ -2,6 +2,7 @@ package org.nonos.mesh.state.service.publish;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,9 +14,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.service.health.StateMetrics;
 import org.nonos.mesh.state.service.storage.ContentStore;
 
@@ -42,6 +45,9 @@ public final class Publication implements AutoCloseable {
     private int buffered;
     private long length;
 
+    private Optional<AttachedProof> proof = Optional.empty();
+    private final MessageDigest contentDigest = Hashes.newSha256();
+
     Publication(ContentStore.Draft draft, StateMetrics metrics, ExecutorService threads, Coding coding, long maxBytes) {
         this.draft = draft;
         this.metrics = metrics;
@@ -50,11 +56,29 @@ public final class Publication implements AutoCloseable {
         this.maxBytes = maxBytes;
     }
 
+    /** Attaches a proof. Call it before the first byte, because the content is hashed as it arrives. */
+    public void attach(AttachedProof attached) {
+        proof = Optional.of(attached);
+    }
+
+    Optional<AttachedProof> proof() {
+        return proof;
+    }
+
+    /** Returns whether a proof is attached that is about other bytes. Call it once, after the last byte. */
+    boolean contradictsProof() {
+        return proof.filter(attached -> !attached.isBoundTo(Bytes32.of(contentDigest.digest())))
+                .isPresent();
+    }
+
     /** One sentence when the capsule has become too long. */
     public Optional<String> add(ByteBuffer bytes) throws IOException, InterruptedException {
         length += bytes.remaining();
         if (length > maxBytes) {
             return Optional.of(tooLong(maxBytes));
+        }
+        if (proof.isPresent()) {
+            contentDigest.update(bytes.duplicate());
         }
         while (bytes.hasRemaining()) {
             int at = buffered % ShardLayout.CHUNK_BYTES;

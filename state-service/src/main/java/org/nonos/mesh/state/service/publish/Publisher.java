@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import org.nonos.mesh.proof.ReceiptKind;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.Holder;
@@ -154,6 +155,12 @@ public final class Publisher implements AutoCloseable {
                     .withDescription("A capsule needs at least one byte of content.")
                     .asRuntimeException();
         }
+        if (publication.contradictsProof()) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription(
+                            "The proof is about other bytes than those that were sent, so nothing was published. Publish the file for which the proof was made.")
+                    .asRuntimeException();
+        }
         try {
             return acknowledge(name, version, publication, generations);
         } catch (Signer.SigningUnavailableException e) {
@@ -174,10 +181,19 @@ public final class Publisher implements AutoCloseable {
                 publication.length(),
                 publication.coding(),
                 new ShardTree(generations.stream().map(ShardTree::leaf).toList()).root(),
-                List.of(ReceiptKind.PUBLISHED.wireNumber()),
+                publication.proof().isPresent()
+                        ? List.of(ReceiptKind.PUBLISHED.wireNumber(), ReceiptKind.PROVED.wireNumber())
+                        : List.of(ReceiptKind.PUBLISHED.wireNumber()),
                 name,
                 version);
         Manifest manifest = Manifest.sign(description, signer);
+        Optional<ProvedReceipt> proof =
+                publication.proof().map(attached -> ProvedReceipt.sign(manifest, attached, signer));
+        if (proof.flatMap(signed -> signed.verify(manifest)).isPresent()) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("The proof does not hold, so nothing was published.")
+                    .asRuntimeException();
+        }
         ReceiptFacts receipt = receipts.issue(ReceiptKind.PUBLISHED, manifest.capsuleId(), cycle, roots.anchor())
                 .orElseThrow(() -> Status.FAILED_PRECONDITION
                         .withDescription("This node cannot make receipts yet.")
@@ -185,7 +201,7 @@ public final class Publisher implements AutoCloseable {
         publication.become(manifest.capsuleId());
         Holder holder = Holder.sign(manifest.capsuleId(), cycle, cycle + timing.holderLeaseCycles(), signer);
         CapsuleInfo published =
-                core.request(ask -> new StateInput.Publish(manifest, generations, receipt, holder, ask));
+                core.request(ask -> new StateInput.Publish(manifest, generations, receipt, holder, proof, ask));
         return new Published(published, receipt);
     }
 

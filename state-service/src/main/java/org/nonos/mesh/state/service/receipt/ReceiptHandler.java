@@ -37,6 +37,7 @@ public final class ReceiptHandler {
 
     public MadeReceipt make(Bytes32 capsuleId, String kindName) {
         ReceiptKind kind = Stream.of(ReceiptKind.values())
+                .filter(known -> known != ReceiptKind.PROVED)
                 .filter(known -> known.name().toLowerCase(Locale.ROOT).equals(kindName))
                 .findFirst()
                 .orElseThrow(() -> Status.INVALID_ARGUMENT

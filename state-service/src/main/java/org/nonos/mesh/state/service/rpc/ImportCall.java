@@ -14,6 +14,7 @@ import org.nonos.mesh.protocol.air.Cargo;
 import org.nonos.mesh.protocol.air.ObjectHead;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 import org.nonos.mesh.state.api.CapsuleInfo;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.service.call.StateViews;
@@ -84,7 +85,8 @@ final class ImportCall implements StreamObserver<ImportPart> {
                         .asRuntimeException();
             }
             draft.become(manifest.capsuleId());
-            return running.core().request(ask -> new StateInput.Import(manifest, generations, ask));
+            Bytes32 contentHash = Hashes.sha256(content.toByteArray());
+            return running.core().request(ask -> new StateInput.Import(manifest, generations, contentHash, ask));
         } finally {
             running.publisher().end(draft);
         }

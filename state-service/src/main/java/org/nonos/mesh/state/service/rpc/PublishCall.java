@@ -10,6 +10,7 @@ import org.nonos.mesh.kit.store.StoreException;
 import org.nonos.mesh.local.state.PublishHeader;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
+import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.state.service.call.StateViews;
 import org.nonos.mesh.state.service.health.StateMetrics;
@@ -58,6 +59,9 @@ final class PublishCall implements StreamObserver<PublishPart> {
                 announcedBytes = Math.max(0, part.getHeader().getLength());
                 running = publisher.begin(name, version, coding(part.getHeader()), announcedBytes);
                 publication = running;
+                if (!part.getHeader().getProof().isEmpty()) {
+                    running.attach(proof(part.getHeader()));
+                }
             }
             running.add(part.getData().asReadOnlyByteBuffer()).ifPresent(problem -> {
                 throw Status.INVALID_ARGUMENT.withDescription(problem).asRuntimeException();
@@ -134,6 +138,14 @@ final class PublishCall implements StreamObserver<PublishPart> {
             publisher.end(publication);
         }
         over = true;
+    }
+
+    private static AttachedProof proof(PublishHeader header) {
+        return AttachedProof.decode(header.getProof().toByteArray())
+                .asOptional()
+                .orElseThrow(() -> Status.INVALID_ARGUMENT
+                        .withDescription("The attached proof is malformed.")
+                        .asRuntimeException());
     }
 
     private static Coding coding(PublishHeader header) {

@@ -31,6 +31,7 @@ import org.nonos.mesh.local.state.MadeReceipt;
 import org.nonos.mesh.local.state.MakeReceiptRequest;
 import org.nonos.mesh.local.state.PageRequest;
 import org.nonos.mesh.local.state.PinRequest;
+import org.nonos.mesh.local.state.ProofRequest;
 import org.nonos.mesh.local.state.PublishPart;
 import org.nonos.mesh.local.state.PublishedCapsule;
 import org.nonos.mesh.local.state.ReceiptBytes;
@@ -68,6 +69,9 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     private static final int MAX_PAGE = 500;
     private static final int DEFAULT_PAGE = 100;
 
+    /** This covers the lookup of a manifest and then that of its proof. */
+    private static final long FIND_PROOF_MILLIS = 40_000;
+
     private final StateRuntime runtime;
 
     public StateRpc(StateRuntime runtime) {
@@ -96,9 +100,12 @@ public final class StateRpc extends StateGrpc.StateImplBase {
     public void capsuleRecords(CapsuleRequest request, StreamObserver<CarriedRecords> answer) {
         reply(answer, () -> {
             Bytes32 id = id(request.getCapsuleId());
+            CapsuleInfo capsule = capsule(id);
             CarriedRecords.Builder records = CarriedRecords.newBuilder()
-                    .setSignedManifest(
-                            ByteString.copyFrom(capsule(id).manifest().encode()));
+                    .setSignedManifest(ByteString.copyFrom(capsule.manifest().encode()));
+            capsule.proof()
+                    .ifPresent(proof -> records.addReceipts(
+                            ByteString.copyFrom(proof.receipt().encode())));
             core().<List<ReceiptFacts>>ask(ask -> new StateInput.AskRequiredReceipts(id, ask))
                     .forEach(receipt -> records.addReceipts(ByteString.copyFrom(receipt.encoded())));
             return records.build();
@@ -127,6 +134,15 @@ public final class StateRpc extends StateGrpc.StateImplBase {
             }
             return StateViews.capsule(
                     request.getLookUp() ? core().request(ask -> new StateInput.FindCapsule(id, ask)) : capsule(id));
+        });
+    }
+
+    @Override
+    public void findProof(ProofRequest request, StreamObserver<CapsuleView> answer) {
+        reply(answer, () -> {
+            Bytes32 id = id(request.getCapsuleId());
+            return StateViews.capsule(core().request(
+                            ask -> new StateInput.FindProof(id, request.getAnnounced(), ask), FIND_PROOF_MILLIS));
         });
     }
 

@@ -94,6 +94,8 @@ final class StateEffects implements EffectHandler<StateEffect> {
             case StateEffect.ReleaseRoom(String transferId) -> content.release(transferId);
             case StateEffect.StoreGeneration generation -> content.store(generation);
             case StateEffect.CheckContent(Manifest manifest) -> keeper.check(manifest);
+            case StateEffect.HashContent(Manifest manifest) -> content.hash(manifest);
+            case StateEffect.KeepProof proof -> keeper.keep(proof);
             case StateEffect.DeleteContent(Bytes32 capsuleId) -> content.delete(capsuleId);
             case StateEffect.KeepManifest(Manifest manifest) -> keeper.keep(manifest);
             case StateEffect.ContentWaits(int capsules) -> findings.contentWaits(capsules);

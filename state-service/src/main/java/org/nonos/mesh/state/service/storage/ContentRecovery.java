@@ -15,9 +15,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.proof.receipt.Receipt;
 import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.StateEffect;
 import org.nonos.mesh.state.api.StateInput;
 import org.nonos.mesh.state.api.StateInput.ContentFile;
 import org.slf4j.Logger;
@@ -31,6 +33,9 @@ public final class ContentRecovery implements AutoCloseable {
 
     /** The manifest of the capsule whose file has this name without it. */
     public static final String MANIFEST = ".manifest";
+
+    /** The file with this ending holds the capsule's attached proof. */
+    static final String PROOF = ".proof";
 
     private static final Logger LOG = LoggerFactory.getLogger(ContentRecovery.class);
     private static final int FILES_AT_ONCE = 128;
@@ -104,32 +109,45 @@ public final class ContentRecovery implements AutoCloseable {
     }
 
     private ContentFile describe(Bytes32 capsuleId) {
-        return new ContentFile(capsuleId, manifestBeside(capsuleId), storage.recordsTellOf(capsuleId));
+        return new ContentFile(
+                capsuleId,
+                read(beside(capsuleId, MANIFEST), Manifest.MAX_BYTES),
+                read(beside(capsuleId, PROOF), Receipt.MAX_BYTES),
+                storage.recordsTellOf(capsuleId));
     }
 
-    private Optional<byte[]> manifestBeside(Bytes32 capsuleId) {
-        try (var in = Files.newInputStream(manifestFile(capsuleId))) {
-            return Optional.of(in.readNBytes(Manifest.MAX_BYTES));
+    private static Optional<byte[]> read(Path file, int maxBytes) {
+        try (var in = Files.newInputStream(file)) {
+            return Optional.of(in.readNBytes(maxBytes));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            LOG.debug("a manifest beside its content cannot be read", e);
+            LOG.debug("a record beside its content cannot be read", e);
             return Optional.empty();
         }
     }
 
-    private Path manifestFile(Bytes32 capsuleId) {
+    private Path beside(Bytes32 capsuleId, String ending) {
         Path content = storage.content().fileOf(capsuleId);
-        return content.resolveSibling(content.getFileName() + MANIFEST);
+        return content.resolveSibling(content.getFileName() + ending);
     }
 
     /** What does not get there now does so after the next start. */
     public void keep(Manifest manifest) {
+        keep(beside(manifest.capsuleId(), MANIFEST), manifest.encode());
+    }
+
+    /** Does the same for an attached proof. */
+    public void keep(StateEffect.KeepProof proof) {
+        keep(beside(proof.capsuleId(), PROOF), proof.receipt().encode());
+    }
+
+    private void keep(Path file, byte[] record) {
         thread.execute(() -> {
             try {
-                AtomicFile.write(manifestFile(manifest.capsuleId()), manifest.encode());
+                AtomicFile.write(file, record);
             } catch (UncheckedIOException e) {
-                LOG.debug("a manifest is not kept beside its content", e);
+                LOG.debug("a record is not kept beside its content", e);
             }
         });
     }

@@ -66,6 +66,7 @@ public final class ContentStore {
     public void delete(Bytes32 capsuleId) throws IOException {
         Path file = fileOf(capsuleId);
         Files.deleteIfExists(file.resolveSibling(capsuleId.hex() + ContentRecovery.MANIFEST));
+        Files.deleteIfExists(file.resolveSibling(capsuleId.hex() + ContentRecovery.PROOF));
         Files.deleteIfExists(file);
         room.deleted(capsuleId);
     }

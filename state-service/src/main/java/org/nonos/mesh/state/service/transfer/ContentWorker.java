@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.nonos.mesh.kit.store.StoreException;
+import org.nonos.mesh.protocol.capsule.Manifest;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.state.api.StateEffect;
@@ -192,6 +193,11 @@ public final class ContentWorker implements AutoCloseable {
 
             inbox.accept(new StateInput.GenerationsFound(effect.transferId(), present));
         });
+    }
+
+    /** Carries out {@link StateEffect.HashContent}. */
+    public void hash(Manifest manifest) {
+        threads.execute(new ContentHasher(manifest, shards, threads, inbox));
     }
 
     public void reserve(StateEffect.ReserveRoom effect) {

@@ -721,7 +721,7 @@ final class NodeProgram {
             case RING -> trust.tell(new TrustInput.RingIn(item.payload()));
             case LINK_STATE -> routing.tell(new RoutingInput.LinkStateIn(item.payload()));
             case ROLL_LINE -> routing.tell(new RoutingInput.RollLineIn(item.payload()));
-            case MANIFEST, RECEIPT, HOLDER ->
+            case MANIFEST, RECEIPT, HOLDER, ATTACHED_PROOF ->
                 state.tell(new StateInput.Gossiped(item.kind(), item.payload(), source, true));
             case SLASHING, OPERATOR_EVENT -> {
                 // Nobody in a simulated mesh uses a slot twice or writes events.
