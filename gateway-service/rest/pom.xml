@@ -18,6 +18,10 @@
       <artifactId>gateway-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.nonos.mesh</groupId>
+      <artifactId>mesh-proof</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springdoc</groupId>
       <artifactId>springdoc-openapi-starter-webflux-api</artifactId>
     </dependency>

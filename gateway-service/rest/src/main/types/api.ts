@@ -79,7 +79,8 @@ declare namespace Api {
   }
 
   // Capsules and proofs
-  interface Capsule { capsuleId: string; name: string; version: string; length: number; held: boolean; pinned: boolean; holders: string[] }
+  interface Capsule { capsuleId: string; name: string; version: string; length: number; held: boolean; pinned: boolean; holders: string[]; proof?: AttachedProof }
+  interface AttachedProof { state: string; name?: string; system?: string; trusted: boolean; contentHash?: string; inputs: string[]; journal?: string; problem?: string }
   interface Transfer {
     transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; startedAtMillis: number;
     legs: (Path & { shards: number })[]; endedAtMillis?: number; failure?: string; waitingFor?: 'slot' | 'holder' | 'room';

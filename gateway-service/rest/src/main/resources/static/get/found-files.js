@@ -6,13 +6,14 @@ import { Item } from '../ui/item.js';
 import { DownloadProgress } from './download-progress.js';
 import { lookUp } from './lookup.js';
 import { OpenSite } from './open-site.js';
+import { ProvedCapsule } from './proved-capsule.js';
 
 /** @import { Found } from './lookup.js' */
 
 /** @param {{found: Found}} props */
 export function FoundFiles({ found }) {
   const [started, setStarted] = useState(/** @type {Found | undefined} */ (undefined));
-  const { target, title, detail, url, read } = started ?? found;
+  const { target, title, detail, url, read, proved } = started ?? found;
   const folder = read?.kind === 'folder';
 
   /**
@@ -31,6 +32,7 @@ export function FoundFiles({ found }) {
       <div role="status"><ul><${Item} icon=${folder ? 'folder' : 'file'} title=${title} detail=${detail} /></ul></div>
       ${read?.confirmed === false && html`
         <p class="note warn">No other node confirmed this version. There may be a newer one, or the link may be withdrawn.</p>`}
+      ${proved && html`<${ProvedCapsule} capsule=${proved} />`}
       <div class="buttons">
         ${url && html`<${Action} kind="primary" label=${folder ? 'Download ZIP' : 'Download'} work=${download} />`}
         ${read && read.kind !== 'labels' && html`<${OpenSite} target=${target} about=${title} />`}

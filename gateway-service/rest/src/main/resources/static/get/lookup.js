@@ -9,6 +9,7 @@ import { brief, contentSize, size } from '../format.js';
  * @property {string} detail
  * @property {string} [url] of its download
  * @property {Api.Read} [read] absent for a capsule
+ * @property {Api.Capsule} [proved] a capsule with an attached proof, which has no url
  */
 
 const CAPSULE_ID = /^["'“<]?([0-9a-f]{64})["'”>]?$/i;
@@ -22,8 +23,9 @@ const NAME = /^[a-z0-9.-]{1,40}$/i;
  */
 async function lookUpCapsule(id, signal) {
   /** @type {Api.Capsule} */
-  const { name, length } = await send('GET', `capsules/${id}?fetch=true`, undefined, signal);
-  return { title: name, detail: `${size(length)}, a public capsule`, url: apiUrl(`capsules/${id}/content?fetch=true`) };
+  const capsule = await send('GET', `capsules/${id}?fetch=true`, undefined, signal);
+  const found = { title: capsule.name, detail: `${size(capsule.length)}, a public capsule` };
+  return capsule.proof ? { ...found, proved: capsule } : { ...found, url: apiUrl(`capsules/${id}/content?fetch=true`) };
 }
 
 /**

@@ -3,6 +3,9 @@ import { uploadUnchanged } from '../files/changes.js';
 import { size } from '../format.js';
 import { html } from '../libraries.js';
 import { useAnswer, useList } from '../polling.js';
+import { Action } from '../ui/action.js';
+import { AttachedProof } from '../ui/attached-proof.js';
+import { showDialog } from '../ui/dialog.js';
 import { Field } from '../ui/field.js';
 import { Form } from '../ui/form.js';
 import { Panel } from '../ui/panel.js';
@@ -27,6 +30,12 @@ function usage({ usedBytes, quotaBytes, freeBytes, freeFloorBytes }) {
     </label>`;
 }
 
+/** @param {Api.Capsule} capsule */
+function proofButton({ name, proof }) {
+  const show = () => void showDialog(`Proof of ${name}`, html`<${AttachedProof} proof=${proof} />`);
+  return proof && html`<${Action} readOnly label="Proof…" about=${name} work=${show} />`;
+}
+
 /** @param {{transfers: Api.Transfer[]}} props the newest first */
 export function Capsules({ transfers }) {
   const storage = useAnswer('storage', STORAGE_POLL_MILLIS);
@@ -36,7 +45,7 @@ export function Capsules({ transfers }) {
       <td class="name" title=${`${capsule.name} ${capsule.version}\n${capsule.capsuleId}`}>${capsule.name}</td>
       <td>${size(capsule.length)}</td>
       <td>${capsule.holders.length}</td>
-      <td class="actions"><${CapsuleActions} capsule=${capsule} transfer=${transfers.find(each => each.capsuleId === capsule.capsuleId)} /></td>
+      <td class="actions"><${CapsuleActions} capsule=${capsule} transfer=${transfers.find(each => each.capsuleId === capsule.capsuleId)} />${proofButton(capsule)}</td>
     </tr>`;
   return html`
     <${Panel} title="Capsules" hint="A capsule is public, carries this node’s name and cannot be recalled.">

@@ -158,6 +158,18 @@ public final class ErrorCodes {
     /** 400: profile is neither frugal nor fast. */
     public static final String BAD_PROFILE = "bad-profile";
 
+    /** 400: the attached proof is malformed or false, or its zkVM release is not accepted. */
+    public static final String BAD_PROOF = "bad-proof";
+
+    /** 400: require is not the name of a key or program. */
+    public static final String BAD_REQUIREMENT = "bad-requirement";
+
+    /** 422: the capsule has no proof that meets the request's requirement, or the node's. */
+    public static final String PROOF_REQUIRED = "proof-required";
+
+    /** 409: the capsule has a proof, but this node has not got it yet. */
+    public static final String PROOF_UNAVAILABLE = "proof-unavailable";
+
     /** 400: fare is not 0 to 3. */
     public static final String BAD_FARE = "bad-fare";
 

@@ -2,6 +2,8 @@ package org.nonos.mesh.admin.capsule;
 
 import java.net.http.HttpRequest;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
 import org.nonos.mesh.admin.Call;
 import org.nonos.mesh.admin.Content;
 import org.nonos.mesh.admin.NoContent;
@@ -27,7 +29,7 @@ public final class CapsuleApi {
 
     /** As {@link #show}; the node looks up a manifest that it lacks, and fetches no content. */
     public static Call<CapsuleJson> find(String capsuleId) {
-        return show(capsuleId).query("fetch", true);
+        return show(capsuleId).query("fetch", true).timeout(Duration.ofSeconds(75));
     }
 
     /** Publishes bytes as a capsule, which is public and cannot be recalled. */
@@ -47,6 +49,23 @@ public final class CapsuleApi {
                 .query("dataShards", dataShards, DEFAULT_DATA_SHARDS)
                 .bytes(content)
                 .timeout(timeout);
+    }
+
+    /** Attaches a proof to a {@link #publish} call. The bytes come from {@code AttachedProof.encode()} in the proof library. */
+    public static Call<PublishedJson> withProof(Call<PublishedJson> publish, byte[] proof) {
+        return publish.query("proof", Base64.getUrlEncoder().withoutPadding().encodeToString(proof));
+    }
+
+    /**
+     * Makes a call fail with {@code proof-required} unless the capsule has a proof under one of these names. It applies to showing, fetching,
+     * reading, running and serving a capsule. An empty list requires nothing. Nodes of release 0.3.0 refuse any requirement.
+     */
+    public static <T> Call<T> requiring(Call<T> call, List<String> names) {
+        Call<T> guarded = call;
+        for (String name : names) {
+            guarded = guarded.query("require", name);
+        }
+        return guarded;
     }
 
     /** Starts a fetch, or returns the one that runs; {@code conflict} if the node holds the capsule. */

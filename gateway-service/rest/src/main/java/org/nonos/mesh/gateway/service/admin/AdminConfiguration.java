@@ -7,11 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nonos.mesh.gateway.service.GatewayProperties;
+import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.feature.FeatureSettings;
 import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.health.FindingSource;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
+import org.nonos.mesh.gateway.service.proof.ProofPolicy;
+import org.nonos.mesh.gateway.service.proof.ProofProperties;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard;
 import org.nonos.mesh.gateway.service.web.AdminToken;
 import org.nonos.mesh.kit.boot.MeshProperties;
 import org.nonos.mesh.kit.health.Finding;
@@ -23,7 +27,7 @@ import org.springframework.context.annotation.Import;
 
 /** The admin API as a feature: its settings and tokens, and its server where the process has one. */
 @GatewayFeature
-@EnableConfigurationProperties(AdminProperties.class)
+@EnableConfigurationProperties({AdminProperties.class, ProofProperties.class})
 @Import(GatewayWebConfiguration.class)
 public class AdminConfiguration {
 
@@ -49,6 +53,16 @@ public class AdminConfiguration {
         Optional.ofNullable(local.tokenFile()).ifPresent(it -> files.put(it, "this node's local token"));
         features.forEach(feature -> files.putAll(feature.secretFiles()));
         return SecretGuard.of(files, gatewayRandom);
+    }
+
+    @Bean
+    ProofPolicy gatewayProofPolicy(ProofProperties properties) {
+        return new ProofPolicy(properties);
+    }
+
+    @Bean
+    RequirementGuard gatewayRequirementGuard(LayerCalls layers, ProofPolicy policy) {
+        return new RequirementGuard(layers, policy);
     }
 
     @Bean

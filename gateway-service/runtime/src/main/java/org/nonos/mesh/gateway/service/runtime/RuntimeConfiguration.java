@@ -18,6 +18,7 @@ import org.nonos.mesh.gateway.service.feature.GatewayFeature;
 import org.nonos.mesh.gateway.service.health.DoctorCheck;
 import org.nonos.mesh.gateway.service.key.IdentityCustody;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
+import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.site.SiteServer;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
@@ -55,8 +56,12 @@ public class RuntimeConfiguration {
 
     @Bean
     SandboxPool gatewaySandboxes(
-            CapsuleClient capsules, RunnerPipe.Origin runners, Findings gatewayFindings, MeterRegistry registry) {
-        SandboxPool pool = new SandboxPool(capsules, runners, gatewayFindings);
+            CapsuleClient capsules,
+            RunnerPipe.Origin runners,
+            Findings gatewayFindings,
+            ProofPolicy proofs,
+            MeterRegistry registry) {
+        SandboxPool pool = new SandboxPool(capsules, runners, gatewayFindings, proofs);
         Gauge.builder("mesh.gateway.sandboxes", pool, SandboxPool::size)
                 .description("Processes that hold a capsule")
                 .register(registry);

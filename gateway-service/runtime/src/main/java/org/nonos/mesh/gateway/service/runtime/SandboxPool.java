@@ -16,8 +16,10 @@ import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.sandbox.RunnerPipe;
 import org.nonos.mesh.capsule.sandbox.Sandbox;
 import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.kit.health.Finding;
 import org.nonos.mesh.kit.health.Findings;
+import org.nonos.mesh.local.state.CapsuleView;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -60,8 +62,10 @@ public final class SandboxPool implements AutoCloseable {
     private final RunnerPipe.Origin runners;
     private final Findings findings;
     private final Map<Bytes32, Slot> slots = new HashMap<>();
+    private final ProofPolicy proofs;
 
-    SandboxPool(CapsuleClient capsules, RunnerPipe.Origin runners, Findings findings) {
+    SandboxPool(CapsuleClient capsules, RunnerPipe.Origin runners, Findings findings, ProofPolicy proofs) {
+        this.proofs = proofs;
         this.capsules = capsules;
         this.runners = runners;
         this.findings = findings;
@@ -125,7 +129,9 @@ public final class SandboxPool implements AutoCloseable {
     }
 
     private Ready open(Bytes32 id, PreparationProgress progress) {
-        int length = (int) capsules.hold(id, SandboxMessage.MOST_CAPSULE_BYTES).getLength();
+        CapsuleView capsule = capsules.hold(id, SandboxMessage.MOST_CAPSULE_BYTES);
+        proofs.checkRunnable(capsule);
+        int length = (int) capsule.getLength();
         Sandbox sandbox = new Sandbox(start());
         SandboxMessage answer = sandbox.open(
                         length, runner -> capsules.copy(id, progress.loading(runner, length)), PREPARING)

@@ -24,6 +24,8 @@ import org.nonos.mesh.capsule.SandboxMessage;
 import org.nonos.mesh.capsule.sandbox.RunnerPipe;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
+import org.nonos.mesh.gateway.service.proof.ProofPolicy;
+import org.nonos.mesh.gateway.service.proof.ProofProperties;
 import org.nonos.mesh.kit.health.Findings;
 import org.nonos.mesh.kit.local.LocalChannels;
 import org.nonos.mesh.kit.local.LocalServer;
@@ -56,7 +58,11 @@ abstract class WithFakeRunners {
     private final LocalChannels channels = new LocalChannels(transport);
     private final LocalServer server =
             new LocalServer(transport, List.of(new LocalService(Layer.STATE, new EmptyCapsules())));
-    final SandboxPool pool = new SandboxPool(new CapsuleClient(new LayerCalls(channels)), this::startRunner, findings);
+    final SandboxPool pool = new SandboxPool(
+            new CapsuleClient(new LayerCalls(channels)),
+            this::startRunner,
+            findings,
+            new ProofPolicy(new ProofProperties(List.of(), null)));
 
     private static final class EmptyCapsules extends StateGrpc.StateImplBase {
         @Override

@@ -10,6 +10,10 @@ public final class ExitCode {
     public static final int FAILED = 1;
     /** The command line was wrong. */
     public static final int USAGE = 64;
+
+    /** The capsule has no proof that meets the requirement. */
+    public static final int UNPROVEN = 65;
+
     /** The node did not answer. */
     public static final int UNREACHABLE = 69;
     /** What was asked for does not exist. */

@@ -22,7 +22,8 @@ public final class NodeRefusal extends CtlFailure {
         return switch (RefusalCode.of(refused)) {
             case BAD_LINK, BAD_TICKET -> ExitCode.USAGE;
             case LINK_EXPIRED, LINK_WITHDRAWN -> ExitCode.NOT_FOUND;
-            case LINK_UNREACHABLE, LINK_OUTDATED -> ExitCode.TRY_LATER;
+            case LINK_UNREACHABLE, LINK_OUTDATED, PROOF_UNAVAILABLE -> ExitCode.TRY_LATER;
+            case PROOF_REQUIRED -> ExitCode.UNPROVEN;
             case DENIED -> ExitCode.FAILED;
             case NO_SUCH_READ, STALE_BASE, CONFLICT, LAYER_BUSY, OTHER ->
                 switch (refused.status()) {

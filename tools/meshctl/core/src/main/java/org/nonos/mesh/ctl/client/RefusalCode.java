@@ -17,6 +17,8 @@ public enum RefusalCode {
     DENIED(ErrorCodes.DENIED),
     CONFLICT(ErrorCodes.CONFLICT),
     LAYER_BUSY(ErrorCodes.LAYER_BUSY),
+    PROOF_REQUIRED(ErrorCodes.PROOF_REQUIRED),
+    PROOF_UNAVAILABLE(ErrorCodes.PROOF_UNAVAILABLE),
     OTHER("");
 
     private final String text;

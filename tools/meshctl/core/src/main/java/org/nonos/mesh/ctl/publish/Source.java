@@ -163,7 +163,9 @@ public final class Source implements AutoCloseable {
         return upload(client, body -> CapsuleApi.publish(body, name, version, dataShards), progress);
     }
 
-    <T> Answer<T> upload(NodeClient client, Function<HttpRequest.BodyPublisher, Call<T>> call, LongConsumer progress) {
+    /** Sends the bytes as the body of a call. */
+    public <T> Answer<T> upload(
+            NodeClient client, Function<HttpRequest.BodyPublisher, Call<T>> call, LongConsumer progress) {
         try {
             HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofInputStream(() -> body(progress));
             return client.exchange(

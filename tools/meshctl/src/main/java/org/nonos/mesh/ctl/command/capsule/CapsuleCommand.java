@@ -115,6 +115,9 @@ public final class CapsuleCommand {
         String profile = "frugal";
 
         @Mixin
+        RequireOption required = new RequireOption();
+
+        @Mixin
         FareOptions fare = new FareOptions();
 
         @Override
@@ -125,7 +128,7 @@ public final class CapsuleCommand {
             PrintStream out = target != null && target.isStandardOutput() ? System.err : System.out;
             boolean terminal = Terminal.isInteractive() && !node.json;
             try (NodeClient client = node.connect()) {
-                Answer<TransferJson> done = new CapsuleFetch(client, id, System.err)
+                Answer<TransferJson> done = new CapsuleFetch(client, id, System.err, required)
                         .run(
                                 new FetchOptions(legs, profile, false, fare.fare, fare.atMost),
                                 waitSeconds,

@@ -2,8 +2,10 @@ package org.nonos.mesh.ctl.command.capsule;
 
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Optional;
 import org.nonos.mesh.admin.Answer;
 import org.nonos.mesh.admin.JsonEnums;
+import org.nonos.mesh.admin.capsule.AttachedProofJson;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.FetchOptions;
@@ -31,8 +33,15 @@ public final class CapsuleFetch {
     private final NodeClient client;
     private final String capsuleId;
     private final PrintStream err;
+    private final RequireOption required;
 
     public CapsuleFetch(NodeClient client, String capsuleId, PrintStream err) {
+        this(client, capsuleId, err, new RequireOption());
+    }
+
+    /** Fetches nothing unless the capsule's proof meets the requirement. */
+    public CapsuleFetch(NodeClient client, String capsuleId, PrintStream err, RequireOption required) {
+        this.required = required;
         this.client = client;
         this.capsuleId = capsuleId;
         this.err = err;
@@ -48,18 +57,52 @@ public final class CapsuleFetch {
 
     /** @param onTransfer runs once it is known that there is something to fetch */
     public Answer<TransferJson> run(FetchOptions options, int waitSeconds, ProgressBar bar, Runnable onTransfer) {
-        Answer<TransferJson> started = start(options, waitSeconds);
-        if (isHeld(started)) {
-            return started;
+        Answer<TransferJson> transfer = start(options, waitSeconds);
+        if (!isHeld(transfer)) {
+            onTransfer.run();
+            transfer = follow(transfer.value(), bar);
         }
-        onTransfer.run();
-        return TransferProgress.follow(client, started.value(), bar);
+        proof().ifPresent(proof -> required.report(proof, err));
+        return transfer;
+    }
+
+    /** Without a requirement, a fetch that has succeeded does not fail because its proof cannot be described. */
+    private Optional<AttachedProofJson> proof() {
+        try {
+            return Optional.ofNullable(show().proof());
+        } catch (CtlFailure failure) {
+            if (required.isGiven()) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Answer<TransferJson> follow(TransferJson started, ProgressBar bar) {
+        try {
+            return TransferProgress.follow(client, started, bar);
+        } catch (CtlFailure failure) {
+            if (required.isGiven()) {
+                // If the content has turned out not to match the proof, this fails with the status of an unmet
+                // requirement.
+                show();
+            }
+            throw failure;
+        }
+    }
+
+    private CapsuleJson show() {
+        return client.send(required.on(CapsuleApi.show(capsuleId)));
     }
 
     /** For a capsule that is to be run: the copy is offered to nobody. Answers its id. */
     public static String unlisted(NodeClient client, String typed) {
+        return unlisted(client, typed, new RequireOption());
+    }
+
+    static String unlisted(NodeClient client, String typed, RequireOption required) {
         String id = CapsuleCommand.id(typed);
-        new CapsuleFetch(client, id, System.err)
+        new CapsuleFetch(client, id, System.err, required)
                 .run(FetchOptions.UNLISTED, 15, new ProgressBar(System.err, Terminal.isInteractive(), "fetching "));
         return id;
     }
@@ -74,7 +117,7 @@ public final class CapsuleFetch {
         boolean told = false;
         while (true) {
             try {
-                return client.exchange(CapsuleApi.fetch(capsuleId, options));
+                return client.exchange(required.on(CapsuleApi.fetch(capsuleId, options)));
             } catch (CtlFailure refusal) {
                 if (refusal.exitCode() == ExitCode.FAILED) {
                     return held(refusal);

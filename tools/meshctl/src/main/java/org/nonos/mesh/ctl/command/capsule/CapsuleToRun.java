@@ -1,6 +1,7 @@
 package org.nonos.mesh.ctl.command.capsule;
 
 import org.nonos.mesh.ctl.client.NodeClient;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -15,8 +16,11 @@ final class CapsuleToRun {
             description = "clock, random or clock,random, for a capsule that asks for the real ones")
     String allowed = "";
 
+    @Mixin
+    RequireOption required = new RequireOption();
+
     /** Fetches the capsule if need be, and returns its id. */
     String fetch(NodeClient client) {
-        return CapsuleFetch.unlisted(client, capsule);
+        return CapsuleFetch.unlisted(client, capsule, required);
     }
 }

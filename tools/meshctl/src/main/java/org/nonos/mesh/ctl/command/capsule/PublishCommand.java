@@ -4,16 +4,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.Answer;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
+import org.nonos.mesh.ctl.command.proof.ProofOptions;
 import org.nonos.mesh.ctl.file.FileTrouble;
 import org.nonos.mesh.ctl.option.NodeOptions;
 import org.nonos.mesh.ctl.publish.FolderCapsule;
@@ -22,11 +26,13 @@ import org.nonos.mesh.ctl.publish.Source;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.ctl.view.Terminal;
+import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.protocol.capsule.CapsuleDescription;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Publishes a capsule, or shows what it would hold. Never prompts. */
 @Command(
@@ -82,6 +88,9 @@ public final class PublishCommand implements Callable<Integer> {
                     "include a folder's well-known secret files, such as .env and private keys. A node's secrets are always refused")
     boolean includeSecrets;
 
+    @Mixin
+    ProofOptions proof = new ProofOptions();
+
     @Override
     public Integer call() throws IOException {
         if (file.toString().isEmpty()) {
@@ -95,24 +104,41 @@ public final class PublishCommand implements Callable<Integer> {
         if (!excludes.isEmpty() && !isFolder()) {
             throw new CtlFailure(ExitCode.USAGE, "--exclude applies to a folder, and " + file + " is none");
         }
+        Optional<AttachedProof> attached = attachedProof();
         if (dryRun) {
-            preview(label);
+            preview(label, attached);
         } else {
-            node.show(System.out, publish(label), PublishCommand::print);
+            node.show(System.out, publish(label, attached), PublishCommand::print);
         }
         return ExitCode.OK;
     }
 
-    private void preview(String label) throws IOException {
+    private Optional<AttachedProof> attachedProof() {
+        if (proof.isGiven() && (Source.isDescriptor(file) || (Files.exists(file) && !Files.isRegularFile(file)))) {
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "a proof is about the bytes of one file, and " + file
+                            + " is a folder or a stream; publish the file or ZIP for which the proof was made");
+        }
+        return proof.attachTo(file);
+    }
+
+    private void preview(String label, Optional<AttachedProof> attached) throws IOException {
         try (Source source = open(_ -> {})) {
             Preview preview = source.preview(label);
-            node.show(System.out, preview.toJson(), () -> preview.print(System.out));
+            ObjectNode json = preview.toJson().asObject();
+            attached.ifPresent(it ->
+                    json.put("proof", Base64.getUrlEncoder().withoutPadding().encodeToString(it.encode())));
+            node.show(System.out, json, () -> {
+                preview.print(System.out);
+                attached.ifPresent(it -> System.out.println("proof    " + it.name()));
+            });
             source.warnOfOutsideResources(System.err);
             System.err.println(NOTICE);
         }
     }
 
-    private Answer<PublishedJson> publish(String usualLabel) throws IOException {
+    private Answer<PublishedJson> publish(String usualLabel, Optional<AttachedProof> attached) throws IOException {
         try (NodeClient client = node.connect();
                 Source source = open(client::makeRoom)) {
             Preview.printOmitted(source.omitted(), System.err);
@@ -122,7 +148,14 @@ public final class PublishCommand implements Callable<Integer> {
             ProgressBar bar = bar("publishing");
             bar.expect(source.length());
             try {
-                return source.publish(client, label, version, dataShards, bar);
+                return attached.isEmpty()
+                        ? source.publish(client, label, version, dataShards, bar)
+                        : source.upload(
+                                client,
+                                body -> CapsuleApi.withProof(
+                                        CapsuleApi.publish(body, label, version, dataShards),
+                                        attached.get().encode()),
+                                bar);
             } finally {
                 bar.clear();
             }
@@ -158,6 +191,9 @@ public final class PublishCommand implements Callable<Integer> {
         System.out.println("capsule  " + capsule.capsuleId());
         System.out.println("size     " + Sizes.bytes(capsule.length()) + " in " + capsule.chunks() + " chunks");
         System.out.println("receipt  " + answer.receipt().receiptId());
+        if (capsule.proof() != null) {
+            System.out.println("proof    " + capsule.proof().name());
+        }
     }
 
     private String nameOfFile() {

@@ -108,8 +108,8 @@ final class RunCommand implements Callable<Integer> {
         String id = capsule.fetch(client);
         RunOptions options = new RunOptions(arguments, capsule.allowed, null, null, environment, programName);
         try (PreparationBar _ = new PreparationBar(client, id)) {
-            return client.exchange(
-                    files.isEmpty() ? RunApi.start(id, body, options) : RunApi.startWithFiles(id, body, options));
+            return client.exchange(capsule.required.on(
+                    files.isEmpty() ? RunApi.start(id, body, options) : RunApi.startWithFiles(id, body, options)));
         }
     }
 

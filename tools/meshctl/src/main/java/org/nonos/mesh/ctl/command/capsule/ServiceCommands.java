@@ -39,8 +39,8 @@ final class ServiceCommands {
         @Override
         public Integer call() {
             try (NodeClient client = node.connect()) {
-                Answer<RunningJson> started =
-                        client.exchange(RunApi.serve(capsule.fetch(client), capsule.allowed, atNode));
+                Answer<RunningJson> started = client.exchange(
+                        capsule.required.on(RunApi.serve(capsule.fetch(client), capsule.allowed, atNode)));
                 node.show(System.out, started, it -> System.out.println("http://" + it.address() + "/"));
                 String replaced = started.value().replacedCapsuleId();
                 if (replaced != null) {

@@ -11,6 +11,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
+import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.get.Destination;
 import org.nonos.mesh.ctl.get.Staging;
 import org.nonos.mesh.ctl.get.ZippedFile;
@@ -18,9 +19,10 @@ import org.nonos.mesh.ctl.publish.FolderCapsule;
 import org.nonos.mesh.ctl.view.ProgressBar;
 import org.nonos.mesh.ctl.view.Sizes;
 import org.nonos.mesh.platform.file.UnixModes;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code get} for a public capsule: an unlisted fetch, or ranges for one file of a ZIP. */
-record CapsuleGet(NodeClient client, String capsuleId, GetOutput to) {
+record CapsuleGet(NodeClient client, String capsuleId, GetOutput to, RequireOption required) {
 
     private static final Duration MANIFEST_TIMEOUT = Duration.ofSeconds(15);
 
@@ -29,12 +31,13 @@ record CapsuleGet(NodeClient client, String capsuleId, GetOutput to) {
         CapsuleJson capsule = Polling.retry(
                 MANIFEST_TIMEOUT,
                 e -> e.exitCode() == ExitCode.NOT_FOUND,
-                () -> client.send(CapsuleApi.find(capsuleId)));
+                () -> client.send(required.on(CapsuleApi.find(capsuleId))));
         if (path.isEmpty()) {
             getAll(capsule);
             return;
         }
-        if (whole) {
+        // A proof is about all of the bytes, so a part cannot be checked alone.
+        if (whole || capsule.proof() != null) {
             fetch();
         }
         try (ZippedFile file = new ZippedFile(client, capsule, path)) {
@@ -42,7 +45,7 @@ record CapsuleGet(NodeClient client, String capsuleId, GetOutput to) {
             if (file.isExecutable() && !to.isStream()) {
                 UnixModes.makeExecutable(written);
             }
-            report(path, file.bytes(), written);
+            report(capsule, path, file.bytes(), written);
         }
     }
 
@@ -60,11 +63,11 @@ record CapsuleGet(NodeClient client, String capsuleId, GetOutput to) {
                 }
             }
         });
-        report("", capsule.length(), written);
+        report(capsule, "", capsule.length(), written);
     }
 
     private void fetch() {
-        new CapsuleFetch(client, capsuleId, System.err)
+        new CapsuleFetch(client, capsuleId, System.err, required)
                 .run(FetchOptions.UNLISTED, 0, ProgressBar.logging(to.showsBars(), "fetching"));
     }
 
@@ -83,14 +86,15 @@ record CapsuleGet(NodeClient client, String capsuleId, GetOutput to) {
         return destination.path();
     }
 
-    private void report(String path, long bytes, Path written) {
-        to.report(
-                client.json()
-                        .put("kind", "capsule")
-                        .put("target", capsuleId)
-                        .put("path", path)
-                        .put("bytes", bytes),
-                Sizes.bytes(bytes),
-                written);
+    private void report(CapsuleJson capsule, String path, long bytes, Path written) {
+        ObjectNode json = client.json()
+                .put("kind", "capsule")
+                .put("target", capsuleId)
+                .put("path", path)
+                .put("bytes", bytes);
+        if (capsule.proof() != null) {
+            json.set("proof", client.exchange(CapsuleApi.show(capsuleId)).json().path("proof"));
+        }
+        to.report(json, Sizes.bytes(bytes), written);
     }
 }

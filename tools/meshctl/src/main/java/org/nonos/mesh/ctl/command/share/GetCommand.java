@@ -13,6 +13,7 @@ import org.nonos.mesh.admin.zone.ReadJson;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.Download;
 import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.get.Destination;
 import org.nonos.mesh.ctl.get.ReadSession;
@@ -42,6 +43,9 @@ public final class GetCommand implements Callable<Integer> {
 
     @Mixin
     DialOption dial = new DialOption();
+
+    @Mixin
+    RequireOption required = new RequireOption();
 
     @Mixin
     DirectOption direct = new DirectOption();
@@ -77,7 +81,8 @@ public final class GetCommand implements Callable<Integer> {
             session.chooseDirect(direct.chosen);
             if (target.capsuleId().isPresent()) {
                 session.connect();
-                new CapsuleGet(session.client(), target.capsuleId().get(), to).run(target.capsulePath(), whole);
+                new CapsuleGet(session.client(), target.capsuleId().get(), to, required)
+                        .run(target.capsulePath(), whole);
             } else {
                 get(session, target, to);
             }
@@ -93,9 +98,11 @@ public final class GetCommand implements Callable<Integer> {
         ReadJson read = answer.value();
         warn(read);
         if (read.knownKind() == ReadJson.Kind.CAPSULE) {
-            new CapsuleGet(session.client(), Objects.requireNonNull(read.target()), to).run(read.path(), whole);
+            new CapsuleGet(session.client(), Objects.requireNonNull(read.target()), to, required)
+                    .run(read.path(), whole);
             return;
         }
+        required.refuseZone();
         if (!hasFiles(read)) {
             node.show(System.out, answer, _ -> {});
             throw noFiles(read, target);

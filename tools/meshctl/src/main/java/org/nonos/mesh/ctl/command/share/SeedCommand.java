@@ -17,6 +17,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.client.NodeClient;
 import org.nonos.mesh.ctl.client.Polling;
 import org.nonos.mesh.ctl.command.capsule.CapsuleFetch;
+import org.nonos.mesh.ctl.command.capsule.RequireOption;
 import org.nonos.mesh.ctl.file.TextInput;
 import org.nonos.mesh.ctl.get.ReadTarget;
 import org.nonos.mesh.ctl.option.NodeOptions;
@@ -41,6 +42,9 @@ public final class SeedCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node = new NodeOptions();
 
+    @Mixin
+    RequireOption required = new RequireOption();
+
     @Parameters(arity = "1..*", paramLabel = "TARGET", description = "a name, a link or a capsule id")
     List<String> words = List.of();
 
@@ -63,6 +67,12 @@ public final class SeedCommand implements Callable<Integer> {
                     text.startsWith("zone:") ? Optional.empty() : capsuleId(client, ReadTarget.parse(text));
             if (quota != null && (stop || capsuleId.isPresent())) {
                 throw new CtlFailure(ExitCode.USAGE, "--quota applies only when you begin to seed a zone");
+            }
+            if (stop && required.isGiven()) {
+                throw new CtlFailure(ExitCode.USAGE, "--require applies only when you begin to seed");
+            }
+            if (capsuleId.isEmpty()) {
+                required.refuseZone();
             }
             if (stop) {
                 capsuleId.ifPresent(id -> unpin(client, id));
@@ -100,7 +110,7 @@ public final class SeedCommand implements Callable<Integer> {
     }
 
     private void seedCapsule(NodeClient client, String id) {
-        new CapsuleFetch(client, id, System.err)
+        new CapsuleFetch(client, id, System.err, required)
                 .run(FetchOptions.DEFAULT, MANIFEST_WAIT_SECONDS, ProgressBar.logging(node.showsBars(), "fetching"));
         client.send(CapsuleApi.pin(id));
         node.show(

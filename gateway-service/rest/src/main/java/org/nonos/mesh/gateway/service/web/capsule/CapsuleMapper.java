@@ -2,6 +2,7 @@ package org.nonos.mesh.gateway.service.web.capsule;
 
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.local.state.CapsuleView;
 
 /** Builds {@link CapsuleJson}. */
@@ -9,7 +10,7 @@ final class CapsuleMapper {
 
     private CapsuleMapper() {}
 
-    static CapsuleJson of(CapsuleView capsule) {
+    static CapsuleJson of(CapsuleView capsule, ProofPolicy proofs) {
         return new CapsuleJson(
                 Params.hex(capsule.getCapsuleId()),
                 capsule.getName(),
@@ -26,6 +27,7 @@ final class CapsuleMapper {
                 capsule.getPublishedCycle(),
                 capsule.getHoldersList().stream().map(Params::onion).toList(),
                 capsule.getStoredAtMillis(),
-                capsule.getPinned());
+                capsule.getPinned(),
+                proofs.describe(capsule));
     }
 }

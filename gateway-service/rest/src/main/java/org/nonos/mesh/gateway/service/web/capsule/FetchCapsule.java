@@ -1,11 +1,14 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.capsule.TransferJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.shared.FareChoice;
 import org.nonos.mesh.local.state.FetchProfile;
@@ -31,8 +34,10 @@ final class FetchCapsule {
     private static final int MAX_LEGS = 4;
 
     private final LayerCalls layers;
+    private final RequirementGuard guard;
 
-    FetchCapsule(LayerCalls layers) {
+    FetchCapsule(LayerCalls layers, RequirementGuard guard) {
+        this.guard = guard;
         this.layers = layers;
     }
 
@@ -44,7 +49,8 @@ final class FetchCapsule {
             @RequestParam(defaultValue = "frugal") String profile,
             @RequestParam(defaultValue = "false") boolean unlisted,
             @RequestParam(required = false) @Nullable Integer fare,
-            @RequestParam(required = false) @Nullable Long atMost) {
+            @RequestParam(required = false) @Nullable Long atMost,
+            @RequestParam(required = false) @Nullable List<String> require) {
         if (legs < 0 || legs > MAX_LEGS) {
             throw CallFailure.badRequest(
                     ErrorCodes.BAD_LEGS,
@@ -61,7 +67,8 @@ final class FetchCapsule {
         if (fare != null || atMost != null) {
             request.setFare(choice(fare, atMost));
         }
-        return layers.state(StateGrpc.StateStub::fetch, request.build(), LayerCalls.LONG)
+        return guard.check(id, require, unlisted ? Lookup.UNLISTED : Lookup.ANNOUNCED)
+                .then(layers.state(StateGrpc.StateStub::fetch, request.build(), LayerCalls.LONG))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .map(TransferMapper::of);
     }

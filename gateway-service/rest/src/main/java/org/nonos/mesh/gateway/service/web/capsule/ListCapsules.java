@@ -4,6 +4,7 @@ import org.nonos.mesh.admin.Page;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Paging;
 import org.nonos.mesh.local.state.PageRequest;
@@ -16,8 +17,10 @@ import reactor.core.publisher.Mono;
 final class ListCapsules {
 
     private final LayerCalls layers;
+    private final ProofPolicy proofs;
 
-    ListCapsules(LayerCalls layers) {
+    ListCapsules(LayerCalls layers, ProofPolicy proofs) {
+        this.proofs = proofs;
         this.layers = layers;
     }
 
@@ -27,7 +30,9 @@ final class ListCapsules {
         PageRequest request = Params.page(limit, cursor);
         return layers.state(StateGrpc.StateStub::capsules, request, LayerCalls.PATIENT)
                 .map(answer -> Paging.first(
-                        answer.getCapsulesList().stream().map(CapsuleMapper::of).toList(),
+                        answer.getCapsulesList().stream()
+                                .map(capsule -> CapsuleMapper.of(capsule, proofs))
+                                .toList(),
                         CapsuleJson::capsuleId,
                         limit,
                         answer.getTotal()));

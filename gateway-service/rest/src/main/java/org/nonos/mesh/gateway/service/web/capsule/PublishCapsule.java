@@ -1,11 +1,15 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.admin.capsule.PublishedJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.key.SecretGuard;
+import org.nonos.mesh.gateway.service.proof.ProofPolicy;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
+import org.nonos.mesh.gateway.service.web.Blocking;
 import org.nonos.mesh.gateway.service.web.SlowUploads;
 import org.nonos.mesh.gateway.service.web.receipt.ReceiptMapper;
 import org.nonos.mesh.local.state.PublishHeader;
@@ -29,14 +33,17 @@ final class PublishCapsule {
 
     private final LayerCalls layers;
     private final SecretGuard secrets;
+    private final ProofPolicy proofs;
 
-    PublishCapsule(LayerCalls layers, SecretGuard secrets) {
+    PublishCapsule(LayerCalls layers, SecretGuard secrets, ProofPolicy proofs) {
+        this.proofs = proofs;
         this.layers = layers;
         this.secrets = secrets;
     }
 
-    static PublishedJson toPublished(PublishedCapsule published) {
-        return new PublishedJson(CapsuleMapper.of(published.getCapsule()), ReceiptMapper.of(published.getReceipt()));
+    private PublishedJson toPublished(PublishedCapsule published) {
+        return new PublishedJson(
+                CapsuleMapper.of(published.getCapsule(), proofs), ReceiptMapper.of(published.getReceipt()));
     }
 
     @PostMapping(path = "/capsules", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
@@ -45,6 +52,7 @@ final class PublishCapsule {
             @RequestParam String name,
             @RequestParam String version,
             @RequestParam(defaultValue = "4") int dataShards,
+            @RequestParam(required = false) @Nullable String proof,
             ServerHttpRequest request) {
         check(ErrorCodes.BAD_NAME, name, "");
         check(ErrorCodes.BAD_VERSION, name, version);
@@ -55,15 +63,20 @@ final class PublishCapsule {
             throw CallFailure.badRequest(ErrorCodes.BAD_DATA_SHARDS, "dataShards must be 4 or 6.");
         }
         secrets.check("The name or version", name + " " + version);
-        PublishHeader header = PublishHeader.newBuilder()
+        PublishHeader.Builder header = PublishHeader.newBuilder()
                 .setName(name)
                 .setVersion(version)
                 .setDataShards(dataShards)
-                .setLength(Math.max(0, request.getHeaders().getContentLength()))
-                .build();
+                .setLength(Math.max(0, request.getHeaders().getContentLength()));
         SlowUploads.allow(request);
-        return CapsuleUpload.publish(layers.channel(Layer.STATE), header, request.getBody(), secrets.scanner(name))
-                .map(PublishCapsule::toPublished);
+        Mono<ByteString> attached =
+                proof == null ? Mono.just(ByteString.EMPTY) : Blocking.call(() -> proofs.toPublish(proof));
+        return attached.flatMap(checked -> CapsuleUpload.publish(
+                        layers.channel(Layer.STATE),
+                        header.setProof(checked).build(),
+                        request.getBody(),
+                        secrets.scanner(name)))
+                .map(this::toPublished);
     }
 
     private static void check(String code, String name, String version) {

@@ -3,11 +3,14 @@ package org.nonos.mesh.gateway.service.web.capsule;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.ErrorCodes;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.ByteRange;
 import org.nonos.mesh.local.state.CapsuleRequest;
@@ -34,8 +37,10 @@ import reactor.core.publisher.Mono;
 final class ReadContent {
 
     private final LayerCalls layers;
+    private final RequirementGuard guard;
 
-    ReadContent(LayerCalls layers) {
+    ReadContent(LayerCalls layers, RequirementGuard guard) {
+        this.guard = guard;
         this.layers = layers;
     }
 
@@ -45,6 +50,7 @@ final class ReadContent {
             @PathVariable String id,
             @RequestParam(defaultValue = "false") boolean partial,
             @RequestParam(defaultValue = "false") boolean fetch,
+            @RequestParam(required = false) @Nullable List<String> require,
             @RequestHeader(name = HttpHeaders.RANGE, required = false) @Nullable String range,
             ServerHttpResponse response) {
         ByteString capsuleId = Params.id(id, "capsule");
@@ -53,7 +59,8 @@ final class ReadContent {
                 .setRefuseDenied(true)
                 .setLookUp(fetch)
                 .build();
-        return ShowCapsule.find(layers, about).flatMap(capsule -> {
+        Mono<Void> allowed = guard.check(id, require, fetch ? Lookup.UNLISTED : Lookup.NONE);
+        return allowed.then(ShowCapsule.find(layers, about)).flatMap(capsule -> {
             long readable = fetch ? capsule.getLength() : capsule.getReadableBytes();
             if (!fetch && !capsule.getHeld() && (!partial || readable == 0)) {
                 return Mono.error(CallFailure.conflict(

@@ -1,9 +1,14 @@
 package org.nonos.mesh.gateway.service.web.capsule;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.capsule.CapsuleJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.LayerCalls;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.proof.ProofPolicy;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.local.state.CapsuleRequest;
 import org.nonos.mesh.local.state.CapsuleView;
@@ -18,20 +23,28 @@ import reactor.core.publisher.Mono;
 final class ShowCapsule {
 
     private final LayerCalls layers;
+    private final ProofPolicy proofs;
+    private final RequirementGuard guard;
 
-    ShowCapsule(LayerCalls layers) {
+    ShowCapsule(LayerCalls layers, ProofPolicy proofs, RequirementGuard guard) {
+        this.guard = guard;
+        this.proofs = proofs;
         this.layers = layers;
     }
 
     @GetMapping("/capsules/{id}")
-    Mono<CapsuleJson> one(@PathVariable String id, @RequestParam(defaultValue = "false") boolean fetch) {
-        return find(
+    Mono<CapsuleJson> one(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "false") boolean fetch,
+            @RequestParam(required = false) @Nullable List<String> require) {
+        return guard.check(id, require, fetch ? Lookup.UNLISTED : Lookup.NONE)
+                .then(find(
                         layers,
                         CapsuleRequest.newBuilder()
                                 .setCapsuleId(Params.id(id, "capsule"))
                                 .setLookUp(fetch)
-                                .build())
-                .map(CapsuleMapper::of);
+                                .build()))
+                .map(capsule -> CapsuleMapper.of(capsule, proofs));
     }
 
     static Mono<CapsuleView> find(LayerCalls layers, CapsuleRequest request) {

@@ -12,6 +12,8 @@ import org.nonos.mesh.capsule.Invocation;
 import org.nonos.mesh.capsule.RunFiles;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.gateway.service.runtime.RunTable;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
 import org.nonos.mesh.gateway.service.web.Blocking;
@@ -31,8 +33,10 @@ import reactor.core.publisher.Mono;
 final class StartRun {
 
     private final RunTable runs;
+    private final RequirementGuard guard;
 
-    StartRun(RunTable runs) {
+    StartRun(RunTable runs, RequirementGuard guard) {
+        this.guard = guard;
         this.runs = runs;
     }
 
@@ -47,6 +51,7 @@ final class StartRun {
             @RequestParam(required = false) @Nullable List<String> env,
             @RequestParam(defaultValue = Invocation.DEFAULT_PROGRAM_NAME) String argv0,
             @RequestParam(defaultValue = "false") boolean archive,
+            @RequestParam(required = false) @Nullable List<String> require,
             ServerHttpRequest request) {
         Bytes32 program = Params.capsule(id);
         List<String> arguments = repeated(request, "arg");
@@ -67,6 +72,7 @@ final class StartRun {
                 .flatMap(body -> archive
                         ? Blocking.call(() -> InputArchive.read(body))
                         : Mono.just(new InputArchive(body, RunFiles.NONE)))
+                .delayUntil(_ -> guard.check(id, require, Lookup.UNLISTED))
                 .flatMap(input -> runs.start(
                         program, invocation, input.stdin(), input.files(), allow, Duration.ofSeconds(seconds)))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)

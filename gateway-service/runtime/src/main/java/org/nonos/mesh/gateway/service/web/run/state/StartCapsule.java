@@ -1,8 +1,12 @@
 package org.nonos.mesh.gateway.service.web.run.state;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.admin.run.RunningJson;
 import org.nonos.mesh.gateway.service.call.CallFailure;
 import org.nonos.mesh.gateway.service.call.Params;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard;
+import org.nonos.mesh.gateway.service.proof.RequirementGuard.Lookup;
 import org.nonos.mesh.gateway.service.runtime.HostedCapsules;
 import org.nonos.mesh.gateway.service.runtime.RunningTree;
 import org.nonos.mesh.gateway.service.web.ApiEndpoint;
@@ -22,8 +26,10 @@ final class StartCapsule {
 
     private final HostedCapsules hosted;
     private final RunningTree tree;
+    private final RequirementGuard guard;
 
-    StartCapsule(HostedCapsules hosted, RunningTree tree) {
+    StartCapsule(HostedCapsules hosted, RunningTree tree, RequirementGuard guard) {
+        this.guard = guard;
         this.hosted = hosted;
         this.tree = tree;
     }
@@ -33,9 +39,11 @@ final class StartCapsule {
     Mono<RunningJson> start(
             @PathVariable String id,
             @RequestParam(defaultValue = "false") boolean atNode,
-            @RequestParam(defaultValue = "") String allow) {
+            @RequestParam(defaultValue = "") String allow,
+            @RequestParam(required = false) @Nullable List<String> require) {
         Bytes32 capsule = Params.capsule(id);
-        return Blocking.call(() -> hosted.start(capsule, atNode, allow))
+        return guard.check(id, require, Lookup.UNLISTED)
+                .then(Blocking.call(() -> hosted.start(capsule, atNode, allow)))
                 .onErrorMap(CallFailure.UNKNOWN_CAPSULE)
                 .flatMap(replaced -> Mono.justOrEmpty(tree.activities().get(capsule))
                         .map(it -> RunningMapper.of(it, tree, replaced)));

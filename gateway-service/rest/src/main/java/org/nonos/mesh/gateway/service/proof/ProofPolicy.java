@@ -1,0 +1,140 @@
+package org.nonos.mesh.gateway.service.proof;
+
+import com.google.protobuf.ByteString;
+import java.math.BigInteger;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.admin.ErrorCodes;
+import org.nonos.mesh.admin.JsonEnums;
+import org.nonos.mesh.admin.capsule.AttachedProofJson;
+import org.nonos.mesh.admin.capsule.AttachedProofJson.State;
+import org.nonos.mesh.gateway.service.call.CallFailure;
+import org.nonos.mesh.local.state.CapsuleView;
+import org.nonos.mesh.local.state.ContentBinding;
+import org.nonos.mesh.proof.attached.AttachedProof;
+import org.nonos.mesh.proof.attached.AttachedProofVerifier;
+import org.nonos.mesh.proof.attached.ProofRequirement;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
+import org.nonos.mesh.proof.attached.ZkvmReleases;
+import org.nonos.mesh.proof.bls.BlsUnavailableException;
+import org.nonos.mesh.protocol.wire.Decoded;
+
+/** Judges a capsule's proof by this node's table of zkVM releases and by the names that somebody trusts. */
+public final class ProofPolicy {
+
+    private static final String OTHER_BYTES = "the proof is about other bytes than the capsule's";
+
+    private final ProofRequirement forRunning;
+    private final ZkvmReleases releases;
+
+    public ProofPolicy(ProofProperties properties) {
+        this.forRunning = properties.requirement();
+        this.releases = properties.releases();
+    }
+
+    /**
+     * Checks a proof that is to be published, before its content is uploaded, and returns its bytes.
+     *
+     * @throws CallFailure if it is malformed or false, or its release is not accepted
+     */
+    public ByteString toPublish(String base64url) {
+        Decoded<AttachedProof> checked = fromBase64(base64url)
+                .then(AttachedProof::decode)
+                .then(proof -> releases.accept(proof).then(_ -> verify(proof)));
+        return switch (checked) {
+            case Decoded.Ok<AttachedProof>(AttachedProof proof) -> ByteString.copyFrom(proof.encode());
+            case Decoded.Refused<AttachedProof>(String _, String detail) ->
+                throw CallFailure.badRequest(ErrorCodes.BAD_PROOF, "The node refuses the proof: " + detail + ".");
+        };
+    }
+
+    private static Decoded<AttachedProof> verify(AttachedProof proof) {
+        try {
+            return new AttachedProofVerifier().verify(proof);
+        } catch (BlsUnavailableException _) {
+            // A gateway in a container of its own need not load the curve library. The state layer verifies every proof
+            // after the upload.
+            return Decoded.ok(proof);
+        }
+    }
+
+    private static Decoded<byte[]> fromBase64(String text) {
+        try {
+            return Decoded.ok(Base64.getUrlDecoder().decode(text.strip()));
+        } catch (IllegalArgumentException e) {
+            return Decoded.refused(
+                    "bad-base64",
+                    "it is not base64url; mesh capsule publish --dry-run --json prints the value to send");
+        }
+    }
+
+    /** @throws CallFailure unless the held capsule meets the requirement that this node has for everything that it runs */
+    public void checkRunnable(CapsuleView capsule) {
+        check(capsule, forRunning, "This node runs only what meets mesh.gateway.required-proofs: ");
+    }
+
+    /** A capsule that is not held may pass before its binding is checked, because the state layer releases no byte until then. */
+    void check(CapsuleView capsule, ProofRequirement requirement, String preface) {
+        if (requirement.isEmpty()) {
+            return;
+        }
+        Optional<AttachedProof> proof = proofOf(capsule);
+        if (capsule.hasProof() && proof.isEmpty()) {
+            throw CallFailure.conflict(
+                    ErrorCodes.PROOF_UNAVAILABLE,
+                    "The capsule's proof has not reached this node, so the requirement cannot be checked. Try again when a holder is online.");
+        }
+        Optional<String> unmet = differs(capsule) ? Optional.of(OTHER_BYTES) : requirement.unmetBy(proof, releases);
+        if (unmet.isPresent()) {
+            throw new CallFailure(
+                    CallFailure.Kind.UNPROCESSABLE, ErrorCodes.PROOF_REQUIRED, preface + unmet.get() + ".");
+        }
+    }
+
+    /** Returns null for a capsule without a proof. A refused proof gets no name, since any key can claim to be any program's. */
+    public @Nullable AttachedProofJson describe(CapsuleView capsule) {
+        if (!capsule.hasProof()) {
+            return null;
+        }
+        if (differs(capsule)) {
+            return nameless(State.REFUSED, OTHER_BYTES);
+        }
+        return proofOf(capsule)
+                .map(proof -> switch (releases.accept(proof)) {
+                    case Decoded.Ok<String>(String release) ->
+                        accepted(proof, release, capsule.getProof().getBinding());
+                    case Decoded.Refused<String>(String _, String detail) -> nameless(State.REFUSED, detail);
+                })
+                .orElseGet(() -> nameless(State.MISSING, null));
+    }
+
+    private AttachedProofJson accepted(AttachedProof proof, String release, ContentBinding binding) {
+        boolean circuit = release.isEmpty();
+        return new AttachedProofJson(
+                JsonEnums.text(binding == ContentBinding.MATCHES ? State.BOUND : State.VERIFIED),
+                proof.name().toString(),
+                circuit ? "Groth16 over " + proof.curve().title() : release,
+                forRunning.anyOf().contains(proof.name()),
+                proof.contentHash().hex(),
+                circuit ? proof.inputs().stream().map(BigInteger::toString).toList() : List.of(),
+                proof.journal().length == 0 ? null : HexFormat.of().formatHex(proof.journal()),
+                null);
+    }
+
+    private static AttachedProofJson nameless(State state, @Nullable String problem) {
+        return new AttachedProofJson(JsonEnums.text(state), null, null, false, null, List.of(), null, problem);
+    }
+
+    private static boolean differs(CapsuleView capsule) {
+        return capsule.getProof().getBinding() == ContentBinding.DIFFERS;
+    }
+
+    private static Optional<AttachedProof> proofOf(CapsuleView capsule) {
+        return ProvedReceipt.decode(capsule.getProof().getReceipt().toByteArray())
+                .asOptional()
+                .map(ProvedReceipt::proof);
+    }
+}

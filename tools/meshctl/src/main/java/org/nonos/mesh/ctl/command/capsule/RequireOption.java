@@ -1,0 +1,77 @@
+package org.nonos.mesh.ctl.command.capsule;
+
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.nonos.mesh.admin.Call;
+import org.nonos.mesh.admin.capsule.AttachedProofJson;
+import org.nonos.mesh.admin.capsule.CapsuleApi;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
+import org.nonos.mesh.proof.attached.ProofName;
+import org.nonos.mesh.protocol.wire.Decoded;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** The option {@code --require}, and what a command says about a capsule's proof. The node enforces the requirement. */
+public final class RequireOption {
+
+    @Option(
+            names = "--require",
+            paramLabel = "NAME",
+            converter = TypedName.class,
+            description =
+                    "accept only a capsule with a proof under this key or program, as mesh proof id prints it; exit status 65 otherwise. Repeat it to accept any of several")
+    List<String> names = new ArrayList<>();
+
+    /** Refuses a malformed or empty name before anything else happens. */
+    static final class TypedName implements CommandLine.ITypeConverter<String> {
+        @Override
+        public String convert(String typed) {
+            return switch (ProofName.parse(typed)) {
+                case Decoded.Ok<ProofName>(ProofName name) -> name.toString();
+                case Decoded.Refused<ProofName>(String _, String detail) ->
+                    throw new CommandLine.TypeConversionException(detail);
+            };
+        }
+    }
+
+    public boolean isGiven() {
+        return !names.isEmpty();
+    }
+
+    /** Returns the call with the requirement, if there is one. */
+    public <T> Call<T> on(Call<T> call) {
+        return CapsuleApi.requiring(call, names);
+    }
+
+    /** @throws CtlFailure if there is a requirement, which no target but a capsule can meet */
+    public void refuseZone() {
+        if (isGiven()) {
+            throw new CtlFailure(
+                    ExitCode.UNPROVEN,
+                    "the requirement is not met: only capsules carry proofs, and this link or name is not a capsule; ask for the capsule's id");
+        }
+    }
+
+    /** Says what proves a capsule that has been fetched, and whether anybody here trusts that. */
+    void report(AttachedProofJson proof, PrintStream err) {
+        if (proof.name() == null) {
+            err.println("warning: the capsule's proof shows nothing: "
+                    + Objects.requireNonNullElse(proof.problem(), "this node does not have it"));
+            return;
+        }
+        err.println("proof    " + proof.name() + " (" + proof.system() + ")");
+        if (!proof.inputs().isEmpty()) {
+            err.println("inputs   " + String.join(" ", proof.inputs()));
+        }
+        if (proof.journal() != null) {
+            err.println("journal  " + proof.journal());
+        }
+        if (!isGiven() && !proof.trusted()) {
+            err.println(
+                    "note: the proof holds, but nobody here has chosen to trust this key or program, and anybody can make one; name the one that you trust with --require");
+        }
+    }
+}
