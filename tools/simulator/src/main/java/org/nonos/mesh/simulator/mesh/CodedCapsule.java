@@ -9,6 +9,7 @@ import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.capsule.ShardLayout;
 import org.nonos.mesh.protocol.capsule.ShardTree;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.state.api.StateEffect.ServeShard;
 import org.nonos.mesh.state.api.TransferShape;
 import org.nonos.mesh.state.message.StreamMessage;
 import org.nonos.mesh.state.reuse.IndexPage;
@@ -49,11 +50,14 @@ final class CodedCapsule {
         return shards.get(generation).subList(0, layout.chunksOf(generation));
     }
 
-    StreamMessage.Shard shard(int request, int generation, int shard, Conduct conduct) {
+    StreamMessage.Shard shard(ServeShard wanted, Conduct conduct) {
+        int generation = wanted.generation();
+        int shard = wanted.shard();
         List<Bytes32> neighbours = new ArrayList<>(hashes.get(generation));
         neighbours.remove(shard);
         byte[] content = conduct.serves(shards.get(generation).get(shard));
-        return new StreamMessage.Shard(request, neighbours, tree.path(generation), content, TransferShape.ANSWER_BYTES);
+        List<Bytes32> path = wanted.path().orElseGet(() -> tree.path(generation));
+        return new StreamMessage.Shard(wanted.request(), neighbours, path, content, TransferShape.ANSWER_BYTES);
     }
 
     StreamMessage.Index index(int request, int pageNumber) {

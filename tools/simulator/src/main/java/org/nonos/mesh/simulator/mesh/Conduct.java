@@ -1,6 +1,7 @@
 package org.nonos.mesh.simulator.mesh;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -14,6 +15,7 @@ import org.nonos.mesh.protocol.layer.Layer;
 import org.nonos.mesh.protocol.trust.EvidenceClass;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.routing.RollMessage;
+import org.nonos.mesh.state.message.StreamMessage;
 
 /** The program that a node runs: the one that ships, or that one with something hostile planted around its cores. */
 enum Conduct {
@@ -102,6 +104,67 @@ enum Conduct {
         }
     },
 
+    /** This node tells a swarm that it has every generation, and refuses those that it lacks. */
+    FALSE_BITMAPS {
+        @Override
+        Optional<StreamMessage> answers(SimulatedNode node, StreamMessage honest) {
+            return Optional.of(SwarmLies.offerEverything(honest));
+        }
+    },
+
+    /** This node refers a swarm to nodes that do not exist. */
+    FALSE_REFERRALS {
+        @Override
+        Optional<StreamMessage> answers(SimulatedNode node, StreamMessage honest) {
+            return Optional.of(SwarmLies.referToNobody(node, honest));
+        }
+    },
+
+    /** This node refers a swarm to a node that has made no offer. */
+    FORGED_REFERRALS {
+        @Override
+        Optional<StreamMessage> answers(SimulatedNode node, StreamMessage honest) {
+            return Optional.of(SwarmLies.forgeReferrals(node, honest));
+        }
+    },
+
+    /** This node corrupts every shard that it serves. */
+    FALSE_SHARDS {
+        @Override
+        byte[] serves(byte[] shard) {
+            return LYING.serves(shard);
+        }
+    },
+
+    /** This node joins a swarm, but then offers and serves nothing. */
+    TAKING {
+        @Override
+        Optional<StreamMessage> answers(SimulatedNode node, StreamMessage honest) {
+            return Optional.of(SwarmLies.giveNothing(honest));
+        }
+    },
+
+    /** This node serves nothing either, and tells busy holders that they must decline none of its requests. */
+    GREEDY {
+        @Override
+        Optional<StreamMessage> answers(SimulatedNode node, StreamMessage honest) {
+            return TAKING.answers(node, honest);
+        }
+
+        @Override
+        StreamMessage asks(StreamMessage honest) {
+            return SwarmLies.demandEverything(honest);
+        }
+    },
+
+    /** This node offers every generation, and then answers no other request. */
+    STALLING {
+        @Override
+        Optional<StreamMessage> answers(SimulatedNode node, StreamMessage honest) {
+            return FALSE_BITMAPS.answers(node, honest).filter(StreamMessage.Have.class::isInstance);
+        }
+    },
+
     /**
      * One of {@link FalseIdentities}: relays every circuit, so as to be on many, but is silent as a directory, point or mirror. It stores
      * nothing of the mesh, so that hundreds fit into a run.
@@ -146,6 +209,16 @@ enum Conduct {
     /** What it hands out for a shard. */
     byte[] serves(byte[] shard) {
         return shard;
+    }
+
+    /** Returns what the node sends in place of an answer of its state layer, or nothing if it stays silent. */
+    Optional<StreamMessage> answers(SimulatedNode node, StreamMessage honest) {
+        return Optional.of(honest);
+    }
+
+    /** Returns what the node sends in place of a request of its state layer. */
+    StreamMessage asks(StreamMessage honest) {
+        return honest;
     }
 
     private static void every(SimulatedNode node, long periodMicros, Runnable act) {

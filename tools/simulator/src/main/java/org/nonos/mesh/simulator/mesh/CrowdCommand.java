@@ -47,7 +47,7 @@ public final class CrowdCommand implements Callable<Integer> {
     @Option(
             names = "--conducts",
             split = ",",
-            defaultValue = "lying",
+            defaultValue = "taking,stalling,false_bitmaps,false_referrals,forged_referrals,false_shards,greedy",
             description = "the behaviours that are dealt out to the liars in turn")
     private List<String> conducts = List.of();
 

@@ -56,8 +56,9 @@ final class SimulatedContent {
     }
 
     StreamMessage shard(ServeShard wanted, Conduct conduct) {
-        return generations(wanted.capsuleId()).get(wanted.generation())
-                ? coded(wanted.capsuleId()).shard(wanted.request(), wanted.generation(), wanted.shard(), conduct)
+        boolean provable = wanted.path().isPresent() || isWhole(wanted.capsuleId());
+        return provable && generations(wanted.capsuleId()).get(wanted.generation())
+                ? coded(wanted.capsuleId()).shard(wanted, conduct)
                 : new StreamMessage.Refused(wanted.request(), StreamMessage.Refusal.NOT_HELD);
     }
 

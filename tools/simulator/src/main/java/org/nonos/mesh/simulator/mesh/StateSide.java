@@ -174,8 +174,7 @@ final class StateSide {
                 Optional.ofNullable(sessions.get(session)).ifPresent(it -> send(it, message));
             case StateEffect.CloseSession(long session) ->
                 Optional.ofNullable(sessions.remove(session)).ifPresent(this::finish);
-            case StateEffect.ServeReply(long stream, byte[] message) ->
-                program.plane().reply(stream, message);
+            case StateEffect.ServeReply(long stream, byte[] message) -> reply(stream, message);
             case StateEffect.Penalise it -> node.penalise(it.peer(), it.reason(), it.weight());
             case StateEffect.ServeShard it -> reply(it.stream(), node.content().shard(it, node.conduct()));
             case StateEffect.ServeIndex it -> reply(it.stream(), node.content().index(it));
@@ -294,7 +293,7 @@ final class StateSide {
         if (session.waiting.isEmpty()) {
             process.after(0, () -> flush(session));
         }
-        session.waiting.add(message);
+        session.waiting.add(node.isHonest() ? message : StreamCodec.encode(node.conduct().asks(decode(message))));
     }
 
     private static void flush(Session session) {
@@ -334,6 +333,18 @@ final class StateSide {
     }
 
     private void reply(long stream, StreamMessage answer) {
-        program.plane().reply(stream, StreamCodec.encode(answer));
+        node.conduct().answers(node, answer).ifPresent(it -> program.plane().reply(stream, StreamCodec.encode(it)));
+    }
+
+    private void reply(long stream, byte[] answer) {
+        if (node.isHonest()) {
+            program.plane().reply(stream, answer);
+        } else {
+            reply(stream, decode(answer));
+        }
+    }
+
+    private static StreamMessage decode(byte[] own) {
+        return StreamCodec.decode(own).asOptional().orElseThrow();
     }
 }
