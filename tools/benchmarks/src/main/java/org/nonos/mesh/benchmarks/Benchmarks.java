@@ -8,6 +8,7 @@ import org.nonos.mesh.benchmarks.capsule.BesideNode;
 import org.nonos.mesh.benchmarks.capsule.CapsuleRuns;
 import org.nonos.mesh.benchmarks.flood.Flood;
 import org.nonos.mesh.benchmarks.groth16.BesideSnarkjs;
+import org.nonos.mesh.benchmarks.groth16.Bn254BesideSnarkjs;
 import org.nonos.mesh.benchmarks.micro.Micro;
 import org.nonos.mesh.benchmarks.node.CircuitBuild;
 import org.nonos.mesh.benchmarks.node.LargeShares;
@@ -43,6 +44,7 @@ public final class Benchmarks implements Callable<Integer> {
             "startup",
             "micro",
             "groth16",
+            "bn254",
             "onion",
             "flood",
             "rotation",
@@ -55,13 +57,13 @@ public final class Benchmarks implements Callable<Integer> {
 
     /** They start no nodes. */
     private static final Set<String> IN_THIS_PROCESS =
-            Set.of("micro", "groth16", "reconcile", "records", "fountain", "fares");
+            Set.of("micro", "groth16", "bn254", "reconcile", "records", "fountain", "fares");
 
     @Parameters(
             arity = "1..*",
             paramLabel = "NAME",
             description =
-                    "transfer, legs, circuits, held, startup, onion, flood, groth16, micro, or all of these; rotation,"
+                    "transfer, legs, circuits, held, startup, onion, flood, groth16, bn254, micro, or all of these; rotation,"
                             + " reconcile, records, runs, programs, fountain, fares, share, large-shares")
     Set<String> names = Set.of();
 
@@ -176,6 +178,9 @@ public final class Benchmarks implements Callable<Integer> {
         }
         if (names.contains("records")) {
             tables.append(OpenRecords.run(records).markdown());
+        }
+        if (all || names.contains("bn254")) {
+            tables.append(Bn254BesideSnarkjs.run().markdown());
         }
         if (all || names.contains("groth16")) {
             tables.append(BesideSnarkjs.run().markdown());

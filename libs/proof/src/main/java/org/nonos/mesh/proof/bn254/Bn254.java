@@ -1,7 +1,7 @@
 package org.nonos.mesh.proof.bn254;
 
-import java.util.Arrays;
 import java.math.BigInteger;
+import java.util.Arrays;
 
 /** The parameters of the curve follow from one number, as Barreto and Naehrig describe (IACR 2005/133). */
 public final class Bn254 {

@@ -1,10 +1,10 @@
 package org.nonos.mesh.proof.bn254;
 
-import java.util.ArrayList;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Decoded;
-import java.util.List;
 
 /** Reads and writes the coordinates of points as big-endian numbers of 32 bytes. */
 final class Coordinates {

@@ -27,11 +27,13 @@ final class Fp implements Element<Fp> {
     /** This is 2^64 / P4, with a relative error below 2^-17. */
     private static final long RECIPROCAL = Long.divideUnsigned(-1L, P4);
 
-    private static final Fp RADIX_SQUARED = limbs(BigInteger.ONE.shiftLeft(2 * RADIX_BITS).mod(Bn254.MODULUS));
+    private static final Fp RADIX_SQUARED =
+            limbs(BigInteger.ONE.shiftLeft(2 * RADIX_BITS).mod(Bn254.MODULUS));
     private static final Fp PLAIN_ONE = limbs(BigInteger.ONE);
-    private static final BigInteger ROOT_EXPONENT = Bn254.MODULUS.add(BigInteger.ONE).shiftRight(2);
+    private static final BigInteger ROOT_EXPONENT =
+            Bn254.MODULUS.add(BigInteger.ONE).shiftRight(2);
 
-    static final Fp ZERO = of(BigInteger.ZERO);
+    static final Fp ZERO = limbs(BigInteger.ZERO);
     static final Fp ONE = of(BigInteger.ONE);
 
     final long l0;
@@ -79,7 +81,12 @@ final class Fp implements Element<Fp> {
 
     @Override
     public Fp combine(int mine, Fp other, int theirs) {
-        return new Fp(mine * l0 + theirs * other.l0, mine * l1 + theirs * other.l1, mine * l2 + theirs * other.l2, mine * l3 + theirs * other.l3, mine * l4 + theirs * other.l4);
+        return new Fp(
+                mine * l0 + theirs * other.l0,
+                mine * l1 + theirs * other.l1,
+                mine * l2 + theirs * other.l2,
+                mine * l3 + theirs * other.l3,
+                mine * l4 + theirs * other.l4);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package org.nonos.mesh.proof.bn254;
 
-import java.util.Arrays;
 import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +21,9 @@ final class Fp12 {
     private static final Fp2 FROBENIUS_OF_W = Fp2.XI.power(Bn254.MODULUS.divide(BigInteger.valueOf(DEGREE)));
 
     /** Raising w^k to the power p multiplies it by the factor at index k. */
-    static final List<Fp2> FROBENIUS = Stream.iterate(Fp2.ONE, factor -> factor.times(FROBENIUS_OF_W)).limit(DEGREE).toList();
+    static final List<Fp2> FROBENIUS = Stream.iterate(Fp2.ONE, factor -> factor.times(FROBENIUS_OF_W))
+            .limit(DEGREE)
+            .toList();
 
     private final Fp2[] c;
 
@@ -74,18 +76,22 @@ final class Fp12 {
 
     /** Squares an element of the cyclotomic subgroup (Granger and Scott, IACR 2009/565, section 3.2). */
     Fp12 cyclotomicSquared() {
+        Fp2 first = c[0].times(c[3]);
+        Fp2 second = c[1].times(c[4]);
+        Fp2 third = c[2].times(c[5]);
         return new Fp12(new Fp2[] {
-            squares(0).combine(3, c[0], -2),
-            c[2].times(c[5]).timesXi().combine(6, c[1], 2),
-            squares(1).combine(3, c[2], -2),
-            c[0].times(c[3]).combine(6, c[3], 2),
-            squares(2).combine(3, c[4], -2),
-            c[1].times(c[4]).combine(6, c[5], 2)
+            squares(0, first).combine(3, c[0], -2),
+            third.timesXi().combine(6, c[1], 2),
+            squares(1, second).combine(3, c[2], -2),
+            first.combine(6, c[3], 2),
+            squares(2, third).combine(3, c[4], -2),
+            second.combine(6, c[5], 2)
         });
     }
 
-    private Fp2 squares(int k) {
-        return c[k].squared().plus(c[k + 3].squared().timesXi());
+    /** Returns a² + ξb² for the coefficients k and k + 3, as (a + b)(a + ξb) - (1 + ξ)ab. */
+    private Fp2 squares(int k, Fp2 product) {
+        return c[k].plus(c[k + 3]).times(c[k].plus(c[k + 3].timesXi())).minus(product.plus(product.timesXi()));
     }
 
     /** Raises to the power p⁶, which inverts an element of the cyclotomic subgroup. */
@@ -101,7 +107,8 @@ final class Fp12 {
     /** The product of an element and its five conjugates lies in Fp2, where it is inverted. */
     Fp12 inverse() {
         Fp12 twoConjugates = times(conjugate()).frobenius().frobenius();
-        Fp12 conjugates = conjugate().times(twoConjugates).times(twoConjugates.frobenius().frobenius());
+        Fp12 conjugates =
+                conjugate().times(twoConjugates).times(twoConjugates.frobenius().frobenius());
         Fp2 factor = times(conjugates).c[0].inverse();
         return of(k -> conjugates.c[k].times(factor));
     }

@@ -20,7 +20,7 @@ final class Fp2 implements Element<Fp2> {
         this.im = im;
     }
 
-    /** A sum of up to 20 products. Each takes three multiplications (Karatsuba), and all share two reductions. */
+    /** A sum of up to ten products. Each takes three multiplications (Karatsuba), and all share two reductions. */
     static final class Sum {
         private final ProductSum reals = new ProductSum();
         private final ProductSum imaginaries = new ProductSum();
@@ -29,7 +29,7 @@ final class Fp2 implements Element<Fp2> {
         Sum add(Fp2 a, Fp2 b) {
             reals.add(a.re, b.re);
             imaginaries.add(a.im, b.im);
-            mixed.add(a.re.plus(a.im), b.re.plus(b.im));
+            mixed.add(a.re, a.im, b.re, b.im);
             return this;
         }
 
@@ -71,7 +71,9 @@ final class Fp2 implements Element<Fp2> {
 
     @Override
     public Fp2 squared() {
-        return new Fp2(re.plus(im).times(re.minus(im)), re.scaled(2).times(im));
+        return new Fp2(
+                new ProductSum().add(re, im, re, im.negate()).reduce(),
+                new ProductSum().add(re, re, im, Fp.ZERO).reduce());
     }
 
     @Override
@@ -105,7 +107,10 @@ final class Fp2 implements Element<Fp2> {
         }
         Fp half = Fp.ONE.scaled(2).inverse();
         return norm().squareRoot()
-                .flatMap(length -> re.plus(length).times(half).squareRoot().or(re.minus(length).times(half)::squareRoot))
+                .flatMap(length -> re.plus(length)
+                        .times(half)
+                        .squareRoot()
+                        .or(re.minus(length).times(half)::squareRoot))
                 .map(real -> new Fp2(real, im.times(half).times(real.inverse())));
     }
 

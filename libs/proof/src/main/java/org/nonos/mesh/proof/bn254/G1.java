@@ -1,8 +1,8 @@
 package org.nonos.mesh.proof.bn254;
 
 import java.math.BigInteger;
-import org.nonos.mesh.protocol.wire.Decoded;
 import java.util.List;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /** A point of the first group, which is the whole curve y² = x³ + 3. It therefore needs no subgroup check. */
 public final class G1 {
@@ -23,14 +23,17 @@ public final class G1 {
 
     /** Finds the point with the given x and the larger or the smaller of its two possible y. */
     public static Decoded<G1> decompress(byte[] x, boolean larger) {
-        return Coordinates.decode(x, 1).then(parts -> ySquared(parts.getFirst())
-                .squareRoot()
-                .map(y -> checked(parts.getFirst(), y.isLarger() == larger ? y : y.negate()))
-                .orElseGet(Coordinates::offCurve));
+        return Coordinates.decode(x, 1)
+                .then(parts -> ySquared(parts.getFirst())
+                        .squareRoot()
+                        .map(y -> checked(parts.getFirst(), y.isLarger() == larger ? y : y.negate()))
+                        .orElseGet(Coordinates::offCurve));
     }
 
     private static Decoded<G1> checked(Fp x, Fp y) {
-        return y.squared().minus(ySquared(x)).isZero() ? Decoded.ok(new G1(new Point<>(x, y, Fp.ONE))) : Coordinates.offCurve();
+        return y.squared().minus(ySquared(x)).isZero()
+                ? Decoded.ok(new G1(new Point<>(x, y, Fp.ONE)))
+                : Coordinates.offCurve();
     }
 
     private static Fp ySquared(Fp x) {
@@ -38,7 +41,8 @@ public final class G1 {
     }
 
     static G1 sumOfProducts(List<G1> points, List<BigInteger> factors) {
-        return new G1(Point.sumOfProducts(points.stream().map(each -> each.point).toList(), factors));
+        return new G1(
+                Point.sumOfProducts(points.stream().map(each -> each.point).toList(), factors));
     }
 
     public G1 times(BigInteger factor) {

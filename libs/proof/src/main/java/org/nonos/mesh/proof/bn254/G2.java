@@ -37,7 +37,10 @@ public final class G2 {
     public static Decoded<G2> decompress(byte[] xBytes, boolean larger) {
         return Coordinates.decode(xBytes, 2).then(parts -> {
             Fp2 x = new Fp2(parts.get(1), parts.get(0));
-            return ySquared(x).squareRoot().map(y -> checked(x, y.isLarger() == larger ? y : y.negate())).orElseGet(Coordinates::offCurve);
+            return ySquared(x)
+                    .squareRoot()
+                    .map(y -> checked(x, y.isLarger() == larger ? y : y.negate()))
+                    .orElseGet(Coordinates::offCurve);
         });
     }
 
@@ -46,7 +49,9 @@ public final class G2 {
             return Coordinates.offCurve();
         }
         Point<Fp2> point = new Point<>(x, y, Fp2.ONE);
-        return isInSubgroup(point) ? Decoded.ok(new G2(point)) : Decoded.refused("bad-point", "a point is outside the subgroup G2 of BN254");
+        return isInSubgroup(point)
+                ? Decoded.ok(new G2(point))
+                : Decoded.refused("bad-point", "a point is outside the subgroup G2 of BN254");
     }
 
     static Fp2 ySquared(Fp2 x) {
@@ -61,12 +66,19 @@ public final class G2 {
         Point<Fp2> multiple = point.times(Bn254.SEED);
         Point<Fp2> once = frobenius(multiple);
         Point<Fp2> twice = frobenius(once);
-        return point.plus(multiple).plus(once).plus(twice).plus(frobenius(twice).doubled().negate()).isIdentity();
+        return point.plus(multiple)
+                .plus(once)
+                .plus(twice)
+                .plus(frobenius(twice).doubled().negate())
+                .isIdentity();
     }
 
     /** Applies the endomorphism ψ, which multiplies a point of the subgroup by p. */
     static Point<Fp2> frobenius(Point<Fp2> point) {
-        return new Point<>(point.x().conjugate().times(Fp12.FROBENIUS.get(2)), point.y().conjugate().times(Fp12.FROBENIUS.get(3)), point.z().conjugate());
+        return new Point<>(
+                point.x().conjugate().times(Fp12.FROBENIUS.get(2)),
+                point.y().conjugate().times(Fp12.FROBENIUS.get(3)),
+                point.z().conjugate());
     }
 
     /** Multiplies by a factor that must not be a multiple of r. */

@@ -46,7 +46,10 @@ final class Lines {
             // Each line passes through the negative of its step's result.
             Fp2 inverse = inverses.get(i);
             Fp2 slope = rises.get(i).times(inverse);
-            Fp2 scaledOffset = new Fp2.Sum().add(slope, path.get(i).x()).add(inverse, path.get(i).y()).finish();
+            Fp2 scaledOffset = new Fp2.Sum()
+                    .add(slope, path.get(i).x())
+                    .add(inverse, path.get(i).y())
+                    .finish();
             lines.add(new Equation(slope, scaledOffset.times(inverse.squared())));
         }
     }

@@ -25,7 +25,8 @@ final class Pairing {
 
     /** Runs Miller's algorithm for all pairs at once, so that they share the squarings. */
     static Fp12 millerLoop(List<Pair> pairs) {
-        List<Evaluation> evaluations = evaluations(pairs.stream().filter(pair -> !pair.first().point.isIdentity()).toList());
+        List<Evaluation> evaluations = evaluations(
+                pairs.stream().filter(pair -> !pair.first().point.isIdentity()).toList());
         Fp12 value = Fp12.ONE;
         for (int step = 0; step < Lines.STEPS.size(); step++) {
             if (Lines.STEPS.get(step) == Lines.Step.DOUBLE) {
@@ -33,7 +34,8 @@ final class Pairing {
             }
             for (Evaluation each : evaluations) {
                 Lines.Equation line = each.lines().at(step);
-                value = value.timesLine(line.slope().times(each.negatedXOverY()), line.offset().times(each.oneOverY()));
+                value = value.timesLine(
+                        line.slope().times(each.negatedXOverY()), line.offset().times(each.oneOverY()));
             }
         }
         return value;
@@ -41,12 +43,16 @@ final class Pairing {
 
     /** No point has y = 0, because the group's order is odd. */
     private static List<Evaluation> evaluations(List<Pair> pairs) {
-        List<Fp> inverses = Element.inverses(pairs.stream().map(pair -> pair.first().point.y()).toList());
+        List<Fp> inverses = Element.inverses(
+                pairs.stream().map(pair -> pair.first().point.y()).toList());
         List<Evaluation> evaluations = new ArrayList<>();
         for (int i = 0; i < pairs.size(); i++) {
             Point<Fp> point = pairs.get(i).first().point;
             Fp zOverY = point.z().times(inverses.get(i));
-            evaluations.add(new Evaluation(pairs.get(i).second(), point.x().times(zOverY).negate(), point.z().squared().times(zOverY)));
+            evaluations.add(new Evaluation(
+                    pairs.get(i).second(),
+                    point.x().times(zOverY).negate(),
+                    point.z().squared().times(zOverY)));
         }
         return evaluations;
     }
@@ -71,7 +77,9 @@ final class Pairing {
     }
 
     private static Fp12 toSeed(Fp12 base) {
-        List<Fp12> oddPowers = Stream.iterate(base, base.cyclotomicSquared()::times).limit(1 << (WINDOW_BITS - 2)).toList();
+        List<Fp12> oddPowers = Stream.iterate(base, base.cyclotomicSquared()::times)
+                .limit(1 << (WINDOW_BITS - 2))
+                .toList();
         Fp12 result = oddPowers.get(SEED_DIGITS[SEED_DIGITS.length - 1] / 2);
         for (int at = SEED_DIGITS.length - 2; at >= 0; at--) {
             result = result.cyclotomicSquared();

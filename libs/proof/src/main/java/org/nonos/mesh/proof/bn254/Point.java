@@ -65,8 +65,11 @@ record Point<F extends Element<F>>(F x, F y, F z) {
 
     /** Multiplies one or more points by factors that are not negative, sharing the doublings (Straus's method). */
     static <F extends Element<F>> Point<F> sumOfProducts(List<Point<F>> points, List<BigInteger> factors) {
-        List<int[]> digits = factors.stream().map(factor -> Bn254.signedDigits(factor, WINDOW_BITS)).toList();
-        List<List<Point<F>>> multiples = points.stream().map(Point::oddMultiples).toList();
+        List<int[]> digits = factors.stream()
+                .map(factor -> Bn254.signedDigits(factor, WINDOW_BITS))
+                .toList();
+        List<List<Point<F>>> multiples =
+                points.stream().map(Point::oddMultiples).toList();
         F zero = points.getFirst().z.scaled(0);
         Point<F> sum = new Point<>(zero, zero, zero);
         for (int at = digits.stream().mapToInt(row -> row.length).max().orElse(0) - 1; at >= 0; at--) {
@@ -83,6 +86,8 @@ record Point<F extends Element<F>>(F x, F y, F z) {
     }
 
     private List<Point<F>> oddMultiples() {
-        return Stream.iterate(this, doubled()::plus).limit(1 << (WINDOW_BITS - 2)).toList();
+        return Stream.iterate(this, doubled()::plus)
+                .limit(1 << (WINDOW_BITS - 2))
+                .toList();
     }
 }

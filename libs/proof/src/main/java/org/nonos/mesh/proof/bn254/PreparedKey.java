@@ -1,13 +1,13 @@
 package org.nonos.mesh.proof.bn254;
 
-import java.util.ArrayList;
 import java.math.BigInteger;
-import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import java.util.ArrayList;
 import java.util.Collections;
-import org.nonos.mesh.protocol.wire.Hashes;
 import java.util.List;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /**
  * Checks Groth16's equation e(A, B) = e(α, β) · e(K₀ + Σ xᵢ·Kᵢ, γ) · e(C, δ) under one key. It does not judge whether the
@@ -65,7 +65,8 @@ public final class PreparedKey {
         List<BigInteger> sums = new ArrayList<>(Collections.nCopies(inputPoints.size(), BigInteger.ZERO));
         for (Instance proof : proofs) {
             byte[] numbered = new ByteWriter().bytes32(seed).u32(weights.size()).toArray();
-            BigInteger weight = new BigInteger(1, Hashes.domain("bn254-weight", numbered).toArray(), 0, WEIGHT_BYTES);
+            BigInteger weight =
+                    new BigInteger(1, Hashes.domain("bn254-weight", numbered).toArray(), 0, WEIGHT_BYTES);
             weights.add(weight);
             pairs.add(new Pairing.Pair(proof.a().times(weight).negate(), new Lines(proof.b())));
             List<BigInteger> factors = factors(proof);
@@ -75,7 +76,8 @@ public final class PreparedKey {
         }
         pairs.add(new Pairing.Pair(alpha.times(sums.getFirst()), beta));
         pairs.add(new Pairing.Pair(G1.sumOfProducts(inputPoints, sums), gamma));
-        pairs.add(new Pairing.Pair(G1.sumOfProducts(proofs.stream().map(Instance::c).toList(), weights), delta));
+        pairs.add(new Pairing.Pair(
+                G1.sumOfProducts(proofs.stream().map(Instance::c).toList(), weights), delta));
         return Pairing.finalExponentiation(Pairing.millerLoop(pairs)).isOne();
     }
 

@@ -31,22 +31,43 @@ final class ProductSum {
 
     /** Adds the product of two elements. */
     ProductSum add(Fp a, Fp b) {
-        long a0 = a.l0 << HALF_SHIFT;
-        long a1 = a.l1 << HALF_SHIFT;
-        long a2 = a.l2 << HALF_SHIFT;
-        long a3 = a.l3 << HALF_SHIFT;
-        long a4 = a.l4 << HALF_SHIFT;
-        long b0 = b.l0 << HALF_SHIFT;
-        long b1 = b.l1 << HALF_SHIFT;
-        long b2 = b.l2 << HALF_SHIFT;
-        long b3 = b.l3 << HALF_SHIFT;
-        long b4 = b.l4 << HALF_SHIFT;
+        return add(a, Fp.ZERO, b, Fp.ZERO);
+    }
+
+    /** Adds (a + x) * (b + y), which counts as four products. */
+    ProductSum add(Fp a, Fp x, Fp b, Fp y) {
+        long a0 = (a.l0 + x.l0) << HALF_SHIFT;
+        long a1 = (a.l1 + x.l1) << HALF_SHIFT;
+        long a2 = (a.l2 + x.l2) << HALF_SHIFT;
+        long a3 = (a.l3 + x.l3) << HALF_SHIFT;
+        long a4 = (a.l4 + x.l4) << HALF_SHIFT;
+        long b0 = (b.l0 + y.l0) << HALF_SHIFT;
+        long b1 = (b.l1 + y.l1) << HALF_SHIFT;
+        long b2 = (b.l2 + y.l2) << HALF_SHIFT;
+        long b3 = (b.l3 + y.l3) << HALF_SHIFT;
+        long b4 = (b.l4 + y.l4) << HALF_SHIFT;
         c0 += low(a0, b0);
         c1 += low(a0, b1) + low(a1, b0) + high(a0, b0);
         c2 += low(a0, b2) + low(a1, b1) + low(a2, b0) + high(a0, b1) + high(a1, b0);
         c3 += low(a0, b3) + low(a1, b2) + low(a2, b1) + low(a3, b0) + high(a0, b2) + high(a1, b1) + high(a2, b0);
-        c4 += low(a0, b4) + low(a1, b3) + low(a2, b2) + low(a3, b1) + low(a4, b0) + high(a0, b3) + high(a1, b2) + high(a2, b1) + high(a3, b0);
-        c5 += low(a1, b4) + low(a2, b3) + low(a3, b2) + low(a4, b1) + high(a0, b4) + high(a1, b3) + high(a2, b2) + high(a3, b1) + high(a4, b0);
+        c4 += low(a0, b4)
+                + low(a1, b3)
+                + low(a2, b2)
+                + low(a3, b1)
+                + low(a4, b0)
+                + high(a0, b3)
+                + high(a1, b2)
+                + high(a2, b1)
+                + high(a3, b0);
+        c5 += low(a1, b4)
+                + low(a2, b3)
+                + low(a3, b2)
+                + low(a4, b1)
+                + high(a0, b4)
+                + high(a1, b3)
+                + high(a2, b2)
+                + high(a3, b1)
+                + high(a4, b0);
         c6 += low(a2, b4) + low(a3, b3) + low(a4, b2) + high(a1, b4) + high(a2, b3) + high(a3, b2) + high(a4, b1);
         c7 += low(a3, b4) + low(a4, b3) + high(a2, b4) + high(a3, b3) + high(a4, b2);
         c8 += low(a4, b4) + high(a3, b4) + high(a4, b3);
@@ -87,11 +108,49 @@ final class ProductSum {
         long m1 = column * NEGATED_INVERSE;
         column = c2 + low(m0, Fp.P2) + low(m1, Fp.P1) + high(m0, Fp.P1) + high(m1, Fp.P0) + carry(column);
         long m2 = column * NEGATED_INVERSE;
-        column = c3 + low(m0, Fp.P3) + low(m1, Fp.P2) + low(m2, Fp.P1) + high(m0, Fp.P2) + high(m1, Fp.P1) + high(m2, Fp.P0) + carry(column);
+        column = c3
+                + low(m0, Fp.P3)
+                + low(m1, Fp.P2)
+                + low(m2, Fp.P1)
+                + high(m0, Fp.P2)
+                + high(m1, Fp.P1)
+                + high(m2, Fp.P0)
+                + carry(column);
         long m3 = column * NEGATED_INVERSE;
-        column = c4 + low(m0, Fp.P4) + low(m1, Fp.P3) + low(m2, Fp.P2) + low(m3, Fp.P1) + high(m0, Fp.P3) + high(m1, Fp.P2) + high(m2, Fp.P1) + high(m3, Fp.P0) + carry(column);
+        column = c4
+                + low(m0, Fp.P4)
+                + low(m1, Fp.P3)
+                + low(m2, Fp.P2)
+                + low(m3, Fp.P1)
+                + high(m0, Fp.P3)
+                + high(m1, Fp.P2)
+                + high(m2, Fp.P1)
+                + high(m3, Fp.P0)
+                + carry(column);
         long m4 = column * NEGATED_INVERSE;
-        return new Fp(c5 + low(m1, Fp.P4) + low(m2, Fp.P3) + low(m3, Fp.P2) + low(m4, Fp.P1) + high(m0, Fp.P4) + high(m1, Fp.P3) + high(m2, Fp.P2) + high(m3, Fp.P1) + high(m4, Fp.P0) + carry(column), c6 + low(m2, Fp.P4) + low(m3, Fp.P3) + low(m4, Fp.P2) + high(m1, Fp.P4) + high(m2, Fp.P3) + high(m3, Fp.P2) + high(m4, Fp.P1), c7 + low(m3, Fp.P4) + low(m4, Fp.P3) + high(m2, Fp.P4) + high(m3, Fp.P3) + high(m4, Fp.P2), c8 + low(m4, Fp.P4) + high(m3, Fp.P4) + high(m4, Fp.P3), c9 + high(m4, Fp.P4));
+        return new Fp(
+                c5
+                        + low(m1, Fp.P4)
+                        + low(m2, Fp.P3)
+                        + low(m3, Fp.P2)
+                        + low(m4, Fp.P1)
+                        + high(m0, Fp.P4)
+                        + high(m1, Fp.P3)
+                        + high(m2, Fp.P2)
+                        + high(m3, Fp.P1)
+                        + high(m4, Fp.P0)
+                        + carry(column),
+                c6
+                        + low(m2, Fp.P4)
+                        + low(m3, Fp.P3)
+                        + low(m4, Fp.P2)
+                        + high(m1, Fp.P4)
+                        + high(m2, Fp.P3)
+                        + high(m3, Fp.P2)
+                        + high(m4, Fp.P1),
+                c7 + low(m3, Fp.P4) + low(m4, Fp.P3) + high(m2, Fp.P4) + high(m3, Fp.P3) + high(m4, Fp.P2),
+                c8 + low(m4, Fp.P4) + high(m3, Fp.P4) + high(m4, Fp.P3),
+                c9 + high(m4, Fp.P4));
     }
 
     /** The multiple of p rounds a cleared column up to a multiple of 2^52, so its low product is never computed. */

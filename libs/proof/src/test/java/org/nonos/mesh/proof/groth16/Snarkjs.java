@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.nonos.mesh.proof.attached.CircuitProof;
+import org.nonos.mesh.proof.attached.SnarkjsWriter;
 
 /**
  * snarkjs, run with Node as a program of its own. It is under the GPL: a tool of tests and benchmarks, fetched when they
@@ -19,6 +22,7 @@ public final class Snarkjs {
 
     private static final long LIMIT_SECONDS = 300;
     private static final String TIMES = "times.cjs";
+    private static final String VERIFY = "verify.mjs";
     private static final List<String> INSTALL =
             List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline");
 
@@ -37,7 +41,7 @@ public final class Snarkjs {
     /** Fetches it, if it is not there; answers why that is not possible, and what to do. */
     public Optional<String> fetch() throws IOException, InterruptedException {
         Files.createDirectories(home);
-        for (String name : List.of("package.json", "package-lock.json", TIMES)) {
+        for (String name : List.of("package.json", "package-lock.json", TIMES, VERIFY)) {
             try (InputStream in = Objects.requireNonNull(Snarkjs.class.getResourceAsStream("/snarkjs/" + name))) {
                 Files.write(home.resolve(name), in.readAllBytes());
             }
@@ -72,6 +76,32 @@ public final class Snarkjs {
      */
     public Run times(Path folder) throws IOException, InterruptedException {
         return runIn(folder, List.of("node", home.resolve(TIMES).toString(), snarkjs.toString()));
+    }
+
+    /** This is what snarkjs said about one proof, and the CPU time of all its threads. */
+    public record Answer(boolean valid, double cpuMillis) {}
+
+    /** Verifies proofs over BN254 in one process. */
+    public List<Answer> verifyEach(Path folder, List<CircuitProof> proofs) throws IOException, InterruptedException {
+        Files.writeString(
+                folder.resolve("cases.json"),
+                proofs.stream()
+                        .map(proof -> String.join(
+                                ",",
+                                SnarkjsWriter.key(proof.key()),
+                                SnarkjsWriter.inputs(proof.inputs()),
+                                SnarkjsWriter.proof(proof)))
+                        .collect(Collectors.joining("],[", "[[", "]]")));
+        Run run = runIn(
+                folder, List.of("node", "--no-warnings", home.resolve(VERIFY).toString()));
+        if (run.exitCode() != 0) {
+            throw new IOException("snarkjs failed: " + run.output());
+        }
+        return run.output()
+                .lines()
+                .map(line -> line.split(" "))
+                .map(parts -> new Answer(Boolean.parseBoolean(parts[0]), Double.parseDouble(parts[1])))
+                .toList();
     }
 
     private Run runIn(Path folder, List<String> command) throws IOException, InterruptedException {

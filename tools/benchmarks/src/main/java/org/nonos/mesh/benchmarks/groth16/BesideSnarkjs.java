@@ -30,7 +30,7 @@ import org.nonos.mesh.proof.groth16.SnarkjsKey;
  */
 public final class BesideSnarkjs {
 
-    private static final int ROUNDS = 5;
+    static final int ROUNDS = 5;
     private static final int BATCH = 256;
     private static final int VERIFICATIONS = 20;
     private static final String PROVE = "prove";
@@ -73,7 +73,7 @@ public final class BesideSnarkjs {
                         "");
     }
 
-    private static String[] row(String what, double ours, @Nullable Double theirs) {
+    static String[] row(String what, double ours, @Nullable Double theirs) {
         return theirs == null
                 ? new String[] {what, millis(ours), "", ""}
                 : new String[] {what, millis(ours), millis(theirs), String.format(Locale.ROOT, "%.1f", theirs / ours)};
@@ -83,7 +83,7 @@ public final class BesideSnarkjs {
         return String.format(Locale.ROOT, millis < 10 ? "%.2f ms" : "%.0f ms", millis);
     }
 
-    private static double bestMillis(int times, Runnable work) {
+    static double bestMillis(int times, Runnable work) {
         long best = Long.MAX_VALUE;
         for (int round = 0; round < ROUNDS; round++) {
             long before = cpuNanos();
@@ -111,10 +111,14 @@ public final class BesideSnarkjs {
             }
             return measured(snarkjs, folder, prover);
         } finally {
-            try (Stream<Path> all = Files.walk(folder)) {
-                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
+            delete(folder);
+        }
+    }
+
+    static void delete(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
             }
         }
     }
