@@ -1,13 +1,13 @@
 package org.nonos.mesh.proof.attached;
 
 import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.nonos.mesh.proof.PublicBytes;
 
 /**
  * A user's Groth16 proof with its key, bound to the SHA-256 of some content. It is well formed, but only {@link
@@ -40,28 +40,45 @@ public final class AttachedProof {
     /** Binds a circuit's proof to the content whose hash its inputs hold. */
     public static Decoded<AttachedProof> ofCircuit(CircuitProof proof, HashInputs positions, Bytes32 contentHash) {
         List<BigInteger> others = IntStream.range(0, proof.inputs().size())
-                .filter(i -> i != positions.first() && i != positions.second()).mapToObj(proof.inputs()::get).toList();
+                .filter(i -> i != positions.first() && i != positions.second())
+                .mapToObj(proof.inputs()::get)
+                .toList();
         return proof.checkInputs()
-                .then(checked -> bind(proof.key(), proof.points(), contentHash, new Binding.ByInputs(positions, others)))
-                .then(bound -> bound.inputs().equals(proof.inputs())
-                        ? Decoded.ok(bound)
-                        : Decoded.refused(OTHER_CONTENT, "the public inputs " + positions + " are not the halves of the content's SHA-256. "
-                                + HashInputs.find(proof.inputs(), contentHash)
-                                        .map(found -> "The inputs " + found + " are; positions count from 0")
-                                        .orElse("The proof is about other bytes, so prove again for this content")));
+                .then(checked ->
+                        bind(proof.key(), proof.points(), contentHash, new Binding.ByInputs(positions, others)))
+                .then(
+                        bound -> bound.inputs().equals(proof.inputs())
+                                ? Decoded.ok(bound)
+                                : Decoded.refused(
+                                        OTHER_CONTENT,
+                                        "the public inputs " + positions
+                                                + " are not the halves of the content's SHA-256. "
+                                                + HashInputs.find(proof.inputs(), contentHash)
+                                                        .map(found ->
+                                                                "The inputs " + found + " are; positions count from 0")
+                                                        .orElse(
+                                                                "The proof is about other bytes, so prove again for this content")));
     }
 
     /** Binds a program's proof to content. The journal is used only if the name has an offset. */
-    public static Decoded<AttachedProof> ofProgram(ProofName.OfProgram name, ZkvmSeal seal, byte[] journal, Bytes32 contentHash) {
+    public static Decoded<AttachedProof> ofProgram(
+            ProofName.OfProgram name, ZkvmSeal seal, byte[] journal, Bytes32 contentHash) {
         byte[] stored = name.hashOffset().isPresent() ? journal : new byte[0];
         if (stored.length > MAX_JOURNAL_BYTES) {
-            return Decoded.refused("journal-too-long", "the journal has " + stored.length + " bytes, and at most " + MAX_JOURNAL_BYTES
-                    + " can travel with a proof. Commit less, or publish the journal itself as the content");
+            return Decoded.refused(
+                    "journal-too-long",
+                    "the journal has " + stored.length + " bytes, and at most " + MAX_JOURNAL_BYTES
+                            + " can travel with a proof. Commit less, or publish the journal itself as the content");
         }
-        return bind(seal.key(), seal.points(), contentHash, new Binding.ByJournal(name, seal.prefix(), seal.parameters(), PublicBytes.of(stored)));
+        return bind(
+                seal.key(),
+                seal.points(),
+                contentHash,
+                new Binding.ByJournal(name, seal.prefix(), seal.parameters(), PublicBytes.of(stored)));
     }
 
-    private static Decoded<AttachedProof> bind(CircuitKey key, PublicBytes points, Bytes32 contentHash, Binding binding) {
+    private static Decoded<AttachedProof> bind(
+            CircuitKey key, PublicBytes points, Bytes32 contentHash, Binding binding) {
         return binding.inputs(key, contentHash)
                 .then(inputs -> new CircuitProof(key, points, inputs).checkInputs())
                 .then(equation -> Decoded.ok(new AttachedProof(equation, contentHash, binding)));
@@ -76,13 +93,15 @@ public final class AttachedProof {
         Bytes32 keyId = said.bytes32();
         Bytes32 contentHash = said.bytes32();
         ByteReader in = new ByteReader(proof);
-        return Binding.read(said).then(binding -> CircuitKey.read(in).then(key -> {
-            byte[] points = in.bytes(key.curve().proofBytes());
-            if (!key.id().equals(keyId)) {
-                in.fail("bad-key", "the statement names another key");
-            }
-            return in.finish(() -> PublicBytes.of(points)).then(whole -> bind(key, whole, contentHash, binding));
-        }));
+        return Binding.read(said)
+                .then(binding -> CircuitKey.read(in).then(key -> {
+                    byte[] points = in.bytes(key.curve().proofBytes());
+                    if (!key.id().equals(keyId)) {
+                        in.fail("bad-key", "the statement names another key");
+                    }
+                    return in.finish(() -> PublicBytes.of(points))
+                            .then(whole -> bind(key, whole, contentHash, binding));
+                }));
     }
 
     /** Reads what {@link #encode} wrote. */
@@ -107,7 +126,10 @@ public final class AttachedProof {
 
     /** Writes the key and the points. Anybody can derive other valid points, so a signature must cover these bytes. */
     public byte[] proofBytes() {
-        return new ByteWriter().bytes(equation.key().encode()).bytes(equation.points().toArray()).toArray();
+        return new ByteWriter()
+                .bytes(equation.key().encode())
+                .bytes(equation.points().toArray())
+                .toArray();
     }
 
     public Bytes32 contentHash() {
@@ -147,7 +169,10 @@ public final class AttachedProof {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof AttachedProof proof && equation.equals(proof.equation) && contentHash.equals(proof.contentHash) && binding.equals(proof.binding);
+        return other instanceof AttachedProof proof
+                && equation.equals(proof.equation)
+                && contentHash.equals(proof.contentHash)
+                && binding.equals(proof.binding);
     }
 
     @Override

@@ -1,15 +1,15 @@
 package org.nonos.mesh.proof.attached;
 
-import org.nonos.mesh.protocol.bound.BoundedMap;
-import org.nonos.mesh.protocol.wire.Bytes32;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import org.nonos.mesh.protocol.wire.Decoded;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import org.nonos.mesh.protocol.bound.BoundedMap;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * Checks the mathematics of users' proofs: every point, the key's soundness and the equation. The verdict depends only on
@@ -40,15 +40,24 @@ public final class AttachedProofVerifier {
     /** Returns the same verdicts as {@link #verify(AttachedProof)}, in order. It is faster when proofs share a key. */
     public List<Decoded<AttachedProof>> verifyEach(List<AttachedProof> proofs) {
         Map<AttachedProof, Decoded<AttachedProof>> verdicts = new HashMap<>();
-        proofs.stream().distinct().collect(Collectors.groupingBy(proof -> proof.equation().key())).forEach((key, group) -> {
-            for (int from = 0; from < group.size(); from += MAX_BATCH) {
-                List<AttachedProof> batch = group.subList(from, Math.min(group.size(), from + MAX_BATCH));
-                List<CircuitProof> equations = batch.stream().map(AttachedProof::equation).toList();
-                Decoded<Iterator<Decoded<CircuitProof>>> results = prepare(key).then(ready -> Decoded.ok(ready.verifyEach(equations).iterator()));
-                batch.forEach(proof -> verdicts.put(proof, results.then(Iterator::next).then(holds -> Decoded.ok(proof))));
-            }
-        });
-        return proofs.stream().map(proof -> Objects.requireNonNull(verdicts.get(proof))).toList();
+        proofs.stream()
+                .distinct()
+                .collect(Collectors.groupingBy(proof -> proof.equation().key()))
+                .forEach((key, group) -> {
+                    for (int from = 0; from < group.size(); from += MAX_BATCH) {
+                        List<AttachedProof> batch = group.subList(from, Math.min(group.size(), from + MAX_BATCH));
+                        List<CircuitProof> equations =
+                                batch.stream().map(AttachedProof::equation).toList();
+                        Decoded<Iterator<Decoded<CircuitProof>>> results = prepare(key)
+                                .then(ready ->
+                                        Decoded.ok(ready.verifyEach(equations).iterator()));
+                        batch.forEach(proof ->
+                                verdicts.put(proof, results.then(Iterator::next).then(holds -> Decoded.ok(proof))));
+                    }
+                });
+        return proofs.stream()
+                .map(proof -> Objects.requireNonNull(verdicts.get(proof)))
+                .toList();
     }
 
     /** Checks a key's points, and refuses a key under which anybody can forge. */

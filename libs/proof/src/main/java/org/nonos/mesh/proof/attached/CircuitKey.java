@@ -1,16 +1,16 @@
 package org.nonos.mesh.proof.attached;
 
-import java.util.Arrays;
 import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.nonos.mesh.proof.groth16.GeneralKey;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.proof.groth16.GeneralKey;
 import org.nonos.mesh.protocol.wire.Hashes;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A Groth16 verifying key in its canonical encoding: the curve, the number of public inputs, α, β, γ, δ, and the points K.
@@ -36,7 +36,8 @@ public final class CircuitKey {
             throw new IllegalArgumentException("no key has " + points.length + " bytes of points");
         }
         this.curve = curve;
-        this.encoding = new ByteWriter().u8(curve.code()).u8(inputs).bytes(points).toArray();
+        this.encoding =
+                new ByteWriter().u8(curve.code()).u8(inputs).bytes(points).toArray();
         this.id = Hashes.domain("groth16-key", encoding);
     }
 
@@ -93,13 +94,17 @@ public final class CircuitKey {
      */
     Decoded<CircuitKey> checkSoundness() {
         if (repeats(g2Points())) {
-            return Decoded.refused("forgeable-key", "anybody can forge proofs under this key, because two of its points beta, gamma and delta coincide."
-                    + " Contribute to both phases of the setup (snarkjs powersoftau contribute, snarkjs zkey contribute),"
-                    + " then export the key and prove again");
+            return Decoded.refused(
+                    "forgeable-key",
+                    "anybody can forge proofs under this key, because two of its points beta, gamma and delta coincide."
+                            + " Contribute to both phases of the setup (snarkjs powersoftau contribute, snarkjs zkey contribute),"
+                            + " then export the key and prove again");
         }
         return repeats(g1Points().subList(1, inputCount() + 2))
-                ? Decoded.refused("forgeable-key", "anybody can move a proof to other inputs under this key, because two inputs share a point."
-                        + " Give each public input a constraint of its own, and repeat the setup")
+                ? Decoded.refused(
+                        "forgeable-key",
+                        "anybody can move a proof to other inputs under this key, because two inputs share a point."
+                                + " Give each public input a constraint of its own, and repeat the setup")
                 : Decoded.ok(this);
     }
 
@@ -109,7 +114,9 @@ public final class CircuitKey {
 
     /** BN254 stores y after x, and BLS12-381 stores the sign of y in the third bit. */
     private BigInteger withoutSign(byte[] point) {
-        return curve == Curve.BN254 ? new BigInteger(1, point, 0, point.length / 2) : new BigInteger(1, point).clearBit(point.length * Byte.SIZE - 3);
+        return curve == Curve.BN254
+                ? new BigInteger(1, point, 0, point.length / 2)
+                : new BigInteger(1, point).clearBit(point.length * Byte.SIZE - 3);
     }
 
     private byte[] units(int first, int count) {

@@ -1,9 +1,9 @@
 package org.nonos.mesh.proof.attached;
 
 import java.math.BigInteger;
-import org.nonos.mesh.protocol.wire.Decoded;
 import java.util.List;
 import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * Everything that Groth16's equation needs. Nothing has been verified, and nothing ties it to any content.
@@ -23,10 +23,18 @@ public record CircuitProof(CircuitKey key, PublicBytes points, List<BigInteger> 
     Decoded<CircuitProof> checkInputs() {
         int wanted = key.inputCount();
         if (inputs.size() != wanted) {
-            return Decoded.refused("bad-inputs", "the key takes " + wanted + (wanted == 1 ? " input" : " inputs") + ", the file has " + inputs.size());
+            return Decoded.refused(
+                    "bad-inputs",
+                    "the key takes " + wanted + (wanted == 1 ? " input" : " inputs") + ", the file has "
+                            + inputs.size());
         }
-        return inputs.stream().allMatch(input -> input.signum() >= 0 && input.compareTo(key.curve().order()) < 0)
+        return inputs.stream()
+                        .allMatch(input -> input.signum() >= 0
+                                && input.compareTo(key.curve().order()) < 0)
                 ? Decoded.ok(this)
-                : Decoded.refused("bad-scalar", "a public input is too large for the curve " + key.curve().title());
+                : Decoded.refused(
+                        "bad-scalar",
+                        "a public input is too large for the curve "
+                                + key.curve().title());
     }
 }

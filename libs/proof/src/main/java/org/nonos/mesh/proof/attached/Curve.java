@@ -2,9 +2,9 @@ package org.nonos.mesh.proof.attached;
 
 import java.math.BigInteger;
 import org.nonos.mesh.proof.bls.Bls12381;
+import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.bn254.Bn254;
 import org.nonos.mesh.proof.bn254.G1;
-import org.nonos.mesh.proof.bls.G1Point;
 
 /** The curves of users' keys. BN254 points are stored uncompressed, which saves a square root, and BLS12-381 points compressed. */
 public enum Curve {

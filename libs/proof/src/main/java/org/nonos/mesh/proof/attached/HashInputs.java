@@ -1,13 +1,13 @@
 package org.nonos.mesh.proof.attached;
 
 import java.math.BigInteger;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.Decoded;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * The positions of the two public inputs that hold the content's SHA-256, counted from 0.
@@ -23,35 +23,47 @@ public record HashInputs(int first, int second) {
     public static Decoded<HashInputs> parse(String typed) {
         Matcher numbers = TYPED.matcher(TypedText.word(typed));
         return numbers.matches()
-                ? new HashInputs(Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2))).within(AttachedProof.MAX_INPUTS)
-                : Decoded.refused("bad-hash-inputs", "the hash inputs must be two positions, counted from 0, such as 1,2");
+                ? new HashInputs(Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)))
+                        .within(AttachedProof.MAX_INPUTS)
+                : Decoded.refused(
+                        "bad-hash-inputs", "the hash inputs must be two positions, counted from 0, such as 1,2");
     }
 
     /** Finds the inputs that hold this hash. */
     public static Optional<HashInputs> find(List<BigInteger> inputs, Bytes32 hash) {
         List<BigInteger> halves = halves(hash);
-        return new HashInputs(inputs.indexOf(halves.get(0)), inputs.lastIndexOf(halves.get(1))).within(inputs.size()).asOptional();
+        return new HashInputs(inputs.indexOf(halves.get(0)), inputs.lastIndexOf(halves.get(1)))
+                .within(inputs.size())
+                .asOptional();
     }
 
     static List<BigInteger> halves(Bytes32 hash) {
-        return List.of(new BigInteger(1, hash.toArray(), 0, HALF_BYTES), new BigInteger(1, hash.toArray(), HALF_BYTES, HALF_BYTES));
+        return List.of(
+                new BigInteger(1, hash.toArray(), 0, HALF_BYTES),
+                new BigInteger(1, hash.toArray(), HALF_BYTES, HALF_BYTES));
     }
 
     /** Refuses these positions unless a proof under the key can be attached with them. */
     public Decoded<HashInputs> fitting(CircuitKey key) {
         if (key.inputCount() > AttachedProof.MAX_INPUTS) {
-            return Decoded.refused("too-many-inputs", "the key takes " + key.inputCount() + " public inputs, and a capsule's proof can have at most "
-                    + AttachedProof.MAX_INPUTS + ". Hash the others inside the circuit, and make only that hash public");
+            return Decoded.refused(
+                    "too-many-inputs",
+                    "the key takes " + key.inputCount() + " public inputs, and a capsule's proof can have at most "
+                            + AttachedProof.MAX_INPUTS
+                            + ". Hash the others inside the circuit, and make only that hash public");
         }
         return key.inputCount() < 2
-                ? Decoded.refused("bad-hash-inputs", "the key has fewer than two public inputs. Give the circuit one for each half of the content's SHA-256")
+                ? Decoded.refused(
+                        "bad-hash-inputs",
+                        "the key has fewer than two public inputs. Give the circuit one for each half of the content's SHA-256")
                 : within(key.inputCount());
     }
 
     private Decoded<HashInputs> within(int count) {
         return first != second && Math.min(first, second) >= 0 && Math.max(first, second) < count
                 ? Decoded.ok(this)
-                : Decoded.refused("bad-hash-inputs", "the hash inputs must be two different positions from 0 to " + (count - 1));
+                : Decoded.refused(
+                        "bad-hash-inputs", "the hash inputs must be two different positions from 0 to " + (count - 1));
     }
 
     @Override

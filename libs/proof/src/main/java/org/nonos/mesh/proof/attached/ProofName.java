@@ -1,12 +1,12 @@
 package org.nonos.mesh.proof.attached;
 
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.protocol.wire.Decoded;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.nonos.mesh.protocol.text.TypedText;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * Names what a reader trusts: a key or a program, and the place of the content's hash in its statement. The place is part
@@ -39,7 +39,8 @@ public sealed interface ProofName {
         String[] schemeAndRest = TypedText.word(typed).toLowerCase(Locale.ROOT).split(":", 2);
         Optional<Zkvm> zkvm = Zkvm.named(schemeAndRest[0]);
         if (schemeAndRest.length < 2 || (zkvm.isEmpty() && !schemeAndRest[0].equals("groth16"))) {
-            return refuse("a proof's name must look like groth16:KEY@1,2, risc0:IMAGE_ID or sp1:VKEY; mesh proof id prints it");
+            return refuse(
+                    "a proof's name must look like groth16:KEY@1,2, risc0:IMAGE_ID or sp1:VKEY; mesh proof id prints it");
         }
         String[] idAndPlace = schemeAndRest[1].replaceFirst("^0x", "").split("@", 2);
         if (!idAndPlace[0].matches("[0-9a-f]{64}")) {
@@ -49,7 +50,8 @@ public sealed interface ProofName {
         if (idAndPlace.length < 2) {
             return zkvm.isPresent()
                     ? Decoded.ok(new OfProgram(zkvm.get(), id, OptionalInt.empty()))
-                    : refuse("a key's name must end with the positions of the inputs that hold the content's hash, such as @1,2");
+                    : refuse(
+                            "a key's name must end with the positions of the inputs that hold the content's hash, such as @1,2");
         }
         return zkvm.isPresent()
                 ? atOffset(zkvm.get(), id, idAndPlace[1])
@@ -60,7 +62,8 @@ public sealed interface ProofName {
         int last = AttachedProof.MAX_JOURNAL_BYTES - Bytes32.LENGTH;
         return offset.matches("[0-9]{1,4}") && Integer.parseInt(offset) <= last
                 ? Decoded.ok(new OfProgram(zkvm, id, OptionalInt.of(Integer.parseInt(offset))))
-                : refuse("the number after @ must be the offset of the content's hash in the journal, from 0 to " + last);
+                : refuse("the number after @ must be the offset of the content's hash in the journal, from 0 to "
+                        + last);
     }
 
     private static Decoded<ProofName> refuse(String why) {

@@ -1,11 +1,11 @@
 package org.nonos.mesh.proof.attached;
 
-import java.util.stream.Collectors;
-import org.nonos.mesh.protocol.wire.Decoded;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * A reader's demand that content carries a proof under one of these names.
@@ -41,7 +41,8 @@ public record ProofRequirement(List<ProofName> anyOf) {
     }
 
     private ProofRequirement or(ProofName name) {
-        return new ProofRequirement(Stream.concat(anyOf.stream(), Stream.of(name)).distinct().toList());
+        return new ProofRequirement(
+                Stream.concat(anyOf.stream(), Stream.of(name)).distinct().toList());
     }
 
     public boolean isEmpty() {
@@ -56,7 +57,8 @@ public record ProofRequirement(List<ProofName> anyOf) {
         if (isEmpty()) {
             return Optional.empty();
         }
-        String required = anyOf.stream().map(ProofName::toString).collect(Collectors.joining(" or ", ", but ", " is required"));
+        String required =
+                anyOf.stream().map(ProofName::toString).collect(Collectors.joining(" or ", ", but ", " is required"));
         if (verifiedProof.isEmpty()) {
             return Optional.of("the capsule carries no proof" + required);
         }

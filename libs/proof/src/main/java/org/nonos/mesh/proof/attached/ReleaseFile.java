@@ -1,43 +1,58 @@
 package org.nonos.mesh.proof.attached;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.nonos.mesh.proof.groth16.JsonTree;
+import org.nonos.mesh.proof.groth16.ProofFiles;
+import org.nonos.mesh.protocol.text.SavedBytes;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Decoded;
-import java.util.HashMap;
-import org.nonos.mesh.proof.groth16.JsonTree;
-import java.util.List;
-import java.util.Map;
-import org.nonos.mesh.proof.groth16.ProofFiles;
-import org.nonos.mesh.protocol.text.SavedBytes;
 
 /** Reads a table of zkVM releases. An unknown field is refused, so that a misspelt "revoked" cannot go unnoticed. */
 final class ReleaseFile {
 
-    private static final List<String> FIELDS = List.of("zkvm", "release", "prefix", "revoked", "key", "keyOf", "controlRoot", "controlId", "recursionRoot", "source");
+    private static final List<String> FIELDS = List.of(
+            "zkvm",
+            "release",
+            "prefix",
+            "revoked",
+            "key",
+            "keyOf",
+            "controlRoot",
+            "controlId",
+            "recursionRoot",
+            "source");
 
     private ReleaseFile() {}
 
     /** Returns the known releases together with the file's. */
     static Decoded<Map<Integer, ZkvmRelease>> read(byte[] file, Map<Integer, ZkvmRelease> known) {
-        return ProofFiles.json(file).orElseGet(() -> refuse("the table must be a JSON array of releases")).then(tree -> {
-            List<JsonTree> entries = tree instanceof JsonTree.Row ? tree.items() : List.of(tree);
-            Map<Integer, ZkvmRelease> all = new HashMap<>(known);
-            for (int i = 0; i < entries.size(); i++) {
-                JsonTree entry = entries.get(i);
-                Decoded<ZkvmRelease> added = prefix(entry, "prefix").then(prefix -> release(entry, all).then(release -> add(all, prefix, release)));
-                if (added instanceof Decoded.Refused<ZkvmRelease> refused) {
-                    return refuse("in entry " + (i + 1) + " of the table of releases, " + refused.detail());
-                }
-            }
-            return Decoded.ok(all);
-        });
+        return ProofFiles.json(file)
+                .orElseGet(() -> refuse("the table must be a JSON array of releases"))
+                .then(tree -> {
+                    List<JsonTree> entries = tree instanceof JsonTree.Row ? tree.items() : List.of(tree);
+                    Map<Integer, ZkvmRelease> all = new HashMap<>(known);
+                    for (int i = 0; i < entries.size(); i++) {
+                        JsonTree entry = entries.get(i);
+                        Decoded<ZkvmRelease> added = prefix(entry, "prefix")
+                                .then(prefix -> release(entry, all).then(release -> add(all, prefix, release)));
+                        if (added instanceof Decoded.Refused<ZkvmRelease> refused) {
+                            return refuse("in entry " + (i + 1) + " of the table of releases, " + refused.detail());
+                        }
+                    }
+                    return Decoded.ok(all);
+                });
     }
 
     private static Decoded<ZkvmRelease> add(Map<Integer, ZkvmRelease> all, int prefix, ZkvmRelease release) {
-        if (all.get(prefix) instanceof ZkvmRelease.Accepted old && release instanceof ZkvmRelease.Accepted fresh
+        if (all.get(prefix) instanceof ZkvmRelease.Accepted old
+                && release instanceof ZkvmRelease.Accepted fresh
                 && !(old.key().equals(fresh.key()) && old.constants().equals(fresh.constants()))) {
-            return refuse("the prefix already belongs to " + old.title() + ", which has another key or other constants");
+            return refuse(
+                    "the prefix already belongs to " + old.title() + ", which has another key or other constants");
         }
         if (release instanceof ZkvmRelease.Revoked || !all.containsKey(prefix)) {
             all.put(prefix, release);
@@ -46,7 +61,8 @@ final class ReleaseFile {
     }
 
     private static Decoded<ZkvmRelease> release(JsonTree entry, Map<Integer, ZkvmRelease> known) {
-        if (!(entry instanceof JsonTree.Table table) || !FIELDS.containsAll(table.fields().keySet())) {
+        if (!(entry instanceof JsonTree.Table table)
+                || !FIELDS.containsAll(table.fields().keySet())) {
             return refuse("a field is unknown. The fields are " + String.join(", ", FIELDS));
         }
         Zkvm zkvm = Zkvm.named(entry.text("zkvm")).orElse(null);
@@ -59,16 +75,22 @@ final class ReleaseFile {
                     ? Decoded.ok(new ZkvmRelease.Revoked(title, reason))
                     : refuse("revoked must be a text that gives the reason. Leave it out to accept the release");
         }
-        return key(entry, known).then(key -> constants(entry, zkvm, key).then(constants -> Decoded.ok(new ZkvmRelease.Accepted(zkvm, title, key, constants))));
+        return key(entry, known)
+                .then(key -> constants(entry, zkvm, key)
+                        .then(constants -> Decoded.ok(new ZkvmRelease.Accepted(zkvm, title, key, constants))));
     }
 
     private static Decoded<CircuitKey> key(JsonTree entry, Map<Integer, ZkvmRelease> known) {
         if (entry.field("keyOf").isPresent()) {
-            return prefix(entry, "keyOf").then(prefix -> known.get(prefix) instanceof ZkvmRelease.Accepted other
-                    ? Decoded.ok(other.key()) : refuse("keyOf must be the prefix of an accepted release. Give the key itself instead"));
+            return prefix(entry, "keyOf")
+                    .then(prefix -> known.get(prefix) instanceof ZkvmRelease.Accepted other
+                            ? Decoded.ok(other.key())
+                            : refuse("keyOf must be the prefix of an accepted release. Give the key itself instead"));
         }
         ByteReader in = new ByteReader(bytes(entry, "key"));
-        return CircuitKey.read(in) instanceof Decoded.Ok<CircuitKey>(CircuitKey key) && in.remaining() == 0 && key.curve() == Curve.BN254
+        return CircuitKey.read(in) instanceof Decoded.Ok<CircuitKey>(CircuitKey key)
+                        && in.remaining() == 0
+                        && key.curve() == Curve.BN254
                 ? key.checkSoundness()
                 : refuse("key must be the encoding of a BN254 key, which mesh proof id --json prints");
     }
@@ -82,13 +104,17 @@ final class ReleaseFile {
         }
         List<String> names = zkvm == Zkvm.SP1 ? List.of("recursionRoot") : List.of("controlRoot", "controlId");
         return names.stream().allMatch(name -> bytes(entry, name).length == Bytes32.LENGTH)
-                ? Decoded.ok(names.stream().map(name -> Bytes32.of(bytes(entry, name))).toList())
+                ? Decoded.ok(names.stream()
+                        .map(name -> Bytes32.of(bytes(entry, name)))
+                        .toList())
                 : refuse(String.join(" and ", names) + " must have 64 hexadecimal digits");
     }
 
     private static Decoded<Integer> prefix(JsonTree entry, String field) {
         byte[] prefix = bytes(entry, field);
-        return prefix.length == Integer.BYTES ? Decoded.ok(ByteBuffer.wrap(prefix).getInt()) : refuse(field + " must have 8 hexadecimal digits");
+        return prefix.length == Integer.BYTES
+                ? Decoded.ok(ByteBuffer.wrap(prefix).getInt())
+                : refuse(field + " must have 8 hexadecimal digits");
     }
 
     private static byte[] bytes(JsonTree entry, String field) {

@@ -1,11 +1,11 @@
 package org.nonos.mesh.proof.attached;
 
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
 
 /** Computes the tagged SHA-256 digests with which RISC Zero describes a program's run. */
 public final class Risc0Digests {
@@ -24,7 +24,12 @@ public final class Risc0Digests {
     }
 
     static List<BigInteger> inputs(Bytes32 controlRoot, Bytes32 claim, Bytes32 controlId) {
-        return List.of(littleEndian(controlRoot, 0, 16), littleEndian(controlRoot, 16, 32), littleEndian(claim, 0, 16), littleEndian(claim, 16, 32), littleEndian(controlId, 0, 32));
+        return List.of(
+                littleEndian(controlRoot, 0, 16),
+                littleEndian(controlRoot, 16, 32),
+                littleEndian(claim, 0, 16),
+                littleEndian(claim, 16, 32),
+                littleEndian(controlId, 0, 32));
     }
 
     private static Bytes32 tagged(String tag, List<Bytes32> digests, int... words) {

@@ -1,9 +1,9 @@
 package org.nonos.mesh.proof.attached;
 
 import java.math.BigInteger;
-import org.nonos.mesh.proof.bn254.Bn254;
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.nonos.mesh.proof.bn254.Bn254;
 
 /** Writes a BN254 key, proof or list of inputs as the JSON that snarkjs verifies. */
 public final class SnarkjsWriter {
@@ -16,14 +16,16 @@ public final class SnarkjsWriter {
         requireBn254(key);
         List<String> first = key.g1Points().stream().map(point -> g1(point, 0)).toList();
         List<String> second = key.g2Points().stream().map(point -> g2(point, 0)).toList();
-        return HEAD + field("nPublic", key.inputCount()) + field("vk_alpha_1", first.getFirst()) + field("vk_beta_2", second.get(0))
-                + field("vk_gamma_2", second.get(1)) + field("vk_delta_2", second.get(2)) + field("IC", first.subList(1, first.size())) + "}\n";
+        return HEAD + field("nPublic", key.inputCount()) + field("vk_alpha_1", first.getFirst())
+                + field("vk_beta_2", second.get(0)) + field("vk_gamma_2", second.get(1))
+                + field("vk_delta_2", second.get(2)) + field("IC", first.subList(1, first.size())) + "}\n";
     }
 
     public static String proof(CircuitProof proof) {
         requireBn254(proof.key());
         byte[] points = proof.points().toArray();
-        return HEAD + field("pi_a", g1(points, 0)) + field("pi_b", g2(points, 2)) + field("pi_c", g1(points, 6)) + "}\n";
+        return HEAD + field("pi_a", g1(points, 0)) + field("pi_b", g2(points, 2)) + field("pi_c", g1(points, 6))
+                + "}\n";
     }
 
     public static String inputs(List<BigInteger> inputs) {

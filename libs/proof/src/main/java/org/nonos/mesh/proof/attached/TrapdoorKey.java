@@ -1,18 +1,18 @@
 package org.nonos.mesh.proof.attached;
 
-import java.util.ArrayList;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.bn254.Bn254;
-import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.proof.bn254.G1;
 import org.nonos.mesh.proof.bn254.G2;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 import org.nonos.mesh.protocol.wire.Hashes;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.nonos.mesh.proof.PublicBytes;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 
 /**
  * A BN254 key whose setup secrets follow from a seed, so that anybody can prove anything under it. Tests, simulations and
@@ -29,7 +29,8 @@ public final class TrapdoorKey {
     private TrapdoorKey(long seed, int inputs) {
         this.seed = seed;
         ByteWriter points = new ByteWriter().bytes(g1(secret("alpha")));
-        Stream.of("beta", "gamma", "delta").forEach(name -> points.bytes(G2.GENERATOR.times(secret(name)).encode()));
+        Stream.of("beta", "gamma", "delta")
+                .forEach(name -> points.bytes(G2.GENERATOR.times(secret(name)).encode()));
         IntStream.rangeClosed(0, inputs).forEach(i -> points.bytes(g1(secret("K" + i))));
         this.key = new CircuitKey(Curve.BN254, points.toArray());
     }
@@ -64,8 +65,15 @@ public final class TrapdoorKey {
         for (int i = 0; i < inputs.size(); i++) {
             sum = sum.add(inputs.get(i).multiply(secret("K" + (i + 1))));
         }
-        BigInteger c = a.multiply(b).subtract(secret("alpha").multiply(secret("beta"))).subtract(sum.multiply(secret("gamma"))).multiply(secret("delta").modInverse(Bn254.ORDER));
-        byte[] points = new ByteWriter().bytes(g1(a)).bytes(G2.GENERATOR.times(b).encode()).bytes(g1(c)).toArray();
+        BigInteger c = a.multiply(b)
+                .subtract(secret("alpha").multiply(secret("beta")))
+                .subtract(sum.multiply(secret("gamma")))
+                .multiply(secret("delta").modInverse(Bn254.ORDER));
+        byte[] points = new ByteWriter()
+                .bytes(g1(a))
+                .bytes(G2.GENERATOR.times(b).encode())
+                .bytes(g1(c))
+                .toArray();
         return new CircuitProof(key, PublicBytes.of(points), inputs);
     }
 
@@ -87,7 +95,9 @@ public final class TrapdoorKey {
     }
 
     private AttachedProof attach(PublicBytes points, Bytes32 contentHash) {
-        return AttachedProof.ofCircuit(new CircuitProof(key, points, inputs(contentHash)), POSITIONS, contentHash).asOptional().orElseThrow();
+        return AttachedProof.ofCircuit(new CircuitProof(key, points, inputs(contentHash)), POSITIONS, contentHash)
+                .asOptional()
+                .orElseThrow();
     }
 
     private List<BigInteger> inputs(Bytes32 contentHash) {

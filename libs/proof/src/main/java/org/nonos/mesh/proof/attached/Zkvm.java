@@ -1,10 +1,10 @@
 package org.nonos.mesh.proof.attached;
 
 import java.math.BigInteger;
-import org.nonos.mesh.protocol.wire.Bytes32;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
  * The zero-knowledge virtual machines whose Groth16 proofs can be attached. Each derives its public inputs from the
@@ -31,7 +31,9 @@ public enum Zkvm {
     }
 
     static Optional<Zkvm> named(String scheme) {
-        return Stream.of(values()).filter(zkvm -> zkvm.scheme.equalsIgnoreCase(scheme)).findFirst();
+        return Stream.of(values())
+                .filter(zkvm -> zkvm.scheme.equalsIgnoreCase(scheme))
+                .findFirst();
     }
 
     /** Returns the word before the colon in a program's name. */
@@ -58,7 +60,8 @@ public enum Zkvm {
         BigInteger digest = number(journalHash).mod(BigInteger.ONE.shiftLeft(SP1_DIGEST_BITS));
         return parameters.isEmpty()
                 ? List.of(number(program), digest)
-                : List.of(number(program), digest, BigInteger.ZERO, number(parameters.get(0)), number(parameters.get(1)));
+                : List.of(
+                        number(program), digest, BigInteger.ZERO, number(parameters.get(0)), number(parameters.get(1)));
     }
 
     private static BigInteger number(Bytes32 bigEndian) {

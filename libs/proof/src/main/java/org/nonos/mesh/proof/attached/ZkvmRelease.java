@@ -1,7 +1,7 @@
 package org.nonos.mesh.proof.attached;
 
-import org.nonos.mesh.protocol.wire.Bytes32;
 import java.util.List;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** One entry of the table of releases. */
 public sealed interface ZkvmRelease {
@@ -18,7 +18,12 @@ public sealed interface ZkvmRelease {
 
         /** Tells whether a proof uses this release's key and constants. */
         boolean matches(Binding.ByJournal program, CircuitKey used) {
-            return program.name().zkvm() == zkvm && used.equals(key) && program.parameters().stream().limit(constants.size()).toList().equals(constants);
+            return program.name().zkvm() == zkvm
+                    && used.equals(key)
+                    && program.parameters().stream()
+                            .limit(constants.size())
+                            .toList()
+                            .equals(constants);
         }
     }
 

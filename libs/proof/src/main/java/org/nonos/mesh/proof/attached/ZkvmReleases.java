@@ -1,12 +1,12 @@
 package org.nonos.mesh.proof.attached;
 
-import org.nonos.mesh.protocol.wire.Decoded;
-import java.util.HexFormat;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
-import java.io.UncheckedIOException;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * The table of zkVM releases, indexed by the first four bytes of their proofs. Publishers and readers consult it. Relays do
@@ -41,10 +41,16 @@ public final class ZkvmReleases {
     public Decoded<ZkvmRelease.Accepted> find(int prefix) {
         return switch (byPrefix.get(prefix)) {
             case ZkvmRelease.Accepted release -> Decoded.ok(release);
-            case ZkvmRelease.Revoked(String title, String reason) -> Decoded.refused("revoked-release",
-                    "the proof comes from " + title + ", which is revoked: " + reason + ". It must be made again with a current release");
-            case null -> Decoded.refused("unknown-release", "the proof begins with " + HexFormat.of().toHexDigits(prefix)
-                    + ", which belongs to no known release of RISC Zero or SP1. Upgrade mesh, or add the release to the table as docs/proofs.md describes");
+            case ZkvmRelease.Revoked(String title, String reason) ->
+                Decoded.refused(
+                        "revoked-release",
+                        "the proof comes from " + title + ", which is revoked: " + reason
+                                + ". It must be made again with a current release");
+            case null ->
+                Decoded.refused(
+                        "unknown-release",
+                        "the proof begins with " + HexFormat.of().toHexDigits(prefix)
+                                + ", which belongs to no known release of RISC Zero or SP1. Upgrade mesh, or add the release to the table as docs/proofs.md describes");
         };
     }
 
@@ -53,15 +59,22 @@ public final class ZkvmReleases {
         if (!(proof.binding() instanceof Binding.ByJournal program)) {
             return Decoded.ok("");
         }
-        return find(program.prefix()).then(release -> release.matches(program, proof.equation().key())
-                ? Decoded.ok(release.title())
-                : Decoded.refused("unknown-release", "the proof claims to come from " + release.title()
-                        + ", but it uses another key or other constants, so it shows nothing about the program"));
+        return find(program.prefix())
+                .then(
+                        release -> release.matches(program, proof.equation().key())
+                                ? Decoded.ok(release.title())
+                                : Decoded.refused(
+                                        "unknown-release",
+                                        "the proof claims to come from " + release.title()
+                                                + ", but it uses another key or other constants, so it shows nothing about the program"));
     }
 
     private static ZkvmReleases load() {
         try (InputStream in = Objects.requireNonNull(ZkvmReleases.class.getResourceAsStream("zkvm-releases.json"))) {
-            return new ZkvmReleases(Map.of()).extendedWith(in.readAllBytes()).asOptional().orElseThrow();
+            return new ZkvmReleases(Map.of())
+                    .extendedWith(in.readAllBytes())
+                    .asOptional()
+                    .orElseThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,8 +1,8 @@
 package org.nonos.mesh.proof.attached;
 
-import org.nonos.mesh.protocol.wire.Bytes32;
 import java.util.List;
 import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
  * A zkVM's Groth16 proof, together with what its release contributes.

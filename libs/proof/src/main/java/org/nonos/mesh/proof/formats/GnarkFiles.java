@@ -1,17 +1,17 @@
 package org.nonos.mesh.proof.formats;
 
-import java.util.Arrays;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.proof.attached.CircuitKey;
-import org.nonos.mesh.proof.attached.Curve;
-import java.util.stream.IntStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.nonos.mesh.proof.PublicBytes;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.proof.attached.CircuitKey;
+import org.nonos.mesh.proof.attached.Curve;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /**
  * Reads what gnark's {@code WriteTo} and {@code WriteRawTo} write. The files have no header, so they are recognised by a
@@ -43,7 +43,10 @@ final class GnarkFiles {
         if (layouts(file).anyMatch(GnarkFiles::isPlonkKey)) {
             throw plonk();
         }
-        return layouts(file).filter(layout -> layout.hasListAfter(KEY_UNITS, layout.unitBytes)).findFirst().map(GnarkFiles::readKey);
+        return layouts(file)
+                .filter(layout -> layout.hasListAfter(KEY_UNITS, layout.unitBytes))
+                .findFirst()
+                .map(GnarkFiles::readKey);
     }
 
     static Optional<ProofPoints> proof(byte[] file) {
@@ -60,10 +63,14 @@ final class GnarkFiles {
             return Optional.empty();
         }
         if (secrets > 0) {
-            throw new Refusal("wrong-file", "it is gnark's full witness, which holds secrets. Write the result of witness.Public() instead");
+            throw new Refusal(
+                    "wrong-file",
+                    "it is gnark's full witness, which holds secrets. Write the result of witness.Public() instead");
         }
         Refusal.checkInputCount(total);
-        return Optional.of(IntStream.range(0, (int) total).mapToObj(i -> new BigInteger(1, file, WITNESS_HEADER_BYTES + i * Bytes32.LENGTH, Bytes32.LENGTH)).toList());
+        return Optional.of(IntStream.range(0, (int) total)
+                .mapToObj(i -> new BigInteger(1, file, WITNESS_HEADER_BYTES + i * Bytes32.LENGTH, Bytes32.LENGTH))
+                .toList());
     }
 
     /** The files of snarkjs begin with their type and small counts, so they could fit by accident. */
@@ -79,14 +86,19 @@ final class GnarkFiles {
 
     /** A PLONK key begins with its domain's size and that size's inverse, in newer releases after two more numbers. */
     private boolean isPlonkKey() {
-        return IntStream.of(0, 2 * Long.BYTES).anyMatch(at -> file.length >= at + Long.BYTES + Bytes32.LENGTH
-                && new BigInteger(1, file, at, Long.BYTES).multiply(new BigInteger(1, file, at + Long.BYTES, Bytes32.LENGTH)).mod(curve.order()).equals(BigInteger.ONE));
+        return IntStream.of(0, 2 * Long.BYTES)
+                .anyMatch(at -> file.length >= at + Long.BYTES + Bytes32.LENGTH
+                        && new BigInteger(1, file, at, Long.BYTES)
+                                .multiply(new BigInteger(1, file, at + Long.BYTES, Bytes32.LENGTH))
+                                .mod(curve.order())
+                                .equals(BigInteger.ONE));
     }
 
     /** The three points alone are what Ethereum's contracts take. Over BLS12-381, the reader of arkworks takes them. */
     private boolean isProof() {
         int end = PROOF_UNITS * unitBytes;
-        return (file.length == end && curve == Curve.BN254) || file.length == end + COUNT_BYTES + (count(file, end) + 1) * unitBytes;
+        return (file.length == end && curve == Curve.BN254)
+                || file.length == end + COUNT_BYTES + (count(file, end) + 1) * unitBytes;
     }
 
     /** The key holds α₁, β₁, β₂, γ₂, δ₁, δ₂, the points K and the commitments. Verifying needs neither β₁ nor δ₁. */
@@ -100,7 +112,9 @@ final class GnarkFiles {
         boolean current = rest == 2 * COUNT_BYTES && count(file, end + COUNT_BYTES) == 0;
         // Older releases wrote nothing here, or a commitment key of two points of G2 even if it was not used.
         if (!current && rest != 0 && rest != COUNT_BYTES + 4 * unitBytes) {
-            throw new Refusal("wrong-length", "it begins like a key of gnark, but has the wrong length. Write it again with WriteTo");
+            throw new Refusal(
+                    "wrong-length",
+                    "it begins like a key of gnark, but has the wrong length. Write it again with WriteTo");
         }
         ByteWriter points = new ByteWriter().bytes(g1(0));
         IntStream.of(2, 4, 7).forEach(unit -> points.bytes(g2(unit * unitBytes)));
@@ -110,13 +124,21 @@ final class GnarkFiles {
 
     private ProofPoints readProof() {
         refuseCommitments(PROOF_UNITS * unitBytes);
-        return new ProofPoints(curve, PublicBytes.of(new ByteWriter().bytes(g1(0)).bytes(g2(unitBytes)).bytes(g1(3 * unitBytes)).toArray()));
+        return new ProofPoints(
+                curve,
+                PublicBytes.of(new ByteWriter()
+                        .bytes(g1(0))
+                        .bytes(g2(unitBytes))
+                        .bytes(g1(3 * unitBytes))
+                        .toArray()));
     }
 
     private void refuseCommitments(int at) {
         if (count(file, at) > 0) {
-            throw new Refusal("gnark-commitments", "it uses gnark's commitments, which change Groth16's equation and are not supported."
-                    + " Build the circuit without api.Commit, which gnark's range checks, lookups and emulated fields call");
+            throw new Refusal(
+                    "gnark-commitments",
+                    "it uses gnark's commitments, which change Groth16's equation and are not supported."
+                            + " Build the circuit without api.Commit, which gnark's range checks, lookups and emulated fields call");
         }
     }
 
@@ -130,7 +152,9 @@ final class GnarkFiles {
 
     /** Returns -1 if the file ends before the count does. */
     private static long count(byte[] file, int at) {
-        return at + COUNT_BYTES <= file.length ? Integer.toUnsignedLong(ByteBuffer.wrap(file).getInt(at)) : -1;
+        return at + COUNT_BYTES <= file.length
+                ? Integer.toUnsignedLong(ByteBuffer.wrap(file).getInt(at))
+                : -1;
     }
 
     private static Refusal plonk() {

@@ -1,12 +1,12 @@
 package org.nonos.mesh.proof.formats;
 
 import java.math.BigInteger;
-import org.nonos.mesh.proof.bn254.Bn254;
 import org.nonos.mesh.proof.attached.Curve;
-import org.nonos.mesh.proof.bn254.G1;
 import org.nonos.mesh.proof.bls.G1Point;
-import org.nonos.mesh.proof.bn254.G2;
 import org.nonos.mesh.proof.bls.G2Point;
+import org.nonos.mesh.proof.bn254.Bn254;
+import org.nonos.mesh.proof.bn254.G1;
+import org.nonos.mesh.proof.bn254.G2;
 
 /** Checks a point in one of the forms that files use, and returns its canonical encoding. */
 final class PointForms {
@@ -27,16 +27,24 @@ final class PointForms {
     static byte[] g1(Curve curve, byte[] point, boolean compressed) {
         refuseIdentity(point);
         return switch (curve) {
-            case BN254 -> Refusal.unwrap(compressed ? G1.decompress(x(point), (point[0] & LARGER) != 0) : G1.decode(point)).encode();
-            case BLS12_381 -> Refusal.unwrap(compressed ? G1Point.decode(point) : G1Point.decodeCoordinates(point)).encode();
+            case BN254 ->
+                Refusal.unwrap(compressed ? G1.decompress(x(point), (point[0] & LARGER) != 0) : G1.decode(point))
+                        .encode();
+            case BLS12_381 ->
+                Refusal.unwrap(compressed ? G1Point.decode(point) : G1Point.decodeCoordinates(point))
+                        .encode();
         };
     }
 
     static byte[] g2(Curve curve, byte[] point, boolean compressed) {
         refuseIdentity(point);
         return switch (curve) {
-            case BN254 -> Refusal.unwrap(compressed ? G2.decompress(x(point), (point[0] & LARGER) != 0) : G2.decode(point)).encode();
-            case BLS12_381 -> Refusal.unwrap(compressed ? G2Point.decode(point) : G2Point.decodeCoordinates(point)).encode();
+            case BN254 ->
+                Refusal.unwrap(compressed ? G2.decompress(x(point), (point[0] & LARGER) != 0) : G2.decode(point))
+                        .encode();
+            case BLS12_381 ->
+                Refusal.unwrap(compressed ? G2Point.decode(point) : G2Point.decodeCoordinates(point))
+                        .encode();
         };
     }
 

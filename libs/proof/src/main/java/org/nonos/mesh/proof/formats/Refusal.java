@@ -1,9 +1,9 @@
 package org.nonos.mesh.proof.formats;
 
+import java.util.function.Supplier;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.attached.CircuitKey;
 import org.nonos.mesh.protocol.wire.Decoded;
-import java.util.function.Supplier;
 
 /** Ends the reading of a file. It never leaves this package, because every public method turns it into a result. */
 final class Refusal extends RuntimeException {
@@ -36,21 +36,29 @@ final class Refusal extends RuntimeException {
 
     static void checkInputCount(long count) {
         if (count > CircuitKey.MAX_INPUTS) {
-            throw new Refusal("too-many-inputs", "it has " + count + " public inputs, but at most " + CircuitKey.MAX_INPUTS + " can be verified and "
-                    + AttachedProof.MAX_INPUTS + " attached to a capsule. Hash them inside the circuit, and make only that hash public");
+            throw new Refusal(
+                    "too-many-inputs",
+                    "it has " + count + " public inputs, but at most " + CircuitKey.MAX_INPUTS + " can be verified and "
+                            + AttachedProof.MAX_INPUTS
+                            + " attached to a capsule. Hash them inside the circuit, and make only that hash public");
         }
     }
 
     static Refusal notGroth16(String system, String remedy) {
-        return new Refusal("bad-protocol", "it belongs to a " + system + " proof, and only Groth16 is verified. " + remedy);
+        return new Refusal(
+                "bad-protocol", "it belongs to a " + system + " proof, and only Groth16 is verified. " + remedy);
     }
 
     static Refusal identity() {
-        return new Refusal("bad-point", "it contains the point at infinity. In a key, that usually means that a public input is"
-                + " in no constraint, so that proofs say nothing about it. Constrain every input, and repeat the setup");
+        return new Refusal(
+                "bad-point",
+                "it contains the point at infinity. In a key, that usually means that a public input is"
+                        + " in no constraint, so that proofs say nothing about it. Constrain every input, and repeat the setup");
     }
 
     static Refusal fake() {
-        return new Refusal("fake-proof", "it is a fake proof from a development mode, which proves nothing. Prove again without RISC0_DEV_MODE or SP1_PROVER=mock");
+        return new Refusal(
+                "fake-proof",
+                "it is a fake proof from a development mode, which proves nothing. Prove again without RISC0_DEV_MODE or SP1_PROVER=mock");
     }
 }

@@ -1,19 +1,19 @@
 package org.nonos.mesh.proof.formats;
 
 import java.math.BigInteger;
-import org.nonos.mesh.proof.bn254.Bn254;
-import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.proof.attached.CircuitKey;
-import org.nonos.mesh.proof.attached.Curve;
-import org.nonos.mesh.proof.groth16.Decimals;
-import org.nonos.mesh.proof.groth16.JsonTree;
 import java.util.List;
 import java.util.Locale;
-import org.nonos.mesh.proof.PublicBytes;
 import java.util.Set;
-import org.nonos.mesh.protocol.text.Spelling;
 import java.util.stream.Stream;
+import org.nonos.mesh.proof.PublicBytes;
+import org.nonos.mesh.proof.attached.CircuitKey;
+import org.nonos.mesh.proof.attached.Curve;
+import org.nonos.mesh.proof.bn254.Bn254;
+import org.nonos.mesh.proof.groth16.Decimals;
+import org.nonos.mesh.proof.groth16.JsonTree;
+import org.nonos.mesh.protocol.text.Spelling;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** Reads the three JSON files of snarkjs over either curve. The result of {@code fullProve} serves as proof and as inputs. */
 final class SnarkjsJson {
@@ -37,22 +37,32 @@ final class SnarkjsJson {
     static ProofPoints proof(JsonTree file) {
         JsonTree tree = file.field("proof").orElse(file);
         Curve curve = curve(tree, "pi_a");
-        ByteWriter points = new ByteWriter().bytes(g1(curve, field(tree, "pi_a"))).bytes(g2(curve, field(tree, "pi_b"))).bytes(g1(curve, field(tree, "pi_c")));
+        ByteWriter points = new ByteWriter()
+                .bytes(g1(curve, field(tree, "pi_a")))
+                .bytes(g2(curve, field(tree, "pi_b")))
+                .bytes(g1(curve, field(tree, "pi_c")));
         return new ProofPoints(curve, PublicBytes.of(points.toArray()));
     }
 
     static List<BigInteger> inputs(JsonTree file) {
         if (!(file.field("publicSignals").orElse(file) instanceof JsonTree.Row(List<JsonTree> items))) {
-            throw new Refusal("bad-inputs", "it is not a list of numbers. Give the public.json that the prover wrote, not the circuit's input.json");
+            throw new Refusal(
+                    "bad-inputs",
+                    "it is not a list of numbers. Give the public.json that the prover wrote, not the circuit's input.json");
         }
         Refusal.checkInputCount(items.size());
-        return items.stream().map(item -> new BigInteger(1, Refusal.unwrap(Decimals.number(item, Bytes32.LENGTH, "bad-scalar", "a public input")))).toList();
+        return items.stream()
+                .map(item -> new BigInteger(
+                        1, Refusal.unwrap(Decimals.number(item, Bytes32.LENGTH, "bad-scalar", "a public input"))))
+                .toList();
     }
 
     static void requireGroth16(JsonTree tree) {
         String protocol = Spelling.letters(tree.text("protocol"));
         if (!protocol.isEmpty() && !protocol.equals("groth16")) {
-            String system = Set.of("plonk", "fflonk").contains(protocol) ? protocol.toUpperCase(Locale.ROOT) : "different kind of";
+            String system = Set.of("plonk", "fflonk").contains(protocol)
+                    ? protocol.toUpperCase(Locale.ROOT)
+                    : "different kind of";
             throw Refusal.notGroth16(system, "Use snarkjs groth16 setup and snarkjs groth16 prove");
         }
     }
@@ -63,23 +73,34 @@ final class SnarkjsJson {
         return switch (Spelling.letters(tree.text("curve"))) {
             case "bn128", "bn254", "altbn128" -> Curve.BN254;
             case "bls12381" -> Curve.BLS12_381;
-            case "" -> Decimals.g1Coordinates(field(tree, firstPoint), Bn254.NUMBER_BYTES).isOk() ? Curve.BN254 : Curve.BLS12_381;
-            default -> throw new Refusal("bad-protocol", "its curve is neither bn128 nor bls12381. Compile the circuit for one of those");
+            case "" ->
+                Decimals.g1Coordinates(field(tree, firstPoint), Bn254.NUMBER_BYTES)
+                                .isOk()
+                        ? Curve.BN254
+                        : Curve.BLS12_381;
+            default ->
+                throw new Refusal(
+                        "bad-protocol",
+                        "its curve is neither bn128 nor bls12381. Compile the circuit for one of those");
         };
     }
 
     private static JsonTree field(JsonTree tree, String name) {
-        return tree.field(name).orElseThrow(() -> new Refusal("missing-field", "it lacks the field " + name + ", which snarkjs writes"));
+        return tree.field(name)
+                .orElseThrow(
+                        () -> new Refusal("missing-field", "it lacks the field " + name + ", which snarkjs writes"));
     }
 
     private static byte[] g1(Curve curve, JsonTree point) {
         if (point.items().size() == 3 && point.items().getLast().equals(new JsonTree.Text("0"))) {
             throw Refusal.identity();
         }
-        return PointForms.g1(curve, Refusal.unwrap(Decimals.g1Coordinates(point, PointForms.coordinateBytes(curve))), false);
+        return PointForms.g1(
+                curve, Refusal.unwrap(Decimals.g1Coordinates(point, PointForms.coordinateBytes(curve))), false);
     }
 
     private static byte[] g2(Curve curve, JsonTree point) {
-        return PointForms.g2(curve, Refusal.unwrap(Decimals.g2Coordinates(point, PointForms.coordinateBytes(curve))), false);
+        return PointForms.g2(
+                curve, Refusal.unwrap(Decimals.g2Coordinates(point, PointForms.coordinateBytes(curve))), false);
     }
 }

@@ -1,15 +1,15 @@
 package org.nonos.mesh.proof.formats;
 
-import java.util.Arrays;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.nonos.mesh.proof.bn254.Bn254;
+import org.nonos.mesh.protocol.text.SavedBytes;
 import org.nonos.mesh.protocol.wire.ByteReader;
 import org.nonos.mesh.protocol.wire.ByteWriter;
 import org.nonos.mesh.protocol.wire.Bytes32;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import org.nonos.mesh.protocol.text.SavedBytes;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Reads the bincode file that SP1's {@code proof.save} writes. It holds the kind of proof, two or five inputs as decimal
@@ -44,13 +44,18 @@ final class Sp1SavedProof {
         byte[] prefix = Arrays.copyOf(in.bytes32().toArray(), ZkvmFile.PREFIX_BYTES);
         byte[] publicValues = counted(in);
         if (in.failed()) {
-            throw new Refusal("truncated", "it begins like a proof that SP1 saved, but it ends too early. Copy it again");
+            throw new Refusal(
+                    "truncated", "it begins like a proof that SP1 saved, but it ends too early. Copy it again");
         }
         if (proof.isEmpty()) {
             throw Refusal.fake();
         }
-        byte[] seal = new ByteWriter().bytes(prefix).bytes(Refusal.unwrap(SavedBytes.parse(proof))).toArray();
-        return Optional.of(new ZkvmFile(seal, Optional.of(Bytes32.of(Bn254.bytes(new BigInteger(program)))), Optional.of(publicValues)));
+        byte[] seal = new ByteWriter()
+                .bytes(prefix)
+                .bytes(Refusal.unwrap(SavedBytes.parse(proof)))
+                .toArray();
+        return Optional.of(new ZkvmFile(
+                seal, Optional.of(Bytes32.of(Bn254.bytes(new BigInteger(program)))), Optional.of(publicValues)));
     }
 
     private static String text(ByteReader in) {

@@ -1,9 +1,9 @@
 package org.nonos.mesh.proof.formats;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Function;
 import org.nonos.mesh.proof.groth16.JsonTree;
-import java.util.Optional;
 import org.nonos.mesh.proof.groth16.ProofFiles;
 import org.nonos.mesh.protocol.text.SavedBytes;
 import org.nonos.mesh.protocol.text.SavedText;
@@ -45,7 +45,11 @@ public final class UserFile {
 
     /** Parses the file if it is JSON. A short binary file can look like broken JSON, so only a text is refused as such. */
     Optional<JsonTree> json() {
-        return isTooLong() ? Optional.empty() : ProofFiles.json(bytes).filter(tree -> tree.isOk() || SavedText.decode(bytes).isOk()).map(Refusal::unwrap);
+        return isTooLong()
+                ? Optional.empty()
+                : ProofFiles.json(bytes)
+                        .filter(tree -> tree.isOk() || SavedText.decode(bytes).isOk())
+                        .map(Refusal::unwrap);
     }
 
     /** Returns the bytes, which are decoded first if the file is hexadecimal text or base64. */

@@ -1,17 +1,17 @@
 package org.nonos.mesh.proof.formats;
 
-import java.util.Arrays;
 import java.nio.ByteBuffer;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.nonos.mesh.proof.PublicBytes;
-import org.nonos.mesh.protocol.text.SavedBytes;
 import java.util.Set;
+import org.nonos.mesh.proof.PublicBytes;
 import org.nonos.mesh.proof.attached.Zkvm;
 import org.nonos.mesh.proof.attached.ZkvmRelease;
 import org.nonos.mesh.proof.attached.ZkvmReleases;
 import org.nonos.mesh.proof.attached.ZkvmSeal;
+import org.nonos.mesh.protocol.text.SavedBytes;
+import org.nonos.mesh.protocol.wire.Bytes32;
 
 /** What a zkVM's proof file holds: the seal with its prefix and, in some formats, the program's id and the journal. */
 final class ZkvmFile {
@@ -61,8 +61,13 @@ final class ZkvmFile {
 
     /** Tells whether a file certainly comes from a zkVM. The length of a seal alone could be an accident. */
     static boolean isRecognised(UserFile file) {
-        return Refusal.catching(() -> read(file)).asOptional()
-                .filter(found -> found.journal.isPresent() || !ZkvmReleases.builtIn().find(found.prefix()).refusalCode().equals("unknown-release"))
+        return Refusal.catching(() -> read(file))
+                .asOptional()
+                .filter(found -> found.journal.isPresent()
+                        || !ZkvmReleases.builtIn()
+                                .find(found.prefix())
+                                .refusalCode()
+                                .equals("unknown-release"))
                 .isPresent();
     }
 
@@ -73,7 +78,8 @@ final class ZkvmFile {
     ZkvmSeal sealOf(ZkvmRelease.Accepted release) {
         boolean isLong = release.zkvm() == Zkvm.SP1 && !release.constants().isEmpty();
         if (isLong != (seal.length == LONG_SEAL_BYTES)) {
-            throw new Refusal("wrong-length", "the proof has the wrong length for " + release.title() + ". Save it again");
+            throw new Refusal(
+                    "wrong-length", "the proof has the wrong length for " + release.title() + ". Save it again");
         }
         if (isLong && !word(0).equals(Bytes32.ZERO)) {
             throw failedRun();
@@ -93,12 +99,19 @@ final class ZkvmFile {
 
     private static Refusal wrongLength(int length) {
         if (length == 0) {
-            return new Refusal("fake-proof", "the proof is empty, like the fake proofs of SP1_PROVER=mock. Use a real prover");
+            return new Refusal(
+                    "fake-proof", "the proof is empty, like the fake proofs of SP1_PROVER=mock. Use a real prover");
         }
         if (length >= MIN_STARK_BYTES) {
-            return new Refusal("bad-protocol", "it is as large as a STARK proof, and only Groth16 is verified. " + ASK_FOR_GROTH16 + ", and save the seal by itself");
+            return new Refusal(
+                    "bad-protocol",
+                    "it is as large as a STARK proof, and only Groth16 is verified. " + ASK_FOR_GROTH16
+                            + ", and save the seal by itself");
         }
-        return new Refusal("wrong-length", "it has " + length + " bytes, but a zkVM's Groth16 proof has " + SHORT_SEAL_BYTES + " or " + LONG_SEAL_BYTES
-                + ". Save encode_seal(&receipt) or the receipt as JSON in RISC Zero, or proof.bytes() in SP1");
+        return new Refusal(
+                "wrong-length",
+                "it has " + length + " bytes, but a zkVM's Groth16 proof has " + SHORT_SEAL_BYTES + " or "
+                        + LONG_SEAL_BYTES
+                        + ". Save encode_seal(&receipt) or the receipt as JSON in RISC Zero, or proof.bytes() in SP1");
     }
 }

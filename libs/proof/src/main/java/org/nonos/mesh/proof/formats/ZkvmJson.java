@@ -1,15 +1,15 @@
 package org.nonos.mesh.proof.formats;
 
-import java.util.Arrays;
 import java.nio.ByteBuffer;
-import org.nonos.mesh.protocol.wire.ByteWriter;
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.proof.groth16.Decimals;
-import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.proof.groth16.JsonTree;
+import java.util.Arrays;
 import java.util.Optional;
 import org.nonos.mesh.proof.attached.Risc0Digests;
+import org.nonos.mesh.proof.groth16.Decimals;
+import org.nonos.mesh.proof.groth16.JsonTree;
 import org.nonos.mesh.protocol.text.SavedBytes;
+import org.nonos.mesh.protocol.wire.ByteWriter;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
 
 /**
  * Reads a RISC Zero receipt as serde_json writes it, and the fixture of SP1's project template. Nothing in them is believed:
@@ -25,10 +25,15 @@ final class ZkvmJson {
         }
         if (tree.field("vkey").isPresent()) {
             String values = tree.field("public_values").isPresent() ? "public_values" : "publicValues";
-            return new ZkvmFile(hex(tree, "proof"), Optional.of(digest(hex(tree, "vkey"))), tree.field(values).map(present -> hex(tree, values)));
+            return new ZkvmFile(
+                    hex(tree, "proof"),
+                    Optional.of(digest(hex(tree, "vkey"))),
+                    tree.field(values).map(present -> hex(tree, values)));
         }
         SnarkjsJson.requireGroth16(tree);
-        throw new Refusal("wrong-file", "it is neither a RISC Zero receipt nor an SP1 fixture with the fields vkey, publicValues and proof");
+        throw new Refusal(
+                "wrong-file",
+                "it is neither a RISC Zero receipt nor an SP1 fixture with the fields vkey, publicValues and proof");
     }
 
     private static ZkvmFile receipt(JsonTree tree) {
@@ -39,17 +44,30 @@ final class ZkvmJson {
             throw Refusal.notGroth16("STARK", ZkvmFile.ASK_FOR_GROTH16);
         }
         JsonTree inner = required(tree, "inner", "Groth16");
-        if (inner.at("claim", "Value", "exit_code").filter(code -> !code.text("Halted").equals("0")).isPresent()) {
+        if (inner.at("claim", "Value", "exit_code")
+                .filter(code -> !code.text("Halted").equals("0"))
+                .isPresent()) {
             throw ZkvmFile.failedRun();
         }
-        byte[] prefix = Arrays.copyOf(words(required(inner, "verifier_parameters")).toArray(), ZkvmFile.PREFIX_BYTES);
-        byte[] seal = new ByteWriter().bytes(prefix).bytes(littleEndian(required(inner, "seal"), 1)).toArray();
-        return new ZkvmFile(seal, inner.at("claim", "Value", "pre").map(ZkvmJson::imageId), Optional.of(littleEndian(required(tree, "journal", "bytes"), 1)));
+        byte[] prefix =
+                Arrays.copyOf(words(required(inner, "verifier_parameters")).toArray(), ZkvmFile.PREFIX_BYTES);
+        byte[] seal = new ByteWriter()
+                .bytes(prefix)
+                .bytes(littleEndian(required(inner, "seal"), 1))
+                .toArray();
+        return new ZkvmFile(
+                seal,
+                inner.at("claim", "Value", "pre").map(ZkvmJson::imageId),
+                Optional.of(littleEndian(required(tree, "journal", "bytes"), 1)));
     }
 
     private static Bytes32 imageId(JsonTree state) {
-        return state.field("Pruned").map(ZkvmJson::words).orElseGet(() -> Risc0Digests.systemState(
-                words(required(state, "Value", "merkle_root")), ByteBuffer.wrap(number(required(state, "Value", "pc"), Integer.BYTES)).getInt()));
+        return state.field("Pruned")
+                .map(ZkvmJson::words)
+                .orElseGet(() -> Risc0Digests.systemState(
+                        words(required(state, "Value", "merkle_root")),
+                        ByteBuffer.wrap(number(required(state, "Value", "pc"), Integer.BYTES))
+                                .getInt()));
     }
 
     /** RISC Zero writes a digest as eight little-endian words. */
@@ -59,7 +77,8 @@ final class ZkvmJson {
 
     private static Bytes32 digest(byte[] bytes) {
         if (bytes.length != Bytes32.LENGTH) {
-            throw new Refusal("wrong-length", "a digest or the program's key does not have 32 bytes. Save the file again");
+            throw new Refusal(
+                    "wrong-length", "a digest or the program's key does not have 32 bytes. Save the file again");
         }
         return Bytes32.of(bytes);
     }
@@ -76,17 +95,22 @@ final class ZkvmJson {
     }
 
     private static byte[] number(JsonTree item, int width) {
-        return Decimals.number(item, width, "", "").asOptional().orElseThrow(() -> new Refusal("bad-number", "a number in the receipt is out of range. Save the file again"));
+        return Decimals.number(item, width, "", "")
+                .asOptional()
+                .orElseThrow(() ->
+                        new Refusal("bad-number", "a number in the receipt is out of range. Save the file again"));
     }
 
     private static byte[] hex(JsonTree tree, String name) {
-        if (required(tree, name) instanceof JsonTree.Text(String text) && SavedBytes.parse(text) instanceof Decoded.Ok<byte[]>(byte[] bytes)) {
+        if (required(tree, name) instanceof JsonTree.Text(String text)
+                && SavedBytes.parse(text) instanceof Decoded.Ok<byte[]>(byte[] bytes)) {
             return bytes;
         }
         throw new Refusal("bad-text", "its field " + name + " must be an even number of hexadecimal digits");
     }
 
     private static JsonTree required(JsonTree tree, String... path) {
-        return tree.at(path).orElseThrow(() -> new Refusal("missing-field", "it lacks the field " + String.join(".", path)));
+        return tree.at(path)
+                .orElseThrow(() -> new Refusal("missing-field", "it lacks the field " + String.join(".", path)));
     }
 }

@@ -59,9 +59,11 @@ public final class Decimals {
                 || !isZero(parts.get(2).items().get(1))) {
             return Decoded.refused("bad-point", "a point of G2 is x, y and 1, each of two parts");
         }
-        return coordinates(Stream.of(parts.get(0), parts.get(1))
+        return coordinates(
+                Stream.of(parts.get(0), parts.get(1))
                         .flatMap(part -> part.items().reversed().stream())
-                        .toList(), width);
+                        .toList(),
+                width);
     }
 
     static Decoded<Scalar> scalar(JsonTree tree) {

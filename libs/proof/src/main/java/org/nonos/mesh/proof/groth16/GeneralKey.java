@@ -1,7 +1,7 @@
 package org.nonos.mesh.proof.groth16;
 
-import java.util.function.BiPredicate;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.nonos.mesh.proof.bls.G1Point;
 import org.nonos.mesh.proof.bls.G2Point;
 import org.nonos.mesh.proof.bls.Scalar;
@@ -42,7 +42,8 @@ public record GeneralKey(G1Point alpha, G2Point beta, G2Point gamma, G2Point del
     /** Works like {@link #verify}, but prepares the key only once for many proofs. */
     public BiPredicate<Groth16Proof, List<Scalar>> verifier() {
         VerifyingKey prepared = prepared();
-        return (proof, numbers) -> numbers.size() == publicInputs() && prepared.verify(new VerifyingKey.Case(proof, numbers));
+        return (proof, numbers) ->
+                numbers.size() == publicInputs() && prepared.verify(new VerifyingKey.Case(proof, numbers));
     }
 
     /** Without a name and a circuit, and so of no use for receipts. */

@@ -77,7 +77,8 @@ public final class ProofFiles {
 
     /** Parses a file whose length the caller has limited. The result is empty if the file does not look like JSON. */
     public static Optional<Decoded<JsonTree>> json(byte[] file) {
-        String text = SavedText.decode(file).asOptional().orElseGet(() -> new String(file, StandardCharsets.ISO_8859_1));
+        String text =
+                SavedText.decode(file).asOptional().orElseGet(() -> new String(file, StandardCharsets.ISO_8859_1));
         return isJson(text) ? Optional.of(JsonReader.parse(bare(text))) : Optional.empty();
     }
 

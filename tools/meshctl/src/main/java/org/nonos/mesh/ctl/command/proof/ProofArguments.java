@@ -1,28 +1,30 @@
 package org.nonos.mesh.ctl.command.proof;
 
-import org.nonos.mesh.protocol.wire.Bytes32;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.protocol.wire.Decoded;
-import java.security.DigestInputStream;
-import org.nonos.mesh.ctl.client.ExitCode;
-import java.nio.file.Files;
-import org.nonos.mesh.protocol.wire.Hashes;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import org.jspecify.annotations.Nullable;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.nonos.mesh.proof.formats.ProofSource;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.Set;
-import org.nonos.mesh.proof.formats.UserFile;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.proof.attached.ZkvmReleases;
+import org.nonos.mesh.proof.formats.ProofSource;
+import org.nonos.mesh.proof.formats.UserFile;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import org.nonos.mesh.protocol.wire.Decoded;
+import org.nonos.mesh.protocol.wire.Hashes;
 
 /** Reads the files that the options for proofs name, and turns refusals into failures of the command. */
 final class ProofArguments {
 
-    static final String HASH_INPUTS_HELP = "the positions of the two public inputs that hold the halves of the content's SHA-256, counted from 0";
-    static final String PROGRAM_HELP = "risc0:IMAGE_ID or sp1:VKEY if the content is the program's journal; add @OFFSET if the journal holds the content's SHA-256 there";
+    static final String HASH_INPUTS_HELP =
+            "the positions of the two public inputs that hold the halves of the content's SHA-256, counted from 0";
+    static final String PROGRAM_HELP =
+            "risc0:IMAGE_ID or sp1:VKEY if the content is the program's journal; add @OFFSET if the journal holds the content's SHA-256 there";
     static final String JOURNAL_HELP = "the journal or public values, if the proof's file does not contain them";
     static final String RELEASES_HELP = "a JSON file that adds or revokes zkVM releases";
 
@@ -58,14 +60,16 @@ final class ProofArguments {
         }
         return switch (ZkvmReleases.builtIn().extendedWith(file(table).bytes())) {
             case Decoded.Ok<ZkvmReleases>(ZkvmReleases releases) -> releases;
-            case Decoded.Refused<ZkvmReleases> refused -> throw new CtlFailure(ExitCode.CONFIG, table + " is refused: " + refused.detail());
+            case Decoded.Refused<ZkvmReleases> refused ->
+                throw new CtlFailure(ExitCode.CONFIG, table + " is refused: " + refused.detail());
         };
     }
 
     static <T> T orFail(Decoded<T> result) {
         return switch (result) {
             case Decoded.Ok<T>(T value) -> value;
-            case Decoded.Refused<T>(String code, String detail) -> throw new CtlFailure(USAGE_CODES.contains(code) ? ExitCode.USAGE : ExitCode.FAILED, detail);
+            case Decoded.Refused<T>(String code, String detail) ->
+                throw new CtlFailure(USAGE_CODES.contains(code) ? ExitCode.USAGE : ExitCode.FAILED, detail);
         };
     }
 

@@ -1,38 +1,45 @@
 package org.nonos.mesh.ctl.command.proof;
 
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.attached.AttachedProofVerifier;
-import java.util.concurrent.Callable;
-import org.nonos.mesh.proof.formats.CircuitFiles;
 import org.nonos.mesh.proof.attached.CircuitKey;
-import picocli.CommandLine.Command;
-import org.nonos.mesh.ctl.client.CtlFailure;
-import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.proof.attached.HashInputs;
-import java.util.HexFormat;
-import tools.jackson.databind.json.JsonMapper;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
 import org.nonos.mesh.proof.attached.ProofName;
+import org.nonos.mesh.proof.formats.CircuitFiles;
 import org.nonos.mesh.proof.formats.ProofSource;
 import org.nonos.mesh.proof.formats.UserFile;
+import org.nonos.mesh.protocol.wire.Decoded;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Prints the name that a reader gives to {@code --require}. */
-@Command(name = "id", mixinStandardHelpOptions = true, description = "Prints the name of a verifying key or of a zkVM's program, which readers give to --require.")
+@Command(
+        name = "id",
+        mixinStandardHelpOptions = true,
+        description = "Prints the name of a verifying key or of a zkVM's program, which readers give to --require.")
 final class ProofIdCommand implements Callable<Integer> {
 
-    @Parameters(paramLabel = "FILE", description = "a verifying key, a RISC Zero receipt as JSON, or an SP1 fixture or saved proof")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "a verifying key, a RISC Zero receipt as JSON, or an SP1 fixture or saved proof")
     Path file = Path.of("");
 
     @Option(names = "--hash-inputs", paramLabel = "I,J", description = ProofArguments.HASH_INPUTS_HELP)
-    @Nullable String hashInputs;
+    @Nullable
+    String hashInputs;
 
     @Option(names = "--releases", paramLabel = "FILE", description = ProofArguments.RELEASES_HELP)
-    @Nullable Path releases;
+    @Nullable
+    Path releases;
 
     @Option(names = "--json", description = "print the answer as JSON, with a key's curve and encoding")
     boolean json;
@@ -51,20 +58,31 @@ final class ProofIdCommand implements Callable<Integer> {
         }
         Decoded<AttachedProof> proof = source.verifyJournal(ProofArguments.releases(releases));
         if (proof.refusalCode().equals(ProofSource.BAD_OPTIONS)) {
-            throw new CtlFailure(ExitCode.FAILED, file + " does not contain its program and journal. The name is risc0: followed by the image id, or sp1: followed by vk.bytes32()");
+            throw new CtlFailure(
+                    ExitCode.FAILED,
+                    file
+                            + " does not contain its program and journal. The name is risc0: followed by the image id, or sp1: followed by vk.bytes32()");
         }
-        return JsonMapper.shared().createObjectNode().put("name", ProofArguments.orFail(proof).name().toString());
+        return JsonMapper.shared()
+                .createObjectNode()
+                .put("name", ProofArguments.orFail(proof).name().toString());
     }
 
     private ObjectNode key(UserFile given) {
         CircuitKey key = ProofArguments.orFail(CircuitFiles.readKey(given).then(new AttachedProofVerifier()::check));
         ObjectNode answer = JsonMapper.shared().createObjectNode();
         if (hashInputs != null) {
-            HashInputs positions = ProofArguments.orFail(HashInputs.parse(hashInputs).then(typed -> typed.fitting(key)));
+            HashInputs positions =
+                    ProofArguments.orFail(HashInputs.parse(hashInputs).then(typed -> typed.fitting(key)));
             answer.put("name", new ProofName.OfCircuit(key.id(), positions).toString());
         } else if (!json) {
-            throw new CtlFailure(ExitCode.USAGE, "a key's name includes the two public inputs that hold the content's SHA-256. Give their positions, counted from 0, as in --hash-inputs 1,2");
+            throw new CtlFailure(
+                    ExitCode.USAGE,
+                    "a key's name includes the two public inputs that hold the content's SHA-256. Give their positions, counted from 0, as in --hash-inputs 1,2");
         }
-        return answer.put("key", key.id().hex()).put("curve", key.curve().title()).put("inputs", key.inputCount()).put("encoding", HexFormat.of().formatHex(key.encode()));
+        return answer.put("key", key.id().hex())
+                .put("curve", key.curve().title())
+                .put("inputs", key.inputCount())
+                .put("encoding", HexFormat.of().formatHex(key.encode()));
     }
 }

@@ -1,43 +1,54 @@
 package org.nonos.mesh.ctl.command.proof;
 
-import org.nonos.mesh.proof.attached.AttachedProof;
-import org.nonos.mesh.protocol.wire.Bytes32;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.ctl.client.CtlFailure;
 import org.nonos.mesh.ctl.client.ExitCode;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import java.nio.file.Path;
+import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.formats.ProofSource;
-import java.util.stream.Stream;
+import org.nonos.mesh.protocol.wire.Bytes32;
+import picocli.CommandLine.Option;
 
 /** The options with which a user attaches her own proof to a capsule. */
 public final class ProofOptions {
 
-    @Option(names = "--proof", paramLabel = "FILE", description = "attach this Groth16 proof of snarkjs, gnark, arkworks, RISC Zero or SP1")
-    @Nullable Path proof;
+    @Option(
+            names = "--proof",
+            paramLabel = "FILE",
+            description = "attach this Groth16 proof of snarkjs, gnark, arkworks, RISC Zero or SP1")
+    @Nullable
+    Path proof;
 
     @Option(names = "--key", paramLabel = "FILE", description = "the verifying key of a circuit's proof")
-    @Nullable Path key;
+    @Nullable
+    Path key;
 
     @Option(names = "--inputs", paramLabel = "FILE", description = "the public inputs of a circuit's proof")
-    @Nullable Path inputs;
+    @Nullable
+    Path inputs;
 
     @Option(names = "--hash-inputs", paramLabel = "I,J", description = ProofArguments.HASH_INPUTS_HELP)
-    @Nullable String hashInputs;
+    @Nullable
+    String hashInputs;
 
     @Option(names = "--program", paramLabel = "NAME", description = ProofArguments.PROGRAM_HELP)
-    @Nullable String program;
+    @Nullable
+    String program;
 
     @Option(names = "--journal", paramLabel = "FILE", description = ProofArguments.JOURNAL_HELP)
-    @Nullable Path journal;
+    @Nullable
+    Path journal;
 
     @Option(names = "--releases", paramLabel = "FILE", description = ProofArguments.RELEASES_HELP)
-    @Nullable Path releases;
+    @Nullable
+    Path releases;
 
     public boolean isGiven() {
-        return Stream.of(proof, key, inputs, hashInputs, program, journal, releases).anyMatch(Objects::nonNull);
+        return Stream.of(proof, key, inputs, hashInputs, program, journal, releases)
+                .anyMatch(Objects::nonNull);
     }
 
     /** Returns the verified proof for this file, or empty if no option was given. */
@@ -53,7 +64,13 @@ public final class ProofOptions {
         if (proof == null) {
             throw new CtlFailure(ExitCode.USAGE, "these options describe a proof, so name its file with --proof");
         }
-        ProofSource source = new ProofSource(ProofArguments.file(proof), ProofArguments.optionalFile(key), ProofArguments.optionalFile(inputs), hashInputs, program, ProofArguments.optionalFile(journal));
+        ProofSource source = new ProofSource(
+                ProofArguments.file(proof),
+                ProofArguments.optionalFile(key),
+                ProofArguments.optionalFile(inputs),
+                hashInputs,
+                program,
+                ProofArguments.optionalFile(journal));
         return Optional.of(ProofArguments.orFail(source.attachTo(sha256, ProofArguments.releases(releases))));
     }
 }

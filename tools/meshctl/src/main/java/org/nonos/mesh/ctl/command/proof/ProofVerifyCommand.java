@@ -1,27 +1,26 @@
 package org.nonos.mesh.ctl.command.proof;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.attached.AttachedProofVerifier;
-import java.util.Base64;
-import java.util.concurrent.Callable;
-import org.nonos.mesh.proof.formats.CircuitFiles;
 import org.nonos.mesh.proof.attached.CircuitProof;
-import picocli.CommandLine.Command;
-import org.nonos.mesh.ctl.client.CtlFailure;
+import org.nonos.mesh.proof.attached.ZkvmReleases;
+import org.nonos.mesh.proof.formats.CircuitFiles;
+import org.nonos.mesh.proof.formats.ProofSource;
+import org.nonos.mesh.proof.formats.UserFile;
 import org.nonos.mesh.protocol.wire.Decoded;
-import org.nonos.mesh.ctl.client.ExitCode;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
-import org.nonos.mesh.proof.formats.ProofSource;
-import java.util.Set;
-import org.nonos.mesh.proof.formats.UserFile;
-import org.nonos.mesh.proof.attached.ZkvmReleases;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Verifies a circuit's or a zkVM's proof, and on request its binding to a file. */
 @Command(
@@ -35,25 +34,41 @@ import org.nonos.mesh.proof.attached.ZkvmReleases;
 final class ProofVerifyCommand implements Callable<Integer> {
 
     /** With these codes, a zkVM's files could be read, so the answer is a verdict and not an error. */
-    private static final Set<String> VERDICTS = Set.of(AttachedProofVerifier.FALSE_PROOF, AttachedProof.OTHER_CONTENT, "other-program", "revoked-release", "fake-proof", "failed-run", "bad-point");
+    private static final Set<String> VERDICTS = Set.of(
+            AttachedProofVerifier.FALSE_PROOF,
+            AttachedProof.OTHER_CONTENT,
+            "other-program",
+            "revoked-release",
+            "fake-proof",
+            "failed-run",
+            "bad-point");
 
-    @Parameters(arity = "1..3", paramLabel = "FILE", description = "KEY PROOF INPUTS for snarkjs, gnark and arkworks; PROOF or PROOF JOURNAL for RISC Zero and SP1")
+    @Parameters(
+            arity = "1..3",
+            paramLabel = "FILE",
+            description =
+                    "KEY PROOF INPUTS for snarkjs, gnark and arkworks; PROOF or PROOF JOURNAL for RISC Zero and SP1")
     List<Path> files = new ArrayList<>();
 
     @Option(names = "--content", paramLabel = "FILE", description = "also check that the proof is bound to this file")
-    @Nullable Path content;
+    @Nullable
+    Path content;
 
     @Option(names = "--hash-inputs", paramLabel = "I,J", description = ProofArguments.HASH_INPUTS_HELP)
-    @Nullable String hashInputs;
+    @Nullable
+    String hashInputs;
 
     @Option(names = "--program", paramLabel = "NAME", description = ProofArguments.PROGRAM_HELP)
-    @Nullable String program;
+    @Nullable
+    String program;
 
     @Option(names = "--journal", paramLabel = "FILE", description = ProofArguments.JOURNAL_HELP)
-    @Nullable Path journal;
+    @Nullable
+    Path journal;
 
     @Option(names = "--releases", paramLabel = "FILE", description = ProofArguments.RELEASES_HELP)
-    @Nullable Path releases;
+    @Nullable
+    Path releases;
 
     @Option(names = "--json", description = "print the answer as JSON")
     boolean json;
@@ -64,11 +79,17 @@ final class ProofVerifyCommand implements Callable<Integer> {
     }
 
     private int verifyCircuit() {
-        refuseIf(program != null || journal != null, "--program and --journal describe a zkVM's proof, which takes no key and no inputs");
-        refuseIf(hashInputs != null && content == null, "--hash-inputs needs --content, the file that the proof is about");
+        refuseIf(
+                program != null || journal != null,
+                "--program and --journal describe a zkVM's proof, which takes no key and no inputs");
+        refuseIf(
+                hashInputs != null && content == null,
+                "--hash-inputs needs --content, the file that the proof is about");
         List<UserFile> given = files.stream().map(ProofArguments::file).toList();
-        CircuitProof proof = ProofArguments.orFail(CircuitFiles.read(given.get(0), given.get(1), given.get(2), "the order is KEY PROOF INPUTS"));
-        if (new AttachedProofVerifier().verify(proof) instanceof Decoded.Refused<CircuitProof>(String code, String detail)) {
+        CircuitProof proof = ProofArguments.orFail(
+                CircuitFiles.read(given.get(0), given.get(1), given.get(2), "the order is KEY PROOF INPUTS"));
+        if (new AttachedProofVerifier().verify(proof)
+                instanceof Decoded.Refused<CircuitProof>(String code, String detail)) {
             return notValid(code.equals(AttachedProofVerifier.FALSE_PROOF) ? "" : detail);
         }
         if (content == null) {
@@ -79,11 +100,21 @@ final class ProofVerifyCommand implements Callable<Integer> {
     }
 
     private int verifyProgram() {
-        refuseIf(hashInputs != null, "--hash-inputs describes a circuit's proof, which takes three files: KEY PROOF INPUTS");
+        refuseIf(
+                hashInputs != null,
+                "--hash-inputs describes a circuit's proof, which takes three files: KEY PROOF INPUTS");
         refuseIf(journal != null && files.size() == 2, "give the journal only once");
         ZkvmReleases table = ProofArguments.releases(releases);
-        ProofSource source = new ProofSource(ProofArguments.file(files.getFirst()), null, null, null, program, ProofArguments.optionalFile(files.size() == 2 ? files.get(1) : journal));
-        return show(content == null ? source.verifyJournal(table) : source.attachTo(ProofArguments.sha256(content), table), table);
+        ProofSource source = new ProofSource(
+                ProofArguments.file(files.getFirst()),
+                null,
+                null,
+                null,
+                program,
+                ProofArguments.optionalFile(files.size() == 2 ? files.get(1) : journal));
+        return show(
+                content == null ? source.verifyJournal(table) : source.attachTo(ProofArguments.sha256(content), table),
+                table);
     }
 
     private int show(Decoded<AttachedProof> result, ZkvmReleases table) {
@@ -92,13 +123,19 @@ final class ProofVerifyCommand implements Callable<Integer> {
         }
         AttachedProof proof = ProofArguments.orFail(result);
         String release = ProofArguments.orFail(table.accept(proof));
-        ObjectNode answer = answer(true).put("name", proof.name().toString()).put("sha256", proof.contentHash().hex());
-        print(release.isEmpty() ? answer : answer.put("release", release), "valid: " + proof.name() + (release.isEmpty() ? "" : " (" + release + ")"));
+        ObjectNode answer = answer(true)
+                .put("name", proof.name().toString())
+                .put("sha256", proof.contentHash().hex());
+        print(
+                release.isEmpty() ? answer : answer.put("release", release),
+                "valid: " + proof.name() + (release.isEmpty() ? "" : " (" + release + ")"));
         return ExitCode.OK;
     }
 
     private int notValid(String reason) {
-        print(reason.isEmpty() ? answer(false) : answer(false).put("reason", reason), reason.isEmpty() ? "not valid" : "not valid: " + reason);
+        print(
+                reason.isEmpty() ? answer(false) : answer(false).put("reason", reason),
+                reason.isEmpty() ? "not valid" : "not valid: " + reason);
         return ExitCode.FAILED;
     }
 
