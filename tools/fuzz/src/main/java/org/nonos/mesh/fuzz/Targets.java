@@ -26,6 +26,7 @@ public final class Targets {
                     SnarkjsTargets.all(),
                     SnarkjsTargets.saved(),
                     ArkworksTargets.all(),
+                    UserProofTargets.all(),
                     LayerTargets.all(),
                     GatewayTargets.all())
             .flatMap(List::stream)

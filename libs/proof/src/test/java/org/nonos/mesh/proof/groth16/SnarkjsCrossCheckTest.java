@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -14,6 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nonos.mesh.proof.Seeds;
+import org.nonos.mesh.proof.attached.AlteredProofs;
+import org.nonos.mesh.proof.attached.AttachedProofVerifier;
+import org.nonos.mesh.proof.attached.CircuitProof;
 import org.nonos.mesh.proof.bls.Scalar;
 import org.nonos.mesh.proof.ceremony.CeremonyKey;
 import org.nonos.mesh.proof.ceremony.TinyCircuit;
@@ -43,6 +48,22 @@ class SnarkjsCrossCheckTest {
         Optional<String> problem = SNARKJS.fetch();
         assertThat(REQUIRED ? problem : Optional.empty()).isEmpty();
         problem.ifPresent(Assumptions::abort);
+    }
+
+    @Test
+    void snarkjsAgreesOnValidAndAlteredProofsOverBn254() throws Exception {
+        List<CircuitProof> proofs = new ArrayList<>();
+        for (int count : new int[] {1, 2, 5, 14, 64}) {
+            proofs.addAll(AlteredProofs.twoValidAndMany(count, random));
+        }
+        AttachedProofVerifier verifier = new AttachedProofVerifier();
+        List<Boolean> ours =
+                proofs.stream().map(proof -> verifier.verify(proof).isOk()).toList();
+
+        assertThat(SNARKJS.verifyEach(folder, proofs))
+                .map(Snarkjs.Answer::valid)
+                .isEqualTo(ours);
+        assertThat(Collections.frequency(ours, true)).isEqualTo(10);
     }
 
     @Test
