@@ -1,5 +1,6 @@
 package org.nonos.mesh.simulator.mesh;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -46,8 +47,29 @@ final class CodedCapsule {
         return hashes;
     }
 
-    List<byte[]> chunks(int generation) {
+    ShardLayout layout() {
+        return layout;
+    }
+
+    /** The index is counted over all generations. */
+    byte[] chunk(int index) {
+        int perGeneration = layout.coding().dataShards();
+        return shards.get(index / perGeneration).get(index % perGeneration);
+    }
+
+    private List<byte[]> chunks(int generation) {
         return shards.get(generation).subList(0, layout.chunksOf(generation));
+    }
+
+    byte[] read(long offset, int length) {
+        ByteBuffer read = ByteBuffer.allocate(length);
+        while (read.hasRemaining()) {
+            int at = (int) offset + read.position();
+            byte[] chunk = chunk(at / ShardLayout.CHUNK_BYTES);
+            int from = at % ShardLayout.CHUNK_BYTES;
+            read.put(chunk, from, Math.min(read.remaining(), chunk.length - from));
+        }
+        return read.array();
     }
 
     StreamMessage.Shard shard(ServeShard wanted, Conduct conduct) {

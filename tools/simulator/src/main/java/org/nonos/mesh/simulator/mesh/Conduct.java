@@ -128,6 +128,14 @@ enum Conduct {
         }
     },
 
+    /** This node serves indexes with true hashes and false checksums, so that an update finds nothing to reuse. */
+    FALSE_CHECKSUMS {
+        @Override
+        Optional<StreamMessage> answers(SimulatedNode node, StreamMessage honest) {
+            return Optional.of(SwarmLies.falsifyChecksums(honest));
+        }
+    },
+
     /** This node corrupts every shard that it serves. */
     FALSE_SHARDS {
         @Override

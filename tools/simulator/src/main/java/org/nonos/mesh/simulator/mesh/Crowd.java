@@ -81,9 +81,7 @@ final class Crowd {
         return Cryptography.STAND_IN.within(() -> {
             Crowd crowd = new Crowd(plan);
             crowd.formMesh();
-            Bytes32 capsule = crowd.publish();
-            crowd.awaitAnnouncement(capsule);
-            return crowd.fetchAll(capsule);
+            return crowd.fetchAll(crowd.prepareCapsule());
         });
     }
 
@@ -133,9 +131,40 @@ final class Crowd {
         return Math.min(MAX_PROBED_BYTES_PER_SECOND, uplinkBytesPerSecond(node));
     }
 
-    private Bytes32 publish() {
+    private Bytes32 prepareCapsule() {
         byte[] content = new byte[plan.capsuleBytes()];
         random.nextBytes(content);
+        if (plan.insertedBytes() > 0) {
+            byte[] previous = Arrays.copyOfRange(content, plan.insertedBytes(), content.length);
+            System.arraycopy(content, 0, previous, 0, previous.length / 2);
+            fetchUnmeasured(publish(previous), fetchers());
+        }
+        Bytes32 capsule = publish(content);
+        // Only complete holders are asked for checksums, so these liars must have the capsule before the crowd comes.
+        List<SimulatedNode> early = fetchers().stream()
+                .filter(node -> node.conduct() == Conduct.FALSE_CHECKSUMS)
+                .toList();
+        if (!early.isEmpty()) {
+            fetchUnmeasured(capsule, early);
+        }
+        awaitAnnouncement(capsule);
+        return capsule;
+    }
+
+    private void fetchUnmeasured(Bytes32 capsule, List<SimulatedNode> nodes) {
+        awaitAnnouncement(capsule);
+        nodes.forEach(node -> node.program().state().fetch(capsule, _ -> {}));
+        long deadlineMillis = time.nowMillis() + FETCH_TIMEOUT_MILLIS;
+        while (!nodes.stream().allMatch(node -> node.content().isWhole(capsule))) {
+            if (time.nowMillis() > deadlineMillis) {
+                throw new IllegalStateException("A fetch that prepares the measurement did not succeed.");
+            }
+            time.passMillis(STEP_MILLIS);
+        }
+        time.passMillis(ANNOUNCEMENT_TIMEOUT_MILLIS);
+    }
+
+    private Bytes32 publish(byte[] content) {
         List<Reply<CapsuleInfo>> answers = new ArrayList<>();
         publisher().program().state().publish("crowd", content, answers::add);
         time.passMillis(STEP_MILLIS);
@@ -171,7 +200,7 @@ final class Crowd {
         fetching.addAll(honest);
         fetchers().forEach(node -> begin(node, capsule));
         while (!fetching.isEmpty() && time.nowMillis() - beganMillis < FETCH_TIMEOUT_MILLIS) {
-            honest.stream().filter(fetching::contains).forEach(node -> poll(node, beganMillis));
+            honest.stream().filter(fetching::contains).forEach(node -> poll(node, capsule, beganMillis));
             time.passMillis(STEP_MILLIS);
             if (plan.publisherLeaves() && publisher().isAlive() && holdTogether(honest, capsule)) {
                 population.leave(publisher());
@@ -196,9 +225,10 @@ final class Crowd {
         });
     }
 
-    private void poll(SimulatedNode node, long beganMillis) {
+    private void poll(SimulatedNode node, Bytes32 capsule, long beganMillis) {
         node.program().state().ask(StateInput.AskTransfers::new, all -> {
-            for (TransferInfo transfer : all) {
+            for (TransferInfo transfer :
+                    all.stream().filter(it -> it.capsuleId().equals(capsule)).toList()) {
                 transfers.put(node, transfer);
                 if (transfer.state() != TransferState.RUNNING) {
                     ended(node, transfer, time.nowMillis() - beganMillis);

@@ -38,6 +38,9 @@ public final class CrowdCommand implements Callable<Integer> {
     @Option(names = "--megabytes", description = "the capsule's size")
     private double megabytes = 20;
 
+    @Option(names = "--inserted-megabytes", description = "measure an update in which only this much is new")
+    private double insertedMegabytes;
+
     @Option(names = "--nat", description = "the share of the honest fetchers that cannot be dialled")
     private double nat;
 
@@ -110,8 +113,13 @@ public final class CrowdCommand implements Callable<Integer> {
         require(nodes >= 4 && nodes <= 10_000, "--nodes must be 4 to 10000.");
         require(publisherMbit >= 0.1 && fetcherMbit >= 0.1, "An uplink must have at least 0.1 Mbit/s.");
         require(megabytes >= 0.001 && megabytes <= 1_000, "--megabytes must be 0.001 to 1000.");
+        require(
+                insertedMegabytes >= 0 && insertedMegabytes <= megabytes - 0.001,
+                "--inserted-megabytes must be at least 0, and less than --megabytes.");
         require(nat >= 0 && nat <= 1, "--nat must be a share from 0 to 1.");
-        require(liars >= 0 && lying <= nodes - 2, "--liars must be a share, such as 0.2, that leaves an honest fetcher.");
+        require(
+                liars >= 0 && lying <= nodes - 2,
+                "--liars must be a share, such as 0.2, that leaves an honest fetcher.");
         require(settleSeconds >= 0, "--settle-seconds must not be negative.");
         require(!conducts.isEmpty(), "--conducts must name a behaviour.");
         List<Conduct> kinds = conducts.stream().map(this::conduct).toList();
@@ -119,7 +127,9 @@ public final class CrowdCommand implements Callable<Integer> {
                 .mapToObj(i -> kinds.get(i % kinds.size()))
                 .toList();
         int bytes = (int) Math.round(megabytes * 1e6);
-        return new CrowdPlan(nodes, publisherMbit, fetcherMbit, bytes, nat, dealt, publisherLeaves, settleSeconds, seed);
+        int inserted = (int) Math.round(insertedMegabytes * 1e6);
+        return new CrowdPlan(
+                nodes, publisherMbit, fetcherMbit, bytes, inserted, nat, dealt, publisherLeaves, settleSeconds, seed);
     }
 
     private Conduct conduct(String typed) {

@@ -6,6 +6,7 @@ import java.util.List;
  * Describes a crowd: one node publishes a capsule, and all others fetch it at the same moment.
  *
  * @param nodes the number of nodes, including the publisher and the liars
+ * @param insertedBytes if positive, all nodes have a previous version that lacks this many bytes in its middle
  * @param natShare the share of the honest fetchers that nobody can dial
  * @param liars the conduct of each fetcher that lies
  * @param publisherLeaves whether the publisher is killed as soon as each generation has reached one honest fetcher
@@ -16,6 +17,7 @@ record CrowdPlan(
         double publisherMbit,
         double fetcherMbit,
         int capsuleBytes,
+        int insertedBytes,
         double natShare,
         List<Conduct> liars,
         boolean publisherLeaves,
@@ -35,7 +37,7 @@ record CrowdPlan(
 
     /** No crowd can be faster: the publisher must send one copy, and each delivery crosses three uplinks. */
     double boundSeconds() {
-        double copyMbit = FRAMING * capsuleBytes / BYTES_PER_MBIT;
+        double copyMbit = FRAMING * (insertedBytes > 0 ? insertedBytes : capsuleBytes) / BYTES_PER_MBIT;
         double allMbit = publisherMbit + (nodes - 1) * fetcherMbit;
         return Math.max(copyMbit / publisherMbit, HOPS * honestFetchers() * copyMbit / allMbit);
     }

@@ -181,6 +181,9 @@ final class StateSide {
             case StateEffect.FindGenerations it ->
                 loop.tell(new StateInput.GenerationsFound(
                         it.transferId(), node.content().present(it.capsuleId())));
+            case StateEffect.ReuseChunks it ->
+                loop.tell(new StateInput.ChunksReused(
+                        it.transferId(), node.content().reuse(it)));
             case StateEffect.ReserveRoom it -> loop.tell(new StateInput.RoomAnswered(it.transferId(), true));
             case StateEffect.StoreGeneration it -> {
                 node.content().keep(it.capsuleId(), it.generation(), it.chunks());
@@ -293,7 +296,8 @@ final class StateSide {
         if (session.waiting.isEmpty()) {
             process.after(0, () -> flush(session));
         }
-        session.waiting.add(node.isHonest() ? message : StreamCodec.encode(node.conduct().asks(decode(message))));
+        session.waiting.add(
+                node.isHonest() ? message : StreamCodec.encode(node.conduct().asks(decode(message))));
     }
 
     private static void flush(Session session) {

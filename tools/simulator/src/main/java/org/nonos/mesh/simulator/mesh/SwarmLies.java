@@ -32,8 +32,17 @@ final class SwarmLies {
 
     static StreamMessage demandEverything(StreamMessage request) {
         return request instanceof GetHave it
-                ? new GetHave(it.request(), it.capsuleId(), it.ticket(), StreamMessage.Need.EVERYTHING, it.page(), it.offer())
+                ? new GetHave(
+                        it.request(), it.capsuleId(), it.ticket(), StreamMessage.Need.EVERYTHING, it.page(), it.offer())
                 : request;
+    }
+
+    static StreamMessage falsifyChecksums(StreamMessage answer) {
+        if (!(answer instanceof StreamMessage.Index index)) {
+            return answer;
+        }
+        List<Long> changed = index.checksums().stream().map(sum -> sum ^ 1).toList();
+        return new StreamMessage.Index(index.request(), index.hashes(), changed, index.path(), index.messageBytes());
     }
 
     /** The offers are validly signed, but with new keys that belong to no node. */
@@ -41,11 +50,13 @@ final class SwarmLies {
         if (!(answer instanceof Have have) || have.referrals().isEmpty()) {
             return answer;
         }
-        SwarmOffer model = SwarmOffer.decode(have.referrals().getFirst()).asOptional().orElseThrow();
+        SwarmOffer model =
+                SwarmOffer.decode(have.referrals().getFirst()).asOptional().orElseThrow();
         Stream<byte[]> invented = Stream.generate(() -> {
             byte[] seed = new byte[IdentityKey.SEED_BYTES];
             liar.random().nextBytes(seed);
-            return SwarmOffer.sign(model.capsuleId(), model.expiresAtMillis(), new IdentityKey(seed)).encode();
+            return SwarmOffer.sign(model.capsuleId(), model.expiresAtMillis(), new IdentityKey(seed))
+                    .encode();
         });
         return withReferrals(have, invented.limit(SwarmCodec.MAX_REFERRALS));
     }
@@ -64,6 +75,12 @@ final class SwarmLies {
     }
 
     private static Have withReferrals(Have have, Stream<byte[]> referrals) {
-        return new Have(have.request(), have.role(), have.admitted(), have.shardsPerSecond(), have.generations(), referrals.toList());
+        return new Have(
+                have.request(),
+                have.role(),
+                have.admitted(),
+                have.shardsPerSecond(),
+                have.generations(),
+                referrals.toList());
     }
 }
