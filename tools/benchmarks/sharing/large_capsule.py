@@ -24,7 +24,7 @@ MEGABYTE = 1_000_000
 
 
 class Trio:
-    def __init__(self, launcher: Path, size: int, stack: contextlib.ExitStack) -> None:
+    def __init__(self, launcher: Path, stack: contextlib.ExitStack) -> None:
         self.launcher = launcher
         self.home = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         for node in PUBLISHER, *FETCHERS:
@@ -36,7 +36,6 @@ class Trio:
                 "--set=mesh.gateway.link-port=0",
                 "--set=mesh.gateway.socks-port=0",
                 f"--set=mesh.gateway.admin-port={27660 + node}",
-                f"--set=mesh.state.limits.max-capsule-bytes={size}",
             )
             stack.enter_context(background(self.home / f"{node}.log", *up))
         for node in FETCHERS:
@@ -90,7 +89,7 @@ def main() -> None:
     # An exit unwinds the stack, which stops the nodes.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     with contextlib.ExitStack() as stack:
-        nodes = Trio(options.mesh.resolve(), size * MEGABYTE, stack)
+        nodes = Trio(options.mesh.resolve(), stack)
         print("| capsule | size, MB | both have it after, s |\n|---|---|---|")
         nodes.measure("warm-up", size // 10)
         large = nodes.measure("large", size)
