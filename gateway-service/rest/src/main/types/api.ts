@@ -84,6 +84,7 @@ declare namespace Api {
   interface Transfer {
     transferId: string; capsuleId: string; state: string; doneBytes: number; totalBytes: number; startedAtMillis: number;
     legs: (Path & { shards: number })[]; endedAtMillis?: number; failure?: string; waitingFor?: 'slot' | 'holder' | 'room';
+    holders: string[]; reusedBytes: number; servedBytes: number;
   }
   interface Running { capsuleId: string; reported: boolean; kind: string; address?: string }
   interface Run {

@@ -41,14 +41,24 @@ function chart(samples) {
 }
 
 /** @param {Api.Transfer} transfer */
-function row({ transferId, capsuleId, state, doneBytes, totalBytes, startedAtMillis, endedAtMillis, failure }) {
-  const rate = 1000 * doneBytes / Math.max(1, (endedAtMillis ?? Date.now()) - startedAtMillis);
+function exchange({ holders, reusedBytes, servedBytes }) {
+  return [
+    holders.length > 0 && `${holders.length} ${holders.length === 1 ? 'source' : 'sources'}`,
+    reusedBytes > 0 && `${size(reusedBytes)} reused`,
+    servedBytes > 0 && `${size(servedBytes)} served to others`,
+  ].filter(Boolean).join(', ');
+}
+
+/** @param {Api.Transfer} transfer */
+function row(transfer) {
+  const { transferId, capsuleId, state, doneBytes, totalBytes, reusedBytes, startedAtMillis, endedAtMillis, failure } = transfer;
+  const rate = 1000 * Math.max(0, doneBytes - reusedBytes) / Math.max(1, (endedAtMillis ?? Date.now()) - startedAtMillis);
   const cancel = () => send('DELETE', `capsules/${capsuleId}/fetch`);
   return html`
     <tr key=${transferId}>
       <td>${time(startedAtMillis)}</td>
       <td><code>${brief(capsuleId)}</code></td>
-      <td>${size(doneBytes)} of ${size(totalBytes)}</td>
+      <td>${size(doneBytes)} of ${size(totalBytes)}<div class="quiet">${exchange(transfer)}</div></td>
       <td>${failure ?? `${size(rate)}/s`}</td>
       <td class="actions">${state === 'running' ? html`<${Action} label="Cancel" about=${brief(capsuleId)} work=${cancel} />` : state}</td>
     </tr>`;

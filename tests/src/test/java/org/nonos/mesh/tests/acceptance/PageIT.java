@@ -58,6 +58,7 @@ class PageIT {
                     "[...document.querySelectorAll('#capsules tr')]"
                             + ".find(row => row.textContent.includes('on-its-way')).textContent.includes('open')",
                     "true");
+            shows(browser, "document.querySelector('#transfers .quiet')?.textContent", "1 source");
             browser.screenshot(Path.of("target", "page-after.png"));
             assertThat(fetcher.client()
                             .list(CapsuleApi.list())

@@ -167,6 +167,19 @@ class CommandOutputTest extends WithFakeNode {
     }
 
     @Test
+    void capsuleFetchShowsItsSourcesAndWhatItServed() {
+        node.on("POST capsules/" + CAPSULE + "/fetch?legs=2&profile=fast", 202, "{\"transferId\":\"t1\"}")
+                .on("GET transfers/t1", 200, """
+                        {"transferId":"t1","state":"done","holders":["a","b","c"],"reusedBytes":19900000,
+                         "servedBytes":12500000}""");
+
+        Ran ran = Ran.of("capsule", "fetch", CAPSULE, "--legs", "2", "--profile", "fast", "--data", data.toString());
+
+        assertThat(ran.err()).endsWith(", 3 sources, 19.9 MB reused\n");
+        assertThat(ran.out()).endsWith(", served 12.5 MB to other nodes meanwhile\n");
+    }
+
+    @Test
     void capsuleFetchFollowsTheTransferAndSavesTheBytes() throws IOException {
         byte[] content = "what crossed the mesh".getBytes(StandardCharsets.UTF_8);
         node.on("POST capsules/" + CAPSULE + "/fetch?legs=2&profile=fast", 202, "{\"transferId\":\"t1\"}")

@@ -18,6 +18,7 @@ import org.nonos.mesh.admin.JsonEnums;
  * @param fare {@code fare N} or {@code free}, optionally followed by a colon and a reason; empty while unknown
  * @param waitingFor slot, holder or room; null unless it waits
  * @param reusedBytes content that was copied from a previous version instead of being fetched
+ * @param servedBytes content that this node served to others during the fetch
  */
 public record TransferJson(
         String transferId,
@@ -40,7 +41,8 @@ public record TransferJson(
         List<String> path,
         String fare,
         @Nullable String waitingFor,
-        long reusedBytes) {
+        long reusedBytes,
+        long servedBytes) {
 
     private static final Pattern PAID = Pattern.compile("fare (\\d)\\b");
 
@@ -87,6 +89,7 @@ public record TransferJson(
                 path,
                 fare,
                 waitingFor,
+                0,
                 0);
     }
 

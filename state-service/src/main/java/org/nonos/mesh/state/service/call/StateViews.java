@@ -129,6 +129,7 @@ public final class StateViews {
                 .setReadableBytes(info.progress().readableBytes())
                 .setVerifiedChunks(info.progress().verifiedChunks())
                 .setReusedBytes(info.progress().reusedBytes())
+                .setServedBytes(info.servedBytes())
                 .setRebuiltChunks(info.progress().rebuiltChunks())
                 .setRefusedShards(info.progress().refusedShards())
                 .setFailure(info.failure())

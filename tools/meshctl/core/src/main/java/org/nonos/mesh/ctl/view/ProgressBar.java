@@ -45,7 +45,8 @@ public final class ProgressBar implements LongConsumer, AutoCloseable {
             end(done, total, detail);
         } else if (terminal && isDue()) {
             lastDraw = System.nanoTime();
-            out.print("\r\033[K" + line(done, total, detail));
+            // Wrapping is switched off for this line, because only the last row of a wrapped line would be redrawn.
+            out.print("\r\033[K\033[?7l" + line(done, total, detail) + "\033[?7h");
             out.flush();
         }
     }

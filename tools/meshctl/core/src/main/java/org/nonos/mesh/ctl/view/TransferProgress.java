@@ -49,7 +49,7 @@ public final class TransferProgress {
             long total = transfer.totalBytes();
             long millis = polling.elapsedMillis();
             String detail = Sizes.bytes(done) + " of " + Sizes.bytes(total) + ", "
-                    + activity(transfer, Sizes.rate(done, millis));
+                    + activity(transfer, Sizes.rate(Math.max(0, done - transfer.reusedBytes()), millis));
             switch (transfer.knownState()) {
                 case DONE -> {
                     bar.end(done, total, detail);
@@ -73,8 +73,14 @@ public final class TransferProgress {
             case SLOT -> "waiting for other fetches";
             case HOLDER -> "looking for a holder";
             case ROOM -> "waiting for room";
-            case UNKNOWN -> rate + legs(transfer);
+            case UNKNOWN -> rate + legs(transfer) + sources(transfer);
         };
+    }
+
+    private static String sources(TransferJson transfer) {
+        int holders = transfer.holders().size();
+        return (holders == 0 ? "" : ", " + holders + (holders == 1 ? " source" : " sources"))
+                + (transfer.reusedBytes() == 0 ? "" : ", " + Sizes.bytes(transfer.reusedBytes()) + " reused");
     }
 
     /** A whole sentence says already what failed. */

@@ -153,7 +153,10 @@ public final class CapsuleCommand {
                     + transfer.refusedShards() + " shards"
                     + (transfer.reusedBytes() == 0
                             ? ""
-                            : ", reused " + Sizes.bytes(transfer.reusedBytes()) + " of the previous version");
+                            : ", reused " + Sizes.bytes(transfer.reusedBytes()) + " of the previous version")
+                    + (transfer.servedBytes() == 0
+                            ? ""
+                            : ", served " + Sizes.bytes(transfer.servedBytes()) + " to other nodes meanwhile");
         }
 
         private static void save(NodeClient client, String id, Target target, boolean terminal) {

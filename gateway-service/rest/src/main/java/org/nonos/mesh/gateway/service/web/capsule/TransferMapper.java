@@ -42,6 +42,7 @@ public final class TransferMapper {
                         .orElse(List.of()),
                 transfer.getFare(),
                 transfer.getWaitingFor().isEmpty() ? null : transfer.getWaitingFor(),
-                transfer.getReusedBytes());
+                transfer.getReusedBytes(),
+                transfer.getServedBytes());
     }
 }
