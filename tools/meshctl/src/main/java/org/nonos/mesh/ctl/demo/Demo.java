@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +41,8 @@ public final class Demo {
 
     /** A demo cannot wait five minutes for a link to earn the trust that credit goes by, nor one for the last cheque. */
     public static final List<String> SETTINGS = List.of("--mesh.trust.uptime-probe=3s", "--mesh.cycle-seconds=10");
+
+    private static final int COMPARED_BYTES = 65_536;
 
     private final DemoMesh mesh;
     private final PrintStream out;
@@ -77,9 +80,14 @@ public final class Demo {
                     mesh.node(5),
                     mesh.node(2)));
             killAndReturn();
+            CrowdStep crowd = new CrowdStep(mesh, mesh.node(3));
+            FeeSteps fees = new FeeSteps(mesh, out, waiting);
+            NarrowLink race = fees.prepare();
+            agreeAgain();
+            crowd.run(out, waiting);
             title("Fees: node 3, back with a cap of " + Sizes.bytes(NarrowLink.BYTES_PER_SECOND)
                     + "/s, keeps one link only; five fetches share it, and then one of them pays for priority");
-            new FeeSteps(mesh, out, waiting).run();
+            fees.run(race);
             return true;
         } catch (CtlFailure e) {
             out.println("  FAILED: " + e.getMessage());
@@ -306,6 +314,9 @@ public final class Demo {
             return 1;
         });
         require(after.containsAll(before), "node 3 lost a manifest");
+    }
+
+    private void agreeAgain() throws InterruptedException {
         await("agreement", mesh.nodes().size(), "nodes", ignored -> agreeing());
         out.println("  root     " + mesh.node(3).client().send(NodeApi.roots()).root());
     }
@@ -356,13 +367,13 @@ public final class Demo {
     }
 
     private static boolean sameBytes(InputStream a, InputStream b) throws IOException {
-        int left;
+        byte[] block;
         do {
-            left = a.read();
-            if (left != b.read()) {
+            block = a.readNBytes(COMPARED_BYTES);
+            if (!Arrays.equals(block, b.readNBytes(COMPARED_BYTES))) {
                 return false;
             }
-        } while (left >= 0);
+        } while (block.length > 0);
         return true;
     }
 

@@ -25,10 +25,14 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
     /** More than the paid fetch costs on any link. */
     private static final long CREDIT_UNITS = 4_096;
 
-    void run() throws InterruptedException {
+    /** Publishes the capsules of the race, so that their announcements can spread during an earlier step. */
+    NarrowLink prepare() {
+        return new NarrowLink(mesh.node(3), mesh.node(5), List.of(mesh.node(1), mesh.node(4)));
+    }
+
+    void run(NarrowLink link) throws InterruptedException {
         DemoNode holder = mesh.node(3);
         List<DemoNode> others = List.of(mesh.node(1), mesh.node(4), mesh.node(5));
-        NarrowLink link = new NarrowLink(holder, mesh.node(5), others.subList(0, 2));
         waiting.until("capsules", 1, "set known to all who fetch", () -> link.isKnown() ? 1 : 0);
         others.forEach(other -> holder.client().send(PeerApi.ban(address(other))));
         waiting.until("one link", others.size(), "nodes see it", () -> (int) others.stream()

@@ -115,7 +115,7 @@ public final class NarrowLink {
         return knows(payer, List.of(payersCapsule)) && rivals.stream().allMatch(rival -> knows(rival, rivalsCapsules));
     }
 
-    private static boolean knows(DemoNode node, List<String> capsules) {
+    static boolean knows(DemoNode node, List<String> capsules) {
         return node.client()
                 .list(CapsuleApi.list())
                 .filter(capsule -> !capsule.holders().isEmpty())
@@ -152,7 +152,7 @@ public final class NarrowLink {
             // A fetch counts whole chunks, so it is compared with the link just after one has come.
             long paidBytes = transfer.doneBytes();
             if (paidBytes >= SETTLED_BYTES && (last == null || paidBytes > last.paidBytes())) {
-                last = new Progress(paidBytes, linkBytes());
+                last = new Progress(paidBytes, sentBytes(holder));
                 first = first == null ? last : first;
             }
             Thread.sleep(POLL_MILLIS);
@@ -160,7 +160,7 @@ public final class NarrowLink {
         throw new CtlFailure(ExitCode.FAILED, "the fetch over the narrow link does not end: " + paid.look());
     }
 
-    private long linkBytes() {
+    static long sentBytes(DemoNode holder) {
         return holder.client()
                 .list(PeerApi.list())
                 .mapToLong(peer -> Objects.requireNonNullElse(peer.bytesOut(), 0L))

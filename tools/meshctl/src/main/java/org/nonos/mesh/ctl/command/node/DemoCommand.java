@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
                 "Starts five nodes on this machine: one shares a folder and is killed, and a friend gets it by name. "
                         + "Then one publishes a file as a capsule, "
                         + "another fetches it over onion circuits, one is killed and comes back, all agree, "
-                        + "and one pays for priority on a congested link. "
+                        + "four fetch from a slow one at once, and one pays for priority on a congested link. "
                         + "With --ceremony: three nodes make a Groth16 key and use it.")
 public final class DemoCommand implements Callable<Integer> {
 
