@@ -122,9 +122,10 @@ final class VerificationQueue {
         if (strangersRunning >= Math.max(1, limits.verification().batches() - 1)) {
             return false;
         }
-        List<TrackedItem> batch = strangers.take(limits.verification().strangerBatchItems(), true);
+        // Slow proofs have a limit of their own, so they can go first without starving anybody.
+        List<TrackedItem> batch = slow.take(now);
         if (batch.isEmpty()) {
-            batch = slow.take(now);
+            batch = strangers.take(limits.verification().strangerBatchItems(), true);
         }
         if (batch.isEmpty()) {
             return false;

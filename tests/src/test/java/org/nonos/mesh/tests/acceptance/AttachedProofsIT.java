@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -29,6 +32,7 @@ import org.nonos.mesh.admin.run.RunOptions;
 import org.nonos.mesh.ctl.MeshCtl;
 import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.ctl.demo.DemoProgram;
+import org.nonos.mesh.proof.attached.ProvedReceipt;
 import org.nonos.mesh.proof.attached.TrapdoorKey;
 import org.nonos.mesh.protocol.capsule.Coding;
 import org.nonos.mesh.protocol.wire.Bytes32;
@@ -42,7 +46,9 @@ import org.nonos.mesh.state.service.runtime.StateRuntime;
 @UsesBrowser
 class AttachedProofsIT {
 
-    private static final TrapdoorKey KEY = TrapdoorKey.fromSeed(1);
+    /** Fourteen inputs make the largest proof that can be attached. */
+    private static final TrapdoorKey KEY = TrapdoorKey.fromSeed(1, 14);
+
     private static final String NAME = KEY.name().toString();
     private static final String OTHER = TrapdoorKey.fromSeed(2).name().toString();
 
@@ -78,6 +84,9 @@ class AttachedProofsIT {
         String id = publish("large.bin", content);
         awaitProofEverywhere(id, "verified");
 
+        await("gossip has counted a proof")
+                .atMost(TestMesh.LIMIT)
+                .until(() -> new Figures(reader.client()).verified(ProvedReceipt.SYSTEM.text()) > 0);
         assertUnproven(id, OTHER);
         assertThatThrownBy(() -> reader.client().send(CapsuleApi.range(id, 0, 10)))
                 .hasMessageContaining("all of its bytes");
@@ -99,6 +108,25 @@ class AttachedProofsIT {
                     .hasMessageContaining("requirement is not met");
         }
         assertThat(reader.mesh("seed", id, "--require", NAME).done()).contains("pinned");
+    }
+
+    @Test
+    void aProvedSiteIsReadInPartAndServed() throws IOException {
+        byte[] page = new byte[100_000];
+        new Random(2).nextBytes(page);
+        ByteArrayOutputStream site = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(site)) {
+            zip.putNextEntry(new ZipEntry("index.html"));
+            zip.write(page);
+        }
+        String id = publish("site.zip", site.toByteArray());
+        awaitProofEverywhere(id, "verified");
+
+        reader.mesh("get", id + "/index.html", "--require", NAME, "-o", work.resolve("page"))
+                .done();
+        assertThat(work.resolve("page")).hasBinaryContent(page);
+        assertThat(reader.mesh("capsule", "start", id, "--require", NAME).done())
+                .startsWith("http://");
     }
 
     @Test

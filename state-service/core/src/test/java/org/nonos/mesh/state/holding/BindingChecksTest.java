@@ -31,7 +31,7 @@ class BindingChecksTest {
 
     private static final byte[] CONTENT = new byte[300_000];
     private static final Bytes32 HASH = Hashes.sha256(CONTENT);
-    private static final TrapdoorKey KEY = TrapdoorKey.fromSeed(1);
+    private static final TrapdoorKey KEY = TrapdoorKey.fromSeed(1, 14);
     private static final AttachedProof PROOF = KEY.prove(HASH);
     private static final AttachedProof OF_OTHER_BYTES = KEY.prove(Hashes.sha256());
 
@@ -44,8 +44,9 @@ class BindingChecksTest {
     void nothingIsReadableOrOfferedUntilTheContentIsComparedEvenAcrossARestart() {
         mesh.linkAll();
         Bytes32 id = publish(PROOF);
-        reader.hashMillis = 60_000;
+        reader.hashMillis = 600_000;
         fetch(id);
+        mesh.run(300_000);
 
         assertThat(reader.transfer().progress().doneBytes()).isEqualTo(CONTENT.length);
         assertThat(reader.known(id).readableBytes()).isZero();
