@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.stream.Gatherers;
 import org.nonos.mesh.admin.capsule.CapsuleApi;
 import org.nonos.mesh.admin.capsule.FetchOptions;
 import org.nonos.mesh.admin.capsule.TransferJson;
@@ -16,6 +17,9 @@ import org.nonos.mesh.ctl.view.Sizes;
 final class CrowdStep {
 
     private static final int CAPSULE_BYTES = 2_000_000;
+
+    /** The next step cuts the publisher's links, which would hold up the cheques for paid circuits. */
+    private static final FetchOptions FREE = new FetchOptions(0, "frugal", false, 0, null);
 
     private final DemoNode publisher;
     private final List<DemoNode> fetchers;
@@ -49,7 +53,9 @@ final class CrowdStep {
                 .filter(node -> NarrowLink.knows(node, List.of(capsuleId)))
                 .count());
         long sentBefore = NarrowLink.sentBytes(publisher);
-        List<Fetch> fetches = fetchers.stream().map(this::start).toList();
+        List<Fetch> fetches = fetchers.stream()
+                .gather(Gatherers.mapConcurrent(fetchers.size(), this::start))
+                .toList();
         waiting.until("fetched ", fetches.size(), "nodes", () -> (int) fetches.stream()
                 .filter(fetch -> fetch.transfer().knownState() != TransferJson.State.RUNNING)
                 .count());
@@ -62,7 +68,7 @@ final class CrowdStep {
     }
 
     private Fetch start(DemoNode node) {
-        TransferJson started = node.client().send(CapsuleApi.fetch(capsuleId, FetchOptions.DEFAULT));
+        TransferJson started = node.client().send(CapsuleApi.fetch(capsuleId, FREE));
         return new Fetch(node, started.transferId());
     }
 

@@ -18,7 +18,7 @@ import org.nonos.mesh.protocol.secret.KnownSecrets;
 /** The demo's capsule: a program that greets, assembled here so that no compiler is needed, and enough data to watch it travel. */
 public final class DemoProgram {
     public static final String GREETING = "hello from a capsule\n";
-    private static final int DATA_BYTES = 60_000_000;
+    private static final int DATA_BYTES = 40_000_000;
     private static final HexFormat HEX = HexFormat.of();
 
     private DemoProgram() {}

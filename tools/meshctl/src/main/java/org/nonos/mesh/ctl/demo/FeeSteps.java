@@ -41,9 +41,10 @@ record FeeSteps(DemoMesh mesh, PrintStream out, Waiting waiting) {
         waiting.until("credit  ", mesh.nodes().size(), "nodes have it from their peers", () ->
                 (int) mesh.nodes().stream().filter(FeeSteps::hasCredit).count());
         compare(tell("free  ", link.race(0)), tell("fare 1", link.race(1)));
-        addUp();
+        // A cheque that was still due when its link was cut can only arrive once that link is back.
         others.forEach(other -> holder.client().send(PeerApi.unban(address(other))));
         out.println("  node 3 takes links again, and keeps its cap");
+        addUp();
     }
 
     private Race tell(String how, Race race) {

@@ -39,7 +39,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "what to publish (default: a program, packed with 60 MB of data)")
+            description = "what to publish (default: a program, packed with 40 MB of data)")
     @Nullable
     Path file;
 
