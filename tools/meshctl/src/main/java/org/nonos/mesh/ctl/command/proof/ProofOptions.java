@@ -10,6 +10,7 @@ import org.nonos.mesh.ctl.client.ExitCode;
 import org.nonos.mesh.proof.attached.AttachedProof;
 import org.nonos.mesh.proof.formats.ProofSource;
 import org.nonos.mesh.protocol.wire.Bytes32;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options with which a user attaches her own proof to a capsule. */
@@ -30,24 +31,11 @@ public final class ProofOptions {
     @Nullable
     Path inputs;
 
-    @Option(names = "--hash-inputs", paramLabel = "I,J", description = ProofArguments.HASH_INPUTS_HELP)
-    @Nullable
-    String hashInputs;
-
-    @Option(names = "--program", paramLabel = "NAME", description = ProofArguments.PROGRAM_HELP)
-    @Nullable
-    String program;
-
-    @Option(names = "--journal", paramLabel = "FILE", description = ProofArguments.JOURNAL_HELP)
-    @Nullable
-    Path journal;
-
-    @Option(names = "--releases", paramLabel = "FILE", description = ProofArguments.RELEASES_HELP)
-    @Nullable
-    Path releases;
+    @Mixin
+    BindingOptions binding = new BindingOptions();
 
     public boolean isGiven() {
-        return Stream.of(proof, key, inputs, hashInputs, program, journal, releases)
+        return Stream.of(proof, key, inputs, binding.hashInputs, binding.program, binding.journal, binding.releases)
                 .anyMatch(Objects::nonNull);
     }
 
@@ -68,9 +56,9 @@ public final class ProofOptions {
                 ProofArguments.file(proof),
                 ProofArguments.optionalFile(key),
                 ProofArguments.optionalFile(inputs),
-                hashInputs,
-                program,
-                ProofArguments.optionalFile(journal));
-        return Optional.of(ProofArguments.orFail(source.attachTo(sha256, ProofArguments.releases(releases))));
+                binding.hashInputs,
+                binding.program,
+                ProofArguments.optionalFile(binding.journal));
+        return Optional.of(ProofArguments.orFail(source.attachTo(sha256, ProofArguments.releases(binding.releases))));
     }
 }

@@ -17,6 +17,7 @@ import org.nonos.mesh.proof.formats.ProofSource;
 import org.nonos.mesh.proof.formats.UserFile;
 import org.nonos.mesh.protocol.wire.Decoded;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
@@ -54,21 +55,8 @@ final class ProofVerifyCommand implements Callable<Integer> {
     @Nullable
     Path content;
 
-    @Option(names = "--hash-inputs", paramLabel = "I,J", description = ProofArguments.HASH_INPUTS_HELP)
-    @Nullable
-    String hashInputs;
-
-    @Option(names = "--program", paramLabel = "NAME", description = ProofArguments.PROGRAM_HELP)
-    @Nullable
-    String program;
-
-    @Option(names = "--journal", paramLabel = "FILE", description = ProofArguments.JOURNAL_HELP)
-    @Nullable
-    Path journal;
-
-    @Option(names = "--releases", paramLabel = "FILE", description = ProofArguments.RELEASES_HELP)
-    @Nullable
-    Path releases;
+    @Mixin
+    BindingOptions binding = new BindingOptions();
 
     @Option(names = "--json", description = "print the answer as JSON")
     boolean json;
@@ -80,10 +68,10 @@ final class ProofVerifyCommand implements Callable<Integer> {
 
     private int verifyCircuit() {
         refuseIf(
-                program != null || journal != null,
+                binding.program != null || binding.journal != null,
                 "--program and --journal describe a zkVM's proof, which takes no key and no inputs");
         refuseIf(
-                hashInputs != null && content == null,
+                binding.hashInputs != null && content == null,
                 "--hash-inputs needs --content, the file that the proof is about");
         List<UserFile> given = files.stream().map(ProofArguments::file).toList();
         CircuitProof proof = ProofArguments.orFail(
@@ -96,22 +84,23 @@ final class ProofVerifyCommand implements Callable<Integer> {
             print(answer(true), "valid");
             return ExitCode.OK;
         }
-        return show(ProofSource.bind(proof, hashInputs, ProofArguments.sha256(content)), ZkvmReleases.builtIn());
+        return show(
+                ProofSource.bind(proof, binding.hashInputs, ProofArguments.sha256(content)), ZkvmReleases.builtIn());
     }
 
     private int verifyProgram() {
         refuseIf(
-                hashInputs != null,
+                binding.hashInputs != null,
                 "--hash-inputs describes a circuit's proof, which takes three files: KEY PROOF INPUTS");
-        refuseIf(journal != null && files.size() == 2, "give the journal only once");
-        ZkvmReleases table = ProofArguments.releases(releases);
+        refuseIf(binding.journal != null && files.size() == 2, "give the journal only once");
+        ZkvmReleases table = ProofArguments.releases(binding.releases);
         ProofSource source = new ProofSource(
                 ProofArguments.file(files.getFirst()),
                 null,
                 null,
                 null,
-                program,
-                ProofArguments.optionalFile(files.size() == 2 ? files.get(1) : journal));
+                binding.program,
+                ProofArguments.optionalFile(files.size() == 2 ? files.get(1) : binding.journal));
         return show(
                 content == null ? source.verifyJournal(table) : source.attachTo(ProofArguments.sha256(content), table),
                 table);
