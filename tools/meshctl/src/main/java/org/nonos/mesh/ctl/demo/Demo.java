@@ -79,6 +79,8 @@ public final class Demo {
                     isProgram ? capsuleId : steps.publishProgram(mesh.node(1), mesh.node(5)),
                     mesh.node(5),
                     mesh.node(2)));
+            title("Node 1 publishes a report with a user's proof that one of a group's three members approves it");
+            new ApprovalSteps(mesh, out, waiting).run();
             killAndReturn();
             CrowdStep crowd = new CrowdStep(mesh, mesh.node(3));
             FeeSteps fees = new FeeSteps(mesh, out, waiting);

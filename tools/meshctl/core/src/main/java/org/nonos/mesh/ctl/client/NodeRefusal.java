@@ -24,7 +24,7 @@ public final class NodeRefusal extends CtlFailure {
             case LINK_EXPIRED, LINK_WITHDRAWN -> ExitCode.NOT_FOUND;
             case LINK_UNREACHABLE, LINK_OUTDATED, PROOF_UNAVAILABLE -> ExitCode.TRY_LATER;
             case PROOF_REQUIRED -> ExitCode.UNPROVEN;
-            case DENIED -> ExitCode.FAILED;
+            case DENIED, BAD_PROOF -> ExitCode.FAILED;
             case NO_SUCH_READ, STALE_BASE, CONFLICT, LAYER_BUSY, OTHER ->
                 switch (refused.status()) {
                     case 401, 403 -> ExitCode.DENIED;

@@ -17,6 +17,7 @@ public enum RefusalCode {
     DENIED(ErrorCodes.DENIED),
     CONFLICT(ErrorCodes.CONFLICT),
     LAYER_BUSY(ErrorCodes.LAYER_BUSY),
+    BAD_PROOF(ErrorCodes.BAD_PROOF),
     PROOF_REQUIRED(ErrorCodes.PROOF_REQUIRED),
     PROOF_UNAVAILABLE(ErrorCodes.PROOF_UNAVAILABLE),
     OTHER("");
