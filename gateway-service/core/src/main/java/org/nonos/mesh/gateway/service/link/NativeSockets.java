@@ -10,6 +10,7 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollTcpInfo;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
@@ -22,8 +23,10 @@ import java.nio.channels.NetworkChannel;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import org.nonos.mesh.gateway.link.OverflowDetector;
 import org.nonos.mesh.platform.net.PortSharing;
 
 /**
@@ -57,6 +60,26 @@ public final class NativeSockets {
     static boolean restartBbr(Channel channel) {
         requestCongestionControl(channel, "reno");
         return requestBbr(channel);
+    }
+
+    /** Asks for an algorithm that slows down when packets are lost. Every process may choose Reno, but not always CUBIC. */
+    static void requestLossBased(Channel channel) {
+        if (!requestCongestionControl(channel, "cubic")) {
+            requestCongestionControl(channel, "reno");
+        }
+    }
+
+    /** Returns the kernel's figures for a connection, or nothing if the connection is closed or does not use epoll. */
+    static Optional<OverflowDetector.Sample> sample(Channel channel) {
+        if (!(channel instanceof EpollSocketChannel socket && socket.isActive())) {
+            return Optional.empty();
+        }
+        try {
+            EpollTcpInfo info = socket.tcpInfo();
+            return Optional.of(new OverflowDetector.Sample(info.rtt(), info.totalRetrans(), info.sndMss()));
+        } catch (ChannelException e) {
+            return Optional.empty();
+        }
     }
 
     private static boolean requestCongestionControl(Channel channel, String algorithm) {

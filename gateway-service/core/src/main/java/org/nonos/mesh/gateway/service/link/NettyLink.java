@@ -16,7 +16,6 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.nonos.mesh.gateway.GatewayLimits;
 import org.nonos.mesh.gateway.admission.CarrierBudget;
-import org.nonos.mesh.gateway.link.BurstDetector;
 import org.nonos.mesh.gateway.link.ClockVote;
 import org.nonos.mesh.gateway.link.KeepAlive;
 import org.nonos.mesh.gateway.link.LinkClaim;
@@ -56,7 +55,7 @@ final class NettyLink implements Link {
     private final LinkNode node;
     private final KeepAlive keepAlive;
     private final RateProbe probe = new RateProbe();
-    private final BurstDetector bursts;
+    private final CongestionControl congestion;
     private final GatewayLimits limits;
     private final Channel channel;
     private final NodeId peer;
@@ -84,7 +83,6 @@ final class NettyLink implements Link {
     private volatile boolean used;
     private volatile boolean capped;
     private volatile boolean shortQueue;
-    private volatile boolean lacksBbr;
     private volatile long bestBytesPerSecond;
     private boolean pausedForCells;
     private boolean pausedForRate;
@@ -113,7 +111,7 @@ final class NettyLink implements Link {
         this.punched = opening.punched();
         this.clock = new PeerClock(node);
         this.sinceMillis = nowMillis;
-        this.bursts = new BurstDetector(nowMillis);
+        this.congestion = new CongestionControl(channel, nowMillis);
         this.carrier = opening.carrier();
         this.silenceMillis =
                 Math.max(limits.idleTimeoutMillis(), carrier.isPresent() ? CarrierBudget.SILENCE_MILLIS : 0);
@@ -277,9 +275,7 @@ final class NettyLink implements Link {
                 bytesOut.addAndGet(size);
                 long now = node.now();
                 writtenAtMillis.set(now);
-                if (bursts.written(size, queued.get() > 0, now) && leavesMachine() && !lacksBbr) {
-                    lacksBbr = !NativeSockets.restartBbr(channel);
-                }
+                congestion.written(size, queued.get() > 0, now);
             }
             if (cells) {
                 long left = queuedCells.addAndGet(-size);
@@ -390,13 +386,13 @@ final class NettyLink implements Link {
 
     @Override
     public boolean lacksBbr() {
-        return lacksBbr;
+        return congestion.lacksBbr();
     }
 
     void startPinging(LongSupplier heardAtMillis) {
         if (leavesMachine()) {
             // Only now: a route's own congestion control replaces one that is set before the connection stands.
-            lacksBbr = !NativeSockets.requestBbr(channel);
+            congestion.start();
             keepQueueShort();
         }
         send(new Frame(Layer.GATEWAY, LinkMessage.RESTS.wireNumber(), new byte[0]));
