@@ -36,7 +36,7 @@ public final class Guards implements FirstHops {
 
     private static final double DEMOTE = 0.5;
     /** The factor of a relay with half the rate that is enough. */
-    private static final double TOO_SLOW = 0.25;
+    static final double TOO_SLOW = 0.25;
 
     private static final double LAST_RESORT = 0.3;
     private static final long DAY_MILLIS = 86_400_000;

@@ -68,24 +68,41 @@ public final class LegPaths {
             return most == 1;
         }
 
-        /** The guards are left to be first hops of other legs while there are other middle hops. */
         @Override
         public Optional<Path> choose(List<NodeId> guards, Function<PathConstraints, Optional<Path>> find) {
+            return choose(guards, Set.of(), find);
+        }
+
+        @Override
+        public Optional<Path> choose(
+                List<NodeId> guards, Set<NodeId> slow, Function<PathConstraints, Optional<Path>> find) {
             path = null;
             PathConstraints wanted = PathConstraints.avoiding(avoid);
+            Optional<Path> best = find.apply(NONE)
+                    .flatMap(least -> Stream.of(wanted.avoidingToo(slow), wanted)
+                            .distinct()
+                            .flatMap(constraints -> mostDisjoint(guards, find, constraints, least).stream())
+                            .findFirst()
+                            .or(() -> draw(find, NONE, least)));
+            best.ifPresent(this::take);
+            return best;
+        }
+
+        /** The guards are left to be first hops of other legs while there are other middle hops. */
+        private Optional<Path> mostDisjoint(
+                List<NodeId> guards,
+                Function<PathConstraints, Optional<Path>> find,
+                PathConstraints wanted,
+                Path least) {
             PathConstraints distinctFirst = wanted.startingApartFrom(
                     others().map(other -> other.hops().getFirst()).collect(Collectors.toSet()));
             PathConstraints disjoint = distinctFirst.avoidingToo(taken());
             PathConstraints roomy = most == 1 ? disjoint : disjoint.sparing(new HashSet<>(guards));
-            Optional<Path> best = find.apply(NONE)
-                    .flatMap(least -> Stream.of(roomy, disjoint, distinctFirst)
-                            .flatMap(constraints -> find.apply(constraints).stream())
-                            .filter(found -> suits(found, least))
-                            .findFirst()
-                            .or(() -> draw(find, wanted, least))
-                            .or(() -> draw(find, NONE, least)));
-            best.ifPresent(this::take);
-            return best;
+            return Stream.of(roomy, disjoint, distinctFirst)
+                    .flatMap(constraints -> find.apply(constraints).stream())
+                    .filter(found -> suits(found, least))
+                    .findFirst()
+                    .or(() -> draw(find, wanted, least));
         }
 
         private Optional<Path> draw(

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
@@ -277,6 +278,10 @@ public final class PathChooser {
                 .filter(node -> node.isHop() && canRelay(node))
                 .forEach(node -> capacities.put(node.id(), weights.capacity(node)));
         return capacities;
+    }
+
+    Set<NodeId> verySlow(long nowMillis) {
+        return weights.verySlow(nowMillis);
     }
 
     boolean isSlow(NodeId node) {

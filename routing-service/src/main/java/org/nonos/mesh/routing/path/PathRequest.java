@@ -34,6 +34,12 @@ public interface PathRequest {
      */
     Optional<Path> choose(List<NodeId> guards, Function<PathConstraints, Optional<Path>> find);
 
+    /** Chooses likewise. A request that cares more for speed than for disjoint relays first tries to avoid the slow ones. */
+    default Optional<Path> choose(
+            List<NodeId> guards, Set<NodeId> slow, Function<PathConstraints, Optional<Path>> find) {
+        return choose(guards, find);
+    }
+
     /** Whether it serves beside the paths that were taken for the same purpose. */
     boolean suits(Path standing, List<NodeId> guards);
 

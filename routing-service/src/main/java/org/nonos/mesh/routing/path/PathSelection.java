@@ -92,7 +92,17 @@ public final class PathSelection {
         Optional<Relay> destination = nodes.hop(request.destination())
                 .filter(last -> purpose.acceptsDistrusted() || PathChooser.canServe(last));
         return request.choose(
-                kept, wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted.withSecondHops(secondHops))));
+                kept,
+                slowRelaysFor(request, nowMillis),
+                wanted -> destination.flatMap(last -> forPurpose.apply(last, wanted.withSecondHops(secondHops))));
+    }
+
+    /**
+     * In a swarm all nodes fetch at once, and a slow node needs its uplink for the parts that only it has. The legs of a
+     * public fetch therefore share a fast guard rather than use a slow relay.
+     */
+    private Set<NodeId> slowRelaysFor(PathRequest request, long nowMillis) {
+        return request.traffic() == Traffic.ANNOUNCED_LEG ? chooser.verySlow(nowMillis) : Set.of();
     }
 
     /** The first two hops of a circuit to a node, or the first three of one to a directory or an introduction point. */
@@ -180,7 +190,9 @@ public final class PathSelection {
     /** Which circuits that stand do for a request. */
     public Predicate<Path> serving(PathRequest request, long nowMillis) {
         List<NodeId> kept = guards.inOrder(nowMillis);
+        Set<NodeId> slow = slowRelaysFor(request, nowMillis);
         return path -> path.destination().equals(request.destination())
+                && path.relays().stream().noneMatch(slow::contains)
                 && path.relays().stream().noneMatch(request.avoid()::contains)
                 && !isDistrusted(path)
                 && request.suits(path, kept);

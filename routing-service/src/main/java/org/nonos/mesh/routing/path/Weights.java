@@ -2,6 +2,8 @@ package org.nonos.mesh.routing.path;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.protocol.trust.TrustLevel;
 import org.nonos.mesh.routing.topology.Branches;
@@ -126,6 +128,14 @@ public final class Weights {
     /** 1, or less for one of the {@link SlowRelays}. */
     double speed(NodeId node) {
         return slow.getOrDefault(node, 1.0);
+    }
+
+    /** Returns the relays that have at most half of the median rate. */
+    Set<NodeId> verySlow(long nowMillis) {
+        refresh(nowMillis);
+        return slow.keySet().stream()
+                .filter(node -> speed(node) <= Guards.TOO_SLOW)
+                .collect(Collectors.toSet());
     }
 
     /** With the factor 0 for guests and absent nodes. */
