@@ -12,7 +12,7 @@ import org.nonos.mesh.state.message.SwarmCodec;
 /** Remembers what the node at the end of a leg has offered in its last HAVE, and decides when to ask that node again. */
 final class LegSupply {
 
-    /** A leg that has run out of work asks this often. Each question and each answer costs a cell on every hop. */
+    /** A leg that has run out of work asks this often, and a busy holder half as often. Each question and each answer costs a cell on every hop. */
     private static final long IDLE_POLL_MILLIS = 400;
 
     /** A leg that has work still asks this often, to learn of referrals and of rare generations. */
@@ -46,7 +46,8 @@ final class LegSupply {
         if (!isAware() || (isBusyHolder() && (need == Need.EVERYTHING) != (askedNeed == Need.EVERYTHING))) {
             return true;
         }
-        return nowMillis - polledAtMillis >= (hasWork ? WORKING_POLL_MILLIS : IDLE_POLL_MILLIS)
+        return nowMillis - polledAtMillis
+                        >= (hasWork ? WORKING_POLL_MILLIS : (isBusyHolder() ? 2 : 1) * IDLE_POLL_MILLIS)
                 || (!hasWork && shards - shardsAtPoll >= SHARDS_PER_POLL);
     }
 

@@ -39,6 +39,9 @@ final class SwarmFetch {
     /** A longer gap between two calls means that the fetch was waiting for a slot, which is not the swarm's fault. */
     private static final long MAX_STEP_MILLIS = 1_000;
 
+    /** Shorter gaps between answers are bursts, and do not show that one leg is faster than another. */
+    private static final double MIN_GAP_MILLIS = 40;
+
     private enum Stage {
         UNDECIDED,
         ALONE,
@@ -55,6 +58,7 @@ final class SwarmFetch {
     private final Referrals referrals;
     private final SwarmLegs sources;
     private final Shortfall shortfall = new Shortfall();
+    private final UnspreadGenerations unspread = new UnspreadGenerations();
     private final byte[] ticketKey = new byte[16];
     private Stage stage;
     private boolean hasPublishersRate;
@@ -142,6 +146,9 @@ final class SwarmFetch {
             return false;
         }
         leg.supply().answered(asked, have, generations);
+        if (have.role() == Role.MEMBER) {
+            unspread.seenAtMember(leg.supply().generations());
+        }
         boolean isPublisher = leg.holder().equals(manifest.description().publisher());
         if (have.role() == Role.BUSY_HOLDER && (isPublisher || !hasPublishersRate)) {
             hasPublishersRate = isPublisher;
@@ -176,14 +183,18 @@ final class SwarmFetch {
     }
 
     /** Notes that a leg has delivered a verified shard. */
-    void delivered(Leg leg, long nowMillis) {
+    void delivered(Leg leg, Place place, long nowMillis) {
         if (!isActive()) {
             return;
         }
         fruitlessMillis = 0;
         sources.delivered(leg.holder(), nowMillis);
-        if (!leg.supply().isBusyHolder() || leg.supply().isRationed()) {
+        if (!leg.supply().isBusyHolder()) {
             shortfall.delivered();
+            unspread.cameFromMember(nowMillis);
+        } else if (leg.supply().isRationed()) {
+            shortfall.delivered();
+            unspread.cameFromBusyHolder(place.generation(), nowMillis);
         }
         // What an unlisted fetch has learned must not show in this node's answers.
         referrals.delivered(leg.holder()).filter(_ -> membership.isSharing()).ifPresent(parts.swarms()::recommend);
@@ -206,7 +217,7 @@ final class SwarmFetch {
         membership.renew(nowMillis, out);
         window.dropUnrequested();
         measureShortfall(stepMillis, nowMillis, out);
-        sources.maintain(fruitlessMillis >= STALLED_MILLIS, shortfall.isTooLarge(), nowMillis, out);
+        sources.maintain(fruitlessMillis >= STALLED_MILLIS, need(nowMillis), nowMillis, out);
     }
 
     /** While the publisher is working on this fetch's requests, asking the publisher for more would gain nothing. */
@@ -231,13 +242,28 @@ final class SwarmFetch {
             return Optional.empty();
         }
         BitSet rare = (BitSet) offered.clone();
-        rare.andNot(offeredBy(other -> other.number() != leg.number(), nowMillis));
-        BitSet allowed = supply.isRationed() ? rare : offered;
+        rare.andNot(offeredBy(
+                other -> other.number() != leg.number() && (supply.isBusyHolder() || !isSlow(other)), nowMillis));
+        if (supply.isRationed() && unspread.holdsBack(nowMillis)) {
+            rare.clear();
+        }
+        BitSet allowed = supply.isRationed() || isSlow(leg) ? rare : offered;
         Lateness lateness = window.hasUnbegun(allowed) || supply.isRationed()
                 ? Lateness.ofSilentLegs(leg, legs.live(), nowMillis)
                 : Lateness.atTheEnd(leg, legs.live(), nowMillis);
-        return window.substitute(leg.number(), lateness, allowed::get)
+        return window.substitute(leg.number(), lateness, supply.isRationed() ? offered::get : allowed::get)
                 .or(() -> window.freshInSwarm(leg.number(), offered, allowed, rare));
+    }
+
+    /** A slow member needs its uplink for the generations that nobody else has. */
+    private boolean isSlow(Leg leg) {
+        return !leg.supply().isBusyHolder()
+                && legs.open().stream()
+                        .anyMatch(other -> other.pace().hasRate()
+                                && !other.supply().isBusyHolder()
+                                && leg.pace().meanGapMillis()
+                                        > Lateness.SLOW_GAPS
+                                                * Math.max(other.pace().meanGapMillis(), MIN_GAP_MILLIS));
     }
 
     /** Only the offers of legs that deliver count, so a false bitmap cannot keep the fetch from asking elsewhere. */

@@ -15,6 +15,7 @@ import org.nonos.mesh.protocol.core.Effects;
 import org.nonos.mesh.protocol.identity.NodeId;
 import org.nonos.mesh.state.api.FetchOptions;
 import org.nonos.mesh.state.api.StateEffect;
+import org.nonos.mesh.state.message.StreamMessage.Need;
 
 /**
  * Chooses the nodes that a fetch in a swarm keeps legs to. The fetch has at most one leg to each busy holder, and fills
@@ -33,6 +34,9 @@ final class SwarmLegs {
 
     /** Legs that no longer count may still answer, so they stay open up to this total. */
     private static final int MAX_LIVE_LEGS = 12;
+
+    /** A fetch whose sources have nothing more for it adds up to this many legs to nodes that it has not tried. */
+    private static final int EXTRA_LEGS = 3;
 
     private static final int MAX_REMEMBERED = 256;
     private static final int MAX_BUSY_HOLDERS = 8;
@@ -75,9 +79,10 @@ final class SwarmLegs {
      * Drains the legs that are of no use, and opens others.
      *
      * @param stalled whether no shard has arrived for a while
-     * @param insisting whether the fetch asks busy holders for everything
+     * @param need is what the fetch currently asks of busy holders
      */
-    void maintain(boolean stalled, boolean insisting, long nowMillis, Effects<StateEffect> out) {
+    void maintain(boolean stalled, Need need, long nowMillis, Effects<StateEffect> out) {
+        boolean insisting = need == Need.EVERYTHING;
         legs.drainExpiring(nowMillis);
         drainUnwanted(stalled, insisting, nowMillis);
         Optional<Leg> worst = Optional.empty();
@@ -96,6 +101,10 @@ final class SwarmLegs {
         choose(Math.min(room, revisits + missing + (worst.isPresent() ? 1 : 0)), chosen, reviewing, nowMillis);
         if (chosen.size() - revisits > missing) {
             worst.ifPresent(Leg::drain);
+        }
+        if (reviewing && need != Need.UNSENT && chosen.isEmpty() && room > 0 && missing > -EXTRA_LEGS) {
+            candidate(node -> !visits.containsKey(node) && !busyHolders.contains(node) && isEligible(node, nowMillis))
+                    .ifPresent(chosen::add);
         }
         if (!chosen.isEmpty()) {
             chosen.forEach(node -> visiting(node, nowMillis));

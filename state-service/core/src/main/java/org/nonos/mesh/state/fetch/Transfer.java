@@ -345,7 +345,7 @@ public final class Transfer implements Leg.User {
     private void arrived(Leg leg, Place place, StreamMessage.Shard shard, long nowMillis, Effects<StateEffect> out) {
         if (content.take(leg.holder(), place, shard, out)) {
             legs.brought(leg);
-            swarm.delivered(leg, nowMillis);
+            swarm.delivered(leg, place, nowMillis);
         } else {
             lied(leg, "shard-mismatch", nowMillis, out);
         }

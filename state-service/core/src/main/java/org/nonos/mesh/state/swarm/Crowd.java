@@ -21,8 +21,11 @@ final class Crowd {
 
     static final int MAX_FETCHES = 1_024;
 
-    /** A node serves this many fetches at once. With more, every generation would take longer to reach its first taker. */
+    /** A busy holder serves this many fetches at once. With more, every generation would take longer to reach its first taker. */
     static final int SLOTS = 8;
+
+    /** A member has more slots than a fetch has legs, so that a fetch soon finds a free slot. */
+    private static final int MEMBER_SLOTS = 12;
 
     /** A fetch loses its slot if it gets no shard for this long. */
     private static final long SLOT_MILLIS = 4_000;
@@ -120,7 +123,10 @@ final class Crowd {
     /** Gives the fetch a slot if one is free. A busy holder has slots only for fetches that have promised to share. */
     boolean admit(Fetch fetch, Role role, long nowMillis) {
         slots.removeIf(other -> other.streams == 0 || nowMillis >= other.slotUntilMillis);
-        if (!slots.contains(fetch) && slots.size() < SLOTS && (role != Role.BUSY_HOLDER || fetch.offer.isPresent())) {
+        boolean hasRoom = role == Role.BUSY_HOLDER
+                ? slots.size() < SLOTS && fetch.offer.isPresent()
+                : slots.size() < MEMBER_SLOTS;
+        if (hasRoom && !slots.contains(fetch)) {
             slots.add(fetch);
             fetch.slotUntilMillis = nowMillis + SLOT_MILLIS;
         }
