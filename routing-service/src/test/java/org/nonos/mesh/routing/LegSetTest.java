@@ -54,6 +54,39 @@ class LegSetTest {
     }
 
     @Test
+    @Tag("slow")
+    void onlyAPublicFetchSharesRelaysToAvoidTheSlowOnes() {
+        MiniMesh mesh = new MiniMesh(9, 1);
+        List<NodeId> slow = List.of(id(2), id(5));
+        for (int peer = 0; peer < 9; peer++) {
+            for (int node = 0; node < 9; node++) {
+                mesh.give(
+                        node, new RoutingInput.LinkProbed(id(peer), slow.contains(id(peer)) ? 500_000 : 4_000_000, 0));
+            }
+        }
+        mesh.pass(15_000);
+        assertThat(relays(acquire(mesh, 3, Set.of(), 8))).containsAnyElementsOf(slow);
+
+        mesh.forgetSeen();
+        mesh.give(
+                0,
+                new RoutingInput.AcquireSet(
+                        MiniMesh.asker(1),
+                        List.of(id(8)),
+                        3,
+                        Set.of(),
+                        FareOrder.USUAL,
+                        CircuitPurpose.GENERAL,
+                        "",
+                        Optional.empty(),
+                        TransferLeg.NONE,
+                        true));
+        mesh.pass(500);
+
+        assertThat(relays(mesh.lentSets(0).getLast())).hasSize(6).doesNotContainAnyElementsOf(slow);
+    }
+
+    @Test
     void legsAndSingleCircuitsNeverTakeEachOthersPlace() {
         MiniMesh mesh = new MiniMesh(9, 2);
         long leg = handles(acquire(mesh, 1, Set.of(), 8)).getFirst();

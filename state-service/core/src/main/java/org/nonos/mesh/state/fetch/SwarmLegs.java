@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class SwarmLegs {
     /** Legs that no longer count may still answer, so they stay open up to this total. */
     private static final int MAX_LIVE_LEGS = 12;
 
-    /** A fetch whose sources have nothing more for it adds up to this many legs to nodes that it has not tried. */
+    /** A fetch whose sources have nothing more for it adds up to this many legs. */
     private static final int EXTRA_LEGS = 3;
 
     private static final int MAX_REMEMBERED = 256;
@@ -102,13 +101,13 @@ final class SwarmLegs {
         if (chosen.size() - revisits > missing) {
             worst.ifPresent(Leg::drain);
         }
-        if (reviewing && need != Need.UNSENT && chosen.isEmpty() && room > 0 && missing > -EXTRA_LEGS) {
-            candidate(node -> !visits.containsKey(node) && !busyHolders.contains(node) && isEligible(node, nowMillis))
-                    .ifPresent(chosen::add);
+        if (reviewing && need != Need.UNSENT && chosen.isEmpty() && missing > -EXTRA_LEGS) {
+            choose(Math.min(room, 1), chosen, false, nowMillis);
         }
         if (!chosen.isEmpty()) {
             chosen.forEach(node -> visiting(node, nowMillis));
-            legs.openTo(chosen, avoided(chosen.size()), false, nowMillis, out);
+            // Routing ignores the whole avoid set if it finds no path, so the set names only the busy holders.
+            legs.openTo(chosen, busyHolders, false, nowMillis, out);
         }
     }
 
@@ -199,21 +198,5 @@ final class SwarmLegs {
         Visits earlier = visits.get(node);
         int fruitless = earlier == null ? 0 : earlier.fruitless();
         visits.put(node, new Visits(Math.min(2, fruitless + 1), nowMillis + (PAUSE_MILLIS << fruitless)));
-    }
-
-    /**
-     * Routing gives up the whole set if it finds no path, so the set names little besides the busy holders. A leg that
-     * is opened alone would always begin at the first guard, and therefore avoids the guard that carries most legs.
-     */
-    private Set<NodeId> avoided(int opening) {
-        Set<NodeId> avoided = new LinkedHashSet<>(busyHolders);
-        List<NodeId> guards = legs.open().stream()
-                .flatMap(leg -> leg.way().relays().stream().limit(1))
-                .toList();
-        guards.stream()
-                .filter(guard -> opening == 1 && Collections.frequency(guards, guard) < guards.size())
-                .max(Comparator.comparingInt(guard -> Collections.frequency(guards, guard)))
-                .ifPresent(avoided::add);
-        return avoided;
     }
 }
