@@ -25,7 +25,7 @@ import org.nonos.mesh.state.swarm.Swarms;
  */
 final class SwarmFetch {
 
-    /** A fetch of up to this size ends before a swarm could form. The size is the upper end of a size class. */
+    /** A capsule of up to this size is fetched without a swarm. The size is the upper end of a size class. */
     static final long MAX_SMALL_BYTES = 512 * 1_024;
 
     /** After this time without a shard, the fetch leaves the swarm and uses only complete holders. */
@@ -43,7 +43,6 @@ final class SwarmFetch {
     private static final double MIN_GAP_MILLIS = 40;
 
     private enum Stage {
-        UNDECIDED,
         ALONE,
         IN_SWARM,
         OFF
@@ -83,7 +82,10 @@ final class SwarmFetch {
         this.parts = parts;
         this.referrals = new Referrals(manifest.capsuleId());
         this.sources = new SwarmLegs(legs, referrals, window, legs.wanted() + 1, parts);
-        this.stage = whole ? Stage.UNDECIDED : Stage.OFF;
+        this.stage = whole && manifest.description().length() > MAX_SMALL_BYTES ? Stage.ALONE : Stage.OFF;
+        if (stage == Stage.ALONE) {
+            parts.random().nextBytes(ticketKey);
+        }
     }
 
     boolean isActive() {
@@ -92,9 +94,6 @@ final class SwarmFetch {
 
     /** Sends the questions that are due. The caller calls this before it requests shards, once reuse is over. */
     void poll(BiConsumer<Leg, Want> ask, long nowMillis) {
-        if (stage == Stage.UNDECIDED) {
-            decide();
-        }
         if (stage == Stage.ALONE) {
             legs.open().stream()
                     .filter(leg -> !leg.supply().wasPolled() && !window.allArrived())
@@ -108,13 +107,6 @@ final class SwarmFetch {
                     poll(leg, need, ask, nowMillis);
                 }
             }
-        }
-    }
-
-    private void decide() {
-        stage = manifest.description().length() - window.reusedBytes() > MAX_SMALL_BYTES ? Stage.ALONE : Stage.OFF;
-        if (stage == Stage.ALONE) {
-            parts.random().nextBytes(ticketKey);
         }
     }
 

@@ -82,8 +82,8 @@ class CrowdTest {
         Crowd.Outcome outcome = run(INSERTED_BYTES, 0, false);
 
         assertThat(reusedBytes(outcome)).allMatch(bytes -> bytes >= UPDATE_BYTES - 3L * ShardLayout.CHUNK_BYTES);
-        // A fetcher needs the index and three chunks, and may repeat a late request on each of its three legs.
-        assertThat(outcome.publisherCopies() * UPDATE_BYTES).isLessThan(FETCHERS * 10.0 * ShardLayout.CHUNK_BYTES);
+        // Without a swarm, the publisher would send the index and three chunks to each fetcher.
+        assertThat(outcome.publisherCopies() * UPDATE_BYTES).isLessThan(FETCHERS * 4.0 * ShardLayout.CHUNK_BYTES);
     }
 
     @Test
